@@ -36,6 +36,7 @@ import java.util.TreeMap;
  * @param topology the port for Redis Cluster and Sentinel clients
  * @param notifications where to send notifications, and for which history events
  * @param control the settings of the control loop
+ * @param clusterName the name that the status and the dashboard display; it has no other effect
  */
 public record CoordinatorOptions(
         String id,
@@ -55,7 +56,8 @@ public record CoordinatorOptions(
         Optional<ClusterIdentity> identity,
         TopologyOptions topology,
         NotifyOptions notifications,
-        ControlOptions control) {
+        ControlOptions control,
+        Optional<String> clusterName) {
     private static final int MAX_PEERS = 5;
 
     public CoordinatorOptions {
@@ -70,11 +72,12 @@ public record CoordinatorOptions(
         Objects.requireNonNull(topology);
         Objects.requireNonNull(notifications);
         Objects.requireNonNull(control);
+        Objects.requireNonNull(clusterName);
         seeds = List.copyOf(seeds);
         peers = Map.copyOf(peers);
         if (!peers.containsKey(id)) {
-            throw new IllegalArgumentException(
-                    "--peers lists " + peers.keySet() + " but not '" + id + "'; --peers must list this coordinator too");
+            throw new IllegalArgumentException("--peers lists " + peers.keySet() + " but not '" + id
+                    + "'; --peers must list this coordinator too");
         }
         if (peers.size() > MAX_PEERS) {
             throw new IllegalArgumentException("--peers lists " + peers.size()
@@ -85,12 +88,55 @@ public record CoordinatorOptions(
                     "--peers " + new TreeMap<>(peers) + " has one address twice; each coordinator needs its own");
         }
         if (replacement != Replacement.NEVER && peers.size() == 1) {
-            throw new IllegalArgumentException("--replace copies the Raft log from the other coordinators, but" + " --peers lists only this one; restore the data directory from a backup");
+            throw new IllegalArgumentException("--replace copies the Raft log from the other coordinators, but"
+                    + " --peers lists only this one; restore the data directory from a backup");
         }
         if (peers.size() % 2 == 0) {
             throw new IllegalArgumentException("a group of " + peers.size()
                     + " coordinators tolerates no more failures than a group of " + (peers.size() - 1)
                     + "; --peers must list 1, 3 or 5");
         }
+    }
+
+    /** Creates the options for a cluster without a display name. */
+    public CoordinatorOptions(
+            String id,
+            String host,
+            int httpPort,
+            int clusterPort,
+            List<String> seeds,
+            Map<String, String> peers,
+            Path dataDir,
+            int bridgePort,
+            int eventBusPort,
+            String zone,
+            Replacement replacement,
+            boolean allowRollback,
+            DrillPermission drills,
+            AccessOptions access,
+            Optional<ClusterIdentity> identity,
+            TopologyOptions topology,
+            NotifyOptions notifications,
+            ControlOptions control) {
+        this(
+                id,
+                host,
+                httpPort,
+                clusterPort,
+                seeds,
+                peers,
+                dataDir,
+                bridgePort,
+                eventBusPort,
+                zone,
+                replacement,
+                allowRollback,
+                drills,
+                access,
+                identity,
+                topology,
+                notifications,
+                control,
+                Optional.empty());
     }
 }

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the build has made is installed and used, as its readers do. */
+/** Installs and runs the built packages as a user would. */
 class PackagesIT {
     /** Hazelcast, Ratis, the embedded server and the S3 client make up three quarters of this. */
-    private static final long LARGEST = 80_000_000;
+    private static final long MAX_ARCHIVE_BYTES = 80_000_000;
 
-    /** The agents' one is the tenth after the coordinator's. */
+    /** The number of cluster ports to reserve. The agents' port is ten above the coordinator's. */
     private static final int CLUSTER_PORTS = 11;
 
     @TempDir
@@ -34,9 +34,9 @@ class PackagesIT {
     private record Outcome(int code, String output) {}
 
     @Test
-    void theArchiveRunsAClusterWhereNothingElseIs() throws Exception {
-        Path archive = only("slotkeeper-[0-9]*.tar.gz");
-        assertThat(Files.size(archive)).isLessThan(LARGEST);
+    void theArchiveRunsAClusterWithoutOtherSoftware() throws Exception {
+        Path archive = findArtifact("slotkeeper-[0-9]*.tar.gz");
+        assertThat(Files.size(archive)).isLessThan(MAX_ARCHIVE_BYTES);
         assertThat(run("tar", "-xzf", archive.toString(), "-C", directory.toString())
                         .code())
                 .isZero();
@@ -58,12 +58,12 @@ class PackagesIT {
                 .as("the only place that is written to")
                 .isDirectoryContaining("glob:**redis-server*");
         assertThat(run("chmod", "-R", "u+w", home.toString()).code()).isZero();
-        String more = only("slotkeeper-kubernetes-*.tar.gz").toString();
+        String more = findArtifact("slotkeeper-kubernetes-*.tar.gz").toString();
         assertThat(run("tar", "-xzf", more, "-C", directory.toString()).code()).isZero();
         assertThat(run(program, "operator", "--help").output()).contains("--agent-image");
     }
 
-    /** With one shard; the first line that counts is READY. */
+    /** Runs a quickstart with one shard until it prints READY, and stops it. */
     private void quickstart(String program) throws Exception {
         int http = FreePorts.reserve();
         Process process = builder(List.of(
@@ -86,7 +86,7 @@ class PackagesIT {
                 line = out.readLine();
             }
             assertThat(line).as(String.join("\n", lines)).startsWith("READY http://127.0.0.1:" + http);
-            // Process.destroy() would close what is still to be read.
+            // Process.destroy() would close the output before it is fully read.
             process.toHandle().destroy();
             while (line != null) {
                 line = out.readLine();
@@ -105,7 +105,7 @@ class PackagesIT {
         Files.createDirectories(root.resolve("var/lib/dpkg/info"));
         Files.createDirectories(root.resolve("var/lib/dpkg/updates"));
         Files.createFile(root.resolve("var/lib/dpkg/status"));
-        String file = only("slotkeeper_*_all.deb").toString();
+        String file = findArtifact("slotkeeper_*_all.deb").toString();
         assertThat(dpkg(root, "-i", file).output()).contains("Setting up slotkeeper");
         assertThat(root.resolve("usr/bin/slotkeeper")).isSymbolicLink().exists();
         assertThat(root.resolve("lib/systemd/system/slotkeeper-agent@.service")).exists();
@@ -131,7 +131,7 @@ class PackagesIT {
         assertThat(data).exists();
     }
 
-    private Outcome dpkg(Path root, String... words) throws Exception {
+    private Outcome dpkg(Path root, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 "dpkg",
                 "--root=" + root,
@@ -140,13 +140,14 @@ class PackagesIT {
                 "--force-depends",
                 "--force-bad-path",
                 "--force-script-chrootless"));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         return run(command.toArray(String[]::new));
     }
 
     @Test
-    void nothingOfTheTestsIsShippedAndAllIsNamed() throws Exception {
-        Outcome listed = run("tar", "-tzf", only("slotkeeper-[0-9]*.tar.gz").toString());
+    void theArchiveHasNoTestLibrariesAndIncludesAnSbom() throws Exception {
+        Outcome listed =
+                run("tar", "-tzf", findArtifact("slotkeeper-[0-9]*.tar.gz").toString());
         assertThat(listed.output())
                 .contains("bin/slotkeeper", "share/man/man1/slotkeeper-coordinator-backup.1", "lib/jvm/agent.args")
                 .doesNotContain(
@@ -165,7 +166,7 @@ class PackagesIT {
         assertThat(listed.output()).contains("slotkeeper.cdx.json");
     }
 
-    private static Path only(String name) throws IOException {
+    private static Path findArtifact(String name) throws IOException {
         try (Stream<Path> files = Files.list(Path.of("target"))) {
             Set<Path> found = files.filter(file -> file.getFileName()
                             .toString()
@@ -188,7 +189,7 @@ class PackagesIT {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment()
                 .put("SLOTKEEPER_CACHE_DIR", directory.resolve("cache").toString());
-        // As where there is no redis-server.
+        // Use the embedded server, as on a machine without redis-server.
         builder.environment().put("SLOTKEEPER_JAVA_OPTS", "-Dslotkeeper.redis.binary=embedded");
         return builder;
     }

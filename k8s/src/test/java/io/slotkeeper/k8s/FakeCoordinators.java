@@ -18,30 +18,30 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Coordinators in memory: a map of shards, spare nodes, and operations that end when a test says so. Not thread-safe. */
+/** In-memory coordinators with a slot map, spare nodes, and operations that the test completes. Not thread-safe. */
 public final class FakeCoordinators implements CoordinatorApi {
     private final String cluster;
-    /** Agents by shard; the first is the primary. */
+    /** The agents of each shard. The first one is the primary's. */
     private final Map<String, List<String>> shards = new TreeMap<>();
 
     private final Map<String, Finding> findings = new TreeMap<>();
     private final Map<String, String> users = new TreeMap<>();
     private final Map<String, String> settings = new TreeMap<>();
-    private final List<String> settingsTold = new ArrayList<>();
+    private final List<String> settingRequests = new ArrayList<>();
     private final List<String> switchovers = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
-    private final Map<Long, Runnable> ends = new TreeMap<>();
+    private final Map<Long, Runnable> completions = new TreeMap<>();
     private Supplier<Collection<String>> registered = List::of;
     private final Set<String> silent = new HashSet<>();
     private final Set<String> drained = new HashSet<>();
-    private final List<String> undrainsAsked = new ArrayList<>();
+    private final List<String> undrainRequests = new ArrayList<>();
     private long keysOfSpares;
     private boolean reachable = true;
     private boolean formed = true;
     private Optional<String> refusal = Optional.empty();
     private Optional<String> earlierRelease = Optional.empty();
 
-    /** Formed, and all is well. */
+    /** Creates a formed, healthy cluster. */
     public FakeCoordinators(String cluster, int shards, int pods) {
         this.cluster = cluster;
         for (int i = 0; i < shards; i++) {
@@ -53,33 +53,33 @@ public final class FakeCoordinators implements CoordinatorApi {
         }
     }
 
-    /** Whether they answer. */
+    /** Sets whether the coordinators respond. */
     public void reachable(boolean answer) {
         reachable = answer;
     }
 
-    /** Whether the map has shards. */
+    /** Sets whether the slot map has shards. */
     public void formed(boolean yes) {
         formed = yes;
     }
 
-    /** Agents that have registered; those in no shard are spares. */
+    /** Sets the registered agents. Those in no shard are spares. */
     public void registered(Supplier<Collection<String>> agents) {
         registered = agents;
     }
 
-    /** An agent of a shard does not report. */
+    /** Makes an agent of a shard stop sending heartbeats. */
     public void silence(String agent) {
         silent.add(agent);
     }
 
-    /** The map is without a shard whose nodes hold its keys. */
+    /** Removes a shard from the slot map while its nodes keep their keys. */
     public void forget(String shard) {
         shards.remove(shard);
         keysOfSpares = 1;
     }
 
-    /** The shard has a diagnosis; an empty one: none. */
+    /** Sets the shard's finding, given as {@code CODE: text}. An empty string clears it. */
     public void finding(String shard, String text) {
         if (text.isEmpty()) {
             findings.remove(shard);
@@ -89,44 +89,44 @@ public final class FakeCoordinators implements CoordinatorApi {
         }
     }
 
-    /** Switchovers and operations are refused with this text; absent: not. */
+    /** Refuses all change requests with this text, or accepts them again if it is empty. */
     public void refuse(Optional<String> text) {
         refusal = text;
     }
 
-    /** The shards that handed over, in order. */
+    /** Returns the shards that were switched over, in order. */
     public List<String> switchovers() {
         return switchovers;
     }
 
-    /** All operations that were begun, as {@code kind shard nodes}. */
-    public List<String> begun() {
+    /** Returns all started operations, as {@code kind shard nodes}. */
+    public List<String> startedOperations() {
         return operations.stream().map(Operation::text).toList();
     }
 
-    /** The last operation gets another state; when it is done, what it is about has happened. */
-    public void last(String state, String code, String reason, Optional<Instant> endedAt) {
+    /** Sets the state of the last operation. The state {@code done} also applies the operation to the slot map. */
+    public void setLastOperationState(String state, String code, String reason, Optional<Instant> endedAt) {
         Operation before = operations.remove(operations.size() - 1);
         operations.add(new Operation(
                 before.id(), before.kind(), state, code, before.text(), reason, endedAt, before.progress()));
         if (state.equals("done")) {
-            ends.get(before.id()).run();
+            completions.get(before.id()).run();
         }
     }
 
-    /** The last operation is done, if it is under way. */
+    /** Completes the last operation if it is in progress. */
     public void finishAll(Optional<Instant> endedAt) {
         if (!operations.isEmpty() && operations.get(operations.size() - 1).isInProgress()) {
-            last("done", "DONE", "", endedAt);
+            setLastOperationState("done", "DONE", "", endedAt);
         }
     }
 
-    /** Pod of a primary. */
+    /** Returns the pod of a shard's primary. */
     public String primary(String shard) {
         return shards.get(shard).get(0);
     }
 
-    /** The shards with their pods, the primary first. */
+    /** Returns the pods of each shard, with the primary first. */
     public Map<String, List<String>> shards() {
         return shards;
     }
@@ -141,8 +141,8 @@ public final class FakeCoordinators implements CoordinatorApi {
         List<String> spares = new ArrayList<>(registered.get());
         if (formed) {
             shards.forEach((id, agents) -> {
-                List<Finding> said = findings.containsKey(id) ? List.of(findings.get(id)) : List.of();
-                views.add(new CoordinatorsView.Shard(id, "active", 16384 / shards.size(), said));
+                List<Finding> shardFindings = findings.containsKey(id) ? List.of(findings.get(id)) : List.of();
+                views.add(new CoordinatorsView.Shard(id, "active", 16384 / shards.size(), shardFindings));
                 agents.forEach(agent -> nodes.add(new CoordinatorsView.Node(
                         agent, Optional.of(id), agent.equals(primary(id)), !silent.contains(agent), true, 1)));
                 spares.removeAll(agents);
@@ -167,32 +167,32 @@ public final class FakeCoordinators implements CoordinatorApi {
 
     @Override
     public void switchover(String shard, String to) {
-        refuseIfTold("REPLICA_NOT_IN_SYNC");
+        refuseIfConfigured("REPLICA_NOT_IN_SYNC");
         switchovers.add(shard);
         shards.get(shard).remove(to);
         shards.get(shard).add(0, to);
     }
 
-    /** The agents whose nodes are not promoted; tests add to it. */
+    /** Returns the mutable set of drained agents. */
     public Set<String> drained() {
         return drained;
     }
 
-    /** The agents whose drains were to be undone, refused or not. */
-    public List<String> undrainsAsked() {
-        return undrainsAsked;
+    /** Returns the agents for which an undrain was requested, including refused requests. */
+    public List<String> undrainRequests() {
+        return undrainRequests;
     }
 
     @Override
     public void undrain(String agent) {
-        undrainsAsked.add(agent);
-        refuseIfTold("OUTCOME_UNKNOWN");
+        undrainRequests.add(agent);
+        refuseIfConfigured("OUTCOME_UNKNOWN");
         drained.remove(agent);
     }
 
     @Override
     public void startOperation(String kind, String shard, List<String> nodes, MigrationSpec migration) {
-        refuseIfTold("NOT_ENOUGH_MEMORY");
+        refuseIfConfigured("NOT_ENOUGH_MEMORY");
         long id = operations.size() + 1L;
         operations.add(new Operation(
                 id,
@@ -203,27 +203,30 @@ public final class FakeCoordinators implements CoordinatorApi {
                 "",
                 Optional.empty(),
                 new Progress(4096, 512)));
-        ends.put(id, () -> end(kind, shard, nodes));
+        completions.put(id, () -> complete(kind, shard, nodes));
     }
 
     @Override
     public void declareUser(String name, String rules) {
-        refuseIfTold("DECLARATION_REFUSED");
+        refuseIfConfigured("DECLARATION_REFUSED");
         users.put(name, rules);
     }
 
     @Override
     public void removeUser(String name) {
-        refuseIfTold("OUTCOME_UNKNOWN");
+        refuseIfConfigured("OUTCOME_UNKNOWN");
         users.remove(name);
     }
 
-    /** Declared ones with their rules. */
+    /** Returns the managed users and their rules. */
     public Map<String, String> users() {
         return users;
     }
 
-    /** They, or agents, are of an earlier release, and refuse declarations with this code; absent: they are not. */
+    /**
+     * Simulates coordinators or agents of an earlier release, which refuse managed settings with this code. An empty
+     * value ends the simulation.
+     */
     public void earlierRelease(Optional<String> code) {
         earlierRelease = code;
     }
@@ -232,34 +235,34 @@ public final class FakeCoordinators implements CoordinatorApi {
     public void declareSetting(String name, String value) {
         refuseDeclaration();
         settings.put(name, value);
-        settingsTold.add(name + "=" + value);
+        settingRequests.add(name + "=" + value);
     }
 
     @Override
     public void resetSetting(String name) {
         refuseDeclaration();
         settings.remove(name);
-        settingsTold.add(name + " reset");
+        settingRequests.add(name + " reset");
     }
 
     private void refuseDeclaration() {
-        refuseIfTold("DECLARATION_REFUSED");
+        refuseIfConfigured("DECLARATION_REFUSED");
         earlierRelease.ifPresent(code -> {
-            throw new CoordinatorsException(code, "an agent is of an earlier release", null);
+            throw new CoordinatorsException(code, "an agent runs an earlier release", null);
         });
     }
 
-    /** Declared ones with their values. */
+    /** Returns the managed settings and their values. */
     public Map<String, String> settings() {
         return settings;
     }
 
-    /** All that was asked for about settings, in order. */
-    public List<String> settingsTold() {
-        return settingsTold;
+    /** Returns all accepted requests to set or reset a setting, in order. */
+    public List<String> settingRequests() {
+        return settingRequests;
     }
 
-    private void end(String kind, String shard, List<String> nodes) {
+    private void complete(String kind, String shard, List<String> nodes) {
         switch (kind) {
             case "add-shard" -> shards.put("s" + (shards.size() + 1), new ArrayList<>(nodes));
             case "remove-shard" -> shards.remove(shard);
@@ -269,7 +272,7 @@ public final class FakeCoordinators implements CoordinatorApi {
         }
     }
 
-    private void refuseIfTold(String code) {
+    private void refuseIfConfigured(String code) {
         if (refusal.isPresent()) {
             throw new CoordinatorsException(code, refusal.get(), null);
         }

@@ -75,8 +75,8 @@ public final class BuildCdsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         QuickstartConsole console = new QuickstartConsole(Terminal.of(spec));
-        Optional<ForkedAgentLauncher> forkedAgent =
-                Optional.ofNullable(agentsArchive).map(file -> new ForkedAgentLauncher(launcher, file, FreePorts.reserve()));
+        Optional<ForkedAgentLauncher> forkedAgent = Optional.ofNullable(agentsArchive)
+                .map(file -> new ForkedAgentLauncher(launcher, file, FreePorts.reserve()));
         QuickstartCluster cluster = new QuickstartCluster(
                 settings(), forkedAgent.map(ProcessLauncher.class::cast).orElse(launcher), console);
         Thread shutdownHook = new Thread(cluster::close, "build-cds-close");
@@ -86,6 +86,9 @@ public final class BuildCdsCommand implements Callable<Integer> {
             new CdsWorkload(cluster.client()).run();
         } catch (RedisProcessException e) {
             throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
+        } catch (CommandFailure e) {
+            forkedAgent.flatMap(ForkedAgentLauncher::exitReport).ifPresent(console.terminal()::message);
+            throw e;
         } finally {
             cluster.close();
         }

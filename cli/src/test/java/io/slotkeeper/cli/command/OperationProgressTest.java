@@ -30,19 +30,20 @@ class OperationProgressTest {
     }
 
     @Test
-    void theBarGivesWayToTheFigures() {
+    void theBarShrinksToFitTheStats() {
         new OperationProgress(terminal, true, () -> 80).show(running("", 4096));
         assertThat(bar()).isEqualTo("[######......] 2048 of 4096 slots, about 207.0 s left, 1234567 of 12345678 keys");
     }
 
     @Test
-    void whatIsWaitedForStandsAboveTheBarOnceAndOnlyIfItLasts() {
+    void aLastingWaitReasonIsPrintedOnceAboveTheBar() {
         OperationProgress progress = new OperationProgress(terminal, true, () -> 80);
         progress.show(running("a moment", 4096));
         for (int i = 0; i < 10; i++) {
             progress.show(running("a5 has not finished its full sync", 4096));
         }
-        assertThat(err.toString().lines()).containsExactly("Operation 4 is waiting: a5 has not finished its full sync.");
+        assertThat(err.toString().lines())
+                .containsExactly("Operation 4 is waiting: a5 has not finished its full sync.");
         assertThat(out.toString()).doesNotContain("a5");
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RestCoordinatorsTest {
-    /** As {@code /openapi.yaml} describes it, shortened. */
+    /** A shortened status response in the format of {@code /openapi.yaml}. */
     private static final String STATUS = """
             {"id":"demo-coordinator-0","leader":"demo-coordinator-0","clusterId":"x","version":42,"ready":false,
              "phase":"degraded","text":"Shard s1 has lost a replica.",
@@ -38,10 +38,10 @@ class RestCoordinatorsTest {
 
     RestCoordinatorsTest() throws IOException {
         server = new RestServer();
-        coordinators = askedAfter(URI.create("http://127.0.0.1:9"));
+        coordinators = clientThatFirstTries(URI.create("http://127.0.0.1:9"));
     }
 
-    private CoordinatorApi askedAfter(URI other) {
+    private CoordinatorApi clientThatFirstTries(URI other) {
         Map<String, URI> addresses = new LinkedHashMap<>(Map.of("demo-coordinator-1", other));
         addresses.put("demo-coordinator-0", server.address());
         return new RestCoordinators(addresses, Optional.of("the-token"));
@@ -53,7 +53,7 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void readsTheStatusOfTheFirstThatAnswers() {
+    void readsTheStatusOfTheFirstCoordinatorThatResponds() {
         server.answer("GET /v1/status", 200, STATUS);
         server.answer("GET /v1/operations", 200, OPERATIONS);
         CoordinatorsView view = coordinators.view();
@@ -65,7 +65,8 @@ class RestCoordinatorsTest {
                 .containsExactly(new CoordinatorsView.Shard(
                         "s1", "active", 16384, List.of(new Finding("REPLICA_DOWN", "demo-shard-0-1 is down."))));
         assertThat(view.nodesOf("s1"))
-                .extracting(CoordinatorsView.Node::agent, CoordinatorsView.Node::primary, CoordinatorsView.Node::isHealthy)
+                .extracting(
+                        CoordinatorsView.Node::agent, CoordinatorsView.Node::primary, CoordinatorsView.Node::isHealthy)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple("demo-shard-0-0", true, true),
                         org.assertj.core.groups.Tuple.tuple("demo-shard-0-1", false, false));
@@ -87,14 +88,14 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void onlyTheLeaderItselfSaysThatItLeads() throws IOException {
+    void onlyTheLeadersOwnStatusProvesLeadership() throws IOException {
         server.answer("GET /v1/status", 200, STATUS);
         server.answer("GET /v1/operations", 200, OPERATIONS);
         try (RestServer follower = new RestServer()) {
             follower.answer("GET /v1/status", 200, """
                     {"id":"demo-coordinator-1","leader":"demo-coordinator-0","version":3}""");
             follower.answer("GET /v1/operations", 200, "{}");
-            CoordinatorApi group = askedAfter(follower.address());
+            CoordinatorApi group = clientThatFirstTries(follower.address());
             assertThat(group.view().version()).isEqualTo(42);
 
             server.close();
@@ -105,7 +106,7 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void aCoordinatorOfAnotherClusterIsNotBelieved() {
+    void aCoordinatorOfAnotherClusterIsRejected() {
         server.answer("GET /v1/status", 200, STATUS.replace("demo-", "other-"));
         server.answer("GET /v1/operations", 200, OPERATIONS);
 
@@ -124,15 +125,15 @@ class RestCoordinatorsTest {
         server.answer(
                 "POST /v1/shards/s1/switchover",
                 409,
-                RestServer.problem("REPLICA_NOT_IN_SYNC", "the replica has not finished its first copy"));
+                RestServer.problem("REPLICA_NOT_IN_SYNC", "the replica has not finished its initial sync"));
         assertThatThrownBy(() -> coordinators.switchover("s1"))
                 .isInstanceOfSatisfying(
                         CoordinatorsException.class, e -> assertThat(e.code()).isEqualTo("REPLICA_NOT_IN_SYNC"))
-                .hasMessageContaining("has not finished its first copy");
+                .hasMessageContaining("has not finished its initial sync");
     }
 
     @Test
-    void anOperationIsBegunWithWhatItIsAbout() {
+    void aRefusedOperationHasItsCode() {
         server.answer("POST /v1/operations", 409, RestServer.problem("NOT_ENOUGH_NODES", "a shard needs 2 nodes"));
         assertThatThrownBy(() -> coordinators.startOperation(
                         "add-shard", "", List.of("demo-shard-3-0"), new MigrationSpec(null, null, null)))
@@ -141,7 +142,7 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void coordinatorsOfTheFirstReleaseKnowNoDeclarations() {
+    void coordinatorsOfTheFirstReleaseDoNotSupportManagedSettings() {
         assertThatThrownBy(() -> coordinators.declareSetting("maxmemory", "1gb"))
                 .isInstanceOfSatisfying(
                         CoordinatorsException.class, e -> assertThat(e.code()).isEqualTo("UNKNOWN_PATH"));
@@ -151,7 +152,7 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void nobodyThereIsACodeToo() {
+    void unreachableCoordinatorsHaveTheirOwnCode() {
         server.close();
         assertThatThrownBy(coordinators::view)
                 .isInstanceOfSatisfying(CoordinatorsException.class, e -> assertThat(e.code())

@@ -31,15 +31,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds the checked-in manifests and chart against the code. Writes them with {@code -Dslotkeeper.docs.write=true}. */
+/**
+ * Compares the checked-in manifests and Helm chart with the code. {@code -Dslotkeeper.docs.write=true} regenerates
+ * them.
+ */
 class InstallFilesTest {
     private static final Path ROOT = Path.of("deploy");
     private static final CustomResources API = new CustomResources();
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
-    private static final Pattern PLACE = Pattern.compile("\\{\\{ (toJson )?\\.([A-Za-z.]+) }}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{ (toJson )?\\.([A-Za-z.]+) }}");
 
     @Test
-    void theFilesAreWhatTheCodeSays() throws IOException {
+    void theFilesMatchTheCode() throws IOException {
         for (Map.Entry<String, String> file : InstallFiles.all().entrySet()) {
             Path path = ROOT.resolve(file.getKey());
             if (Boolean.getBoolean("slotkeeper.docs.write")) {
@@ -55,12 +58,12 @@ class InstallFilesTest {
             assertThat(there.filter(Files::isRegularFile)
                             .map(path -> ROOT.relativize(path).toString())
                             .filter(path -> !path.startsWith("samples/")))
-                    .as("no file that nobody writes")
+                    .as("every file is generated")
                     .containsExactlyInAnyOrderElementsOf(InstallFiles.all().keySet());
         }
     }
 
-    /** Helm and kustomize themselves need not be installed: their steps for these files are few enough to repeat here. */
+    /** Emulates the few steps that Helm and kustomize perform on these files, so that neither has to be installed. */
     @Test
     void theChartAndTheManifestsAreTheSame() throws IOException {
         Map<String, JsonNode> plain = new TreeMap<>();
@@ -69,7 +72,7 @@ class InstallFilesTest {
         }
         JsonNode namespace = plain.remove("Namespace/" + InstallFiles.NAMESPACE);
         assertThat(namespace)
-                .as("Helm makes the namespace by --create-namespace")
+                .as("only the manifests have a Namespace; Helm uses --create-namespace")
                 .isNotNull();
         JsonNode values = YAML.readTree(file("helm/slotkeeper/values.yaml"));
         Map<String, JsonNode> chart = new TreeMap<>();
@@ -84,7 +87,7 @@ class InstallFilesTest {
     }
 
     @Test
-    void whoWorksWithANamespaceMayUseItsClusters() throws IOException {
+    void theViewAndEditRolesIncludeRedisClusters() throws IOException {
         JsonNode view = YAML.readTree(file("manifests/clusterrole-view.yaml"));
         JsonNode edit = YAML.readTree(file("manifests/clusterrole-edit.yaml"));
         assertThat(view.path("metadata")
@@ -101,7 +104,10 @@ class InstallFilesTest {
         assertThat(edit.at("/rules/0/verbs")).extracting(JsonNode::asText).contains("create", "delete");
     }
 
-    /** An image that is always pulled cannot be loaded into the machines; one that changes under its tag is never rolled out. */
+    /**
+     * An image that is always pulled cannot be preloaded on the Kubernetes nodes, and an image that changes under its
+     * tag is never rolled out.
+     */
     @Test
     void imagesAreThoseOfThisVersion() throws IOException {
         assertThat(Files.readString(Path.of("../pom.xml"))).contains("<version>" + Images.VERSION + "</version>");
@@ -117,19 +123,19 @@ class InstallFilesTest {
     }
 
     private static String helm(String template, JsonNode values) {
-        Matcher places = PLACE.matcher(template);
-        return places.replaceAll(place -> {
-            if (place.group(2).equals("Release.Namespace")) {
+        Matcher placeholders = PLACEHOLDER.matcher(template);
+        return placeholders.replaceAll(placeholder -> {
+            if (placeholder.group(2).equals("Release.Namespace")) {
                 return InstallFiles.NAMESPACE;
             }
-            JsonNode value =
-                    values.at("/" + place.group(2).substring("Values.".length()).replace('.', '/'));
-            return Matcher.quoteReplacement(place.group(1) == null ? value.asText() : value.toString());
+            JsonNode value = values.at(
+                    "/" + placeholder.group(2).substring("Values.".length()).replace('.', '/'));
+            return Matcher.quoteReplacement(placeholder.group(1) == null ? value.asText() : value.toString());
         });
     }
 
     private static void add(Map<String, JsonNode> resources, String yaml) throws IOException {
-        // The chart has lists that are empty until somebody fills them.
+        // The chart has lists that are empty unless the user sets values.
         JsonNode resource = YAML.readTree(yaml.replaceAll(" *[A-Za-z]+: \\[]\n", ""));
         resources.put(
                 resource.path("kind").asText() + "/"
@@ -137,7 +143,7 @@ class InstallFilesTest {
                 resource);
     }
 
-    /** A field that the types of Kubernetes do not have would be lost on the way through them. */
+    /** A field that the Kubernetes types lack would be lost in the round trip through them. */
     @Test
     void everyManifestHasOnlyFieldsThatKubernetesKnows() throws IOException {
         for (String path : InstallFiles.all().keySet()) {
@@ -220,21 +226,24 @@ class InstallFilesTest {
 
     @ParameterizedTest
     @CsvSource({"demo,true", "a,true", "demo-2,true", "2demo,false", "my.demo,false", "demo-,false"})
-    void onlyNamesThatServicesCanHaveAreTaken(String name, boolean good) throws IOException {
+    void onlyValidServiceNamesAreAccepted(String name, boolean good) throws IOException {
         JsonNode cluster = cluster("{}");
         ((ObjectNode) cluster.path("metadata")).put("name", name);
         assertThat(problems(Optional.empty(), cluster).toString())
                 .contains(good ? "[]" : "beginning with a letter, so that Services and pods can have its name");
         ((ObjectNode) cluster).putObject("status");
         assertThat(problems(Optional.empty(), cluster))
-                .as("an old one can still be changed")
+                .as("an existing cluster can still be changed")
                 .isEmpty();
     }
 
-    /** An object that is stored and cannot be read would stop the operator's watch, and so the work for all clusters. */
+    /**
+     * A stored object that cannot be parsed would stop the Kubernetes operator's watch, and with it the reconciliation
+     * of all clusters.
+     */
     @ParameterizedTest
     @MethodSource("oddValues")
-    void whatTheSchemaAcceptsCanBeRead(String pointer, JsonNode value) throws IOException {
+    void everyValueThatTheSchemaAcceptsCanBeParsed(String pointer, JsonNode value) throws IOException {
         JsonNode cluster = withDefaults(
                 cluster("{storage: {size: 1Gi}, maintenanceWindows: [{start: '00:00', minutes: 1}], redis: {resources:"
                         + " {limits: {memory: 1Gi}}}, placement: {tolerations: [{tolerationSeconds: 1}]}}"));
@@ -289,7 +298,7 @@ class InstallFilesTest {
                 "{}                      | {coordinators: {storageClassName: fast}} | $.spec.coordinators.storageClassName",
                 "{shards: 3}             | {shards: 500}               |"
             })
-    void theRulesRefuseWhatCannotBeChanged(String before, String after, String where) throws IOException {
+    void theRulesRefuseChangesToImmutableFields(String before, String after, String where) throws IOException {
         List<String> problems = problems(Optional.of(withDefaults(cluster(before))), cluster(after));
         if (where == null) {
             assertThat(problems).isEmpty();

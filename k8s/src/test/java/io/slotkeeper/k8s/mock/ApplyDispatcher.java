@@ -22,12 +22,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The mock API server in CRUD mode, with what it lacks: server-side apply, defaults and validation of a {@code RedisCluster},
- * and a record of all calls.
+ * Extends the mock API server's CRUD mode with server-side apply, defaults and validation for {@code RedisCluster}, and
+ * a record of all calls.
  *
- * <p>Apply as far as the operator uses it: fields of objects are merged, lists are replaced whole, fields that the same manager
- * applied before and now leaves out are removed, and what changes nothing gives no new resource version. There is one field
- * manager.
+ * <p>Apply is implemented as far as the Kubernetes operator uses it. Object fields are merged, and lists are replaced.
+ * Fields that the same manager applied before and now omits are removed. An apply that changes nothing keeps the
+ * resource version. There is one field manager.
  */
 class ApplyDispatcher extends KubernetesCrudDispatcher {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,19 +41,22 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     private volatile int failFrom;
     private volatile int writes;
 
-    /** What the schema of a custom resource or its rules do not allow. */
-    private static final class Invalid extends RuntimeException {
+    /** Thrown when a custom resource violates its schema or validation rules. */
+    private static final class InvalidResourceException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Invalid(String message) {
+        InvalidResourceException(String message) {
             super(message);
         }
     }
 
-    /** A call that is answered with a failure instead. */
+    /** A rule that makes matching calls fail. */
     record Refusal(String method, String pathPart, int status, String message) {}
 
-    /** From the n-th write on, counted from 1, everything fails; 0: nothing does. Returns the writes since the last call. */
+    /**
+     * Makes every call fail from the n-th write on, counted from 1; 0 disables this. Returns the number of writes since
+     * the last call of this method.
+     */
     int failFromWrite(int n) {
         int before = writes;
         failFrom = n;
@@ -76,8 +79,8 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     @Override
     public MockResponse dispatch(RecordedRequest request) {
         calls.add(Call.of(request));
-        if (isBeyondTheLastWrite(request)) {
-            // Not a failure of the server, which the client would try again.
+        if (countWriteAndCheckKilled(request)) {
+            // Use 401, because the client would retry a server error.
             return failure(401, "the operator was killed");
         }
         for (Refusal refusal : refusals) {
@@ -89,19 +92,19 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         if (request.getMethod().equals("GET")) {
             return super.dispatch(request);
         }
-        // One after the other: a patch reads what it changes.
+        // Serialize the writes, because a patch reads the object that it changes.
         synchronized (applied) {
             try {
                 return request.getPath().endsWith("/selfsubjectrulesreviews")
                         ? leasesAllowed()
                         : super.dispatch(request);
-            } catch (Invalid e) {
+            } catch (InvalidResourceException e) {
                 return failure(UNPROCESSABLE, e.getMessage());
             }
         }
     }
 
-    /** Everything that is stored comes by here. */
+    /** Validates custom resources. Every write to the store passes through this method. */
     @Override
     public void processEvent(
             String path, AttributeSet query, AttributeSet before, GenericKubernetesResource resource, String now) {
@@ -110,14 +113,14 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
             return;
         }
         Optional<JsonNode> old = Optional.ofNullable(before).map(map::get).map(ApplyDispatcher::parse);
-        JsonNode wanted = parse(now);
-        CUSTOM_RESOURCES.addDefaults(wanted);
-        List<String> problems = CUSTOM_RESOURCES.problems(old, wanted);
+        JsonNode desired = parse(now);
+        CUSTOM_RESOURCES.addDefaults(desired);
+        List<String> problems = CUSTOM_RESOURCES.problems(old, desired);
         if (!problems.isEmpty()) {
-            throw new Invalid("RedisCluster.slotkeeper.io \""
-                    + wanted.path("metadata").path("name").asText() + "\" is invalid: " + String.join(", ", problems));
+            throw new InvalidResourceException("RedisCluster.slotkeeper.io \""
+                    + desired.path("metadata").path("name").asText() + "\" is invalid: " + String.join(", ", problems));
         }
-        super.processEvent(path, query, before, null, wanted.toString());
+        super.processEvent(path, query, before, null, desired.toString());
     }
 
     private static JsonNode parse(String json) {
@@ -128,8 +131,11 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         }
     }
 
-    /** Calls come one after the other from the operator's thread. */
-    private boolean isBeyondTheLastWrite(RecordedRequest request) {
+    /**
+     * Counts a write, and returns whether the call must fail. Calls arrive one at a time from the Kubernetes operator's
+     * thread.
+     */
+    private boolean countWriteAndCheckKilled(RecordedRequest request) {
         boolean write = !request.getMethod().equals("GET");
         int before = writes;
         writes = before + (write ? 1 : 0);
@@ -146,7 +152,10 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         return new MockResponse().setResponseCode(code).setBody(status.toString());
     }
 
-    /** JOSDK asks whether it may take part in an election; every account may ask such things about itself. */
+    /**
+     * Grants the Lease permissions that JOSDK checks before leader election. Every account may query its own
+     * permissions.
+     */
     private static MockResponse leasesAllowed() {
         return new MockResponse().setResponseCode(201).setBody("""
                 {"kind":"SelfSubjectRulesReview","apiVersion":"authorization.k8s.io/v1","status":{"incomplete":false,
@@ -159,60 +168,63 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         String type = Optional.ofNullable(request.getHeader("Content-Type")).orElse("");
         String path = withoutQuery(request.getPath());
         if (type.startsWith("application/merge-patch")) {
-            MockResponse there = handleGet(path);
-            return there.code() == 200
+            MockResponse existing = handleGet(path);
+            return existing.code() == 200
                     ? handleUpdate(request(
                             HttpMethod.PUT,
                             path,
                             merge(
-                                    (ObjectNode) read(there),
+                                    (ObjectNode) read(existing),
                                     parse(request.getBody().readUtf8()))))
-                    : there;
+                    : existing;
         }
         if (!type.startsWith("application/apply-patch")) {
             return super.handlePatch(request);
         }
-        JsonNode wanted = Serialization.unmarshal(request.getBody().readUtf8(), JsonNode.class);
+        JsonNode desired = Serialization.unmarshal(request.getBody().readUtf8(), JsonNode.class);
         boolean status = path.endsWith(STATUS);
         String resource = status ? path.substring(0, path.length() - STATUS.length()) : path;
-        MockResponse there = handleGet(resource);
-        if (there.code() == 404) {
+        MockResponse existing = handleGet(resource);
+        if (existing.code() == 404) {
             calls.add(Call.creation(request, path));
-            MockResponse made =
-                    handleCreate(request(HttpMethod.POST, resource.substring(0, resource.lastIndexOf('/')), wanted));
-            applied.put(manager(path, read(made)), wanted);
-            return made;
+            MockResponse created =
+                    handleCreate(request(HttpMethod.POST, resource.substring(0, resource.lastIndexOf('/')), desired));
+            applied.put(manager(path, read(created)), desired);
+            return created;
         }
-        JsonNode live = read(there);
+        JsonNode live = read(existing);
         String manager = manager(path, live);
-        JsonNode uid = wanted.path("metadata").path("uid");
+        JsonNode uid = desired.path("metadata").path("uid");
         if (uid.isTextual() && !uid.equals(live.path("metadata").path("uid"))) {
             return new MockResponse().setResponseCode(409).setBody("{}");
         }
         JsonNode patch = status
-                ? JSON.createObjectNode().set("status", wanted.path("status").deepCopy())
-                : wanted.deepCopy();
-        addRemovals((ObjectNode) patch, applied.getOrDefault(manager, JSON.createObjectNode()), wanted);
-        applied.put(manager, wanted);
+                ? JSON.createObjectNode().set("status", desired.path("status").deepCopy())
+                : desired.deepCopy();
+        addRemovals((ObjectNode) patch, applied.getOrDefault(manager, JSON.createObjectNode()), desired);
+        applied.put(manager, desired);
         if (changesNothing(live, patch)) {
             return new MockResponse().setResponseCode(200).setBody(live.toString());
         }
         return handleUpdate(request(HttpMethod.PUT, path, merge((ObjectNode) live, patch)));
     }
 
-    /** Who comes back with the same name has not been applied yet. */
+    /**
+     * Returns the key for the applied fields. The key includes the UID, so a recreated object starts with no applied
+     * fields.
+     */
     private static String manager(String path, JsonNode resource) {
         return path + " of " + resource.path("metadata").path("uid").asText();
     }
 
-    /** As RFC 7386 says; the mock's own merge patch appends to lists. */
+    /** Merges as specified in RFC 7386. The mock's own merge patch appends to lists. */
     private static JsonNode merge(ObjectNode live, JsonNode patch) {
         patch.properties().forEach(field -> {
-            JsonNode there = live.path(field.getKey());
+            JsonNode existing = live.path(field.getKey());
             if (field.getValue().isNull()) {
                 live.remove(field.getKey());
             } else if (field.getValue().isObject()) {
-                merge(there.isObject() ? (ObjectNode) there : live.putObject(field.getKey()), field.getValue());
+                merge(existing.isObject() ? (ObjectNode) existing : live.putObject(field.getKey()), field.getValue());
             } else {
                 live.set(field.getKey(), field.getValue());
             }
@@ -226,7 +238,7 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         return new RecordedRequest("HTTP/1.1", method, path, headers, new Buffer().writeUtf8(body.toString()));
     }
 
-    /** What was applied before and is left out now becomes {@code null}: to be removed. */
+    /** Sets fields that were applied before and are now omitted to {@code null}, which removes them. */
     private static void addRemovals(ObjectNode patch, JsonNode before, JsonNode now) {
         List<String> names = new ArrayList<>();
         before.fieldNames().forEachRemaining(names::add);
@@ -243,11 +255,11 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
         return patch.properties().stream().allMatch(field -> isSame(live.path(field.getKey()), field.getValue()));
     }
 
-    private static boolean isSame(JsonNode there, JsonNode wanted) {
-        if (wanted.isObject() && there.isObject()) {
-            return changesNothing(there, wanted);
+    private static boolean isSame(JsonNode existing, JsonNode desired) {
+        if (desired.isObject() && existing.isObject()) {
+            return changesNothing(existing, desired);
         }
-        return wanted.isNull() ? there.isMissingNode() : there.equals(wanted);
+        return desired.isNull() ? existing.isMissingNode() : existing.equals(desired);
     }
 
     private static JsonNode read(MockResponse response) {

@@ -11,15 +11,15 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The operator's copy of a cluster may be older than what it wrote itself. */
-class StaleCacheTest extends LooksAtACluster {
+/** The Kubernetes operator's cached copy of a cluster may be older than its own last write. */
+class StaleCacheTest extends ReconcilerFixture {
     @Test
     void theStepsOfARollingUpdateAreNotForgotten() {
-        user("{}");
+        applySpec("{}");
         settle();
-        user("redis: {image: 'redis:8'}");
+        applySpec("redis: {image: 'redis:8'}");
         RedisCluster before = cluster();
-        look();
+        reconcileOnce();
         assertThat(cluster().getStatus().update()).extracting("pod").containsExactly("demo-shard-0-1");
 
         reconcile(before);
@@ -27,8 +27,8 @@ class StaleCacheTest extends LooksAtACluster {
     }
 
     @Test
-    void aClusterThatIsGoneIsNotMadeAgain() {
-        user("{}");
+    void aDeletedClusterIsNotRecreated() {
+        applySpec("{}");
         RedisCluster before = cluster();
         api.client().resource(before).delete();
         reconcile(before);
@@ -45,7 +45,7 @@ class StaleCacheTest extends LooksAtACluster {
                 .reconcile(cached, context(cached));
     }
 
-    /** What the reconciler uses of JOSDK's context. */
+    /** Returns a stub with the parts of JOSDK's context that the reconciler uses. */
     @SuppressWarnings("unchecked") // The proxy of a generic interface has no type argument.
     private Context<RedisCluster> context(RedisCluster cluster) {
         return (Context<RedisCluster>) Proxy.newProxyInstance(

@@ -8,8 +8,8 @@ import io.slotkeeper.k8s.Clusters;
 import io.slotkeeper.k8s.FakeCoordinators;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.render.Images;
-import io.slotkeeper.k8s.render.Rendering;
 import io.slotkeeper.k8s.render.RenderRequest;
+import io.slotkeeper.k8s.render.Rendering;
 import io.slotkeeper.k8s.roll.RollPlan;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The status while pods are outdated. */
+/** Tests the status while pods are outdated. */
 class StatusReportTest {
     private final RedisCluster cluster = Clusters.named("demo");
     private final FakeCoordinators coordinators = new FakeCoordinators("demo", 3, 2);
@@ -26,7 +26,7 @@ class StatusReportTest {
 
     @ParameterizedTest
     @CsvSource({", AsExpected", "OutsideMaintenanceWindow, ShardsNotWell", "StepTimedOut, ShardsNotWell"})
-    void aDiagnosisIsExpectedOnlyWhileTheRollGoesOn(RollPlan.Reason blocked, String degraded) {
+    void aFindingIsToleratedOnlyWhileTheUpdateProgresses(RollPlan.Reason blocked, String degraded) {
         coordinators.finding("s1", "REPLICA_DOWN: demo-shard-0-1 is down.");
         report.rolling(new RollPlan(
                 List.of(), List.of(), Optional.ofNullable(blocked).map(reason -> new RollPlan.Blocked(reason, "")), 5));
@@ -36,7 +36,7 @@ class StatusReportTest {
     }
 
     @Test
-    void aRollSaysWhyPodsAreMissing() {
+    void aRollingUpdateReportsWhyPodsAreMissing() {
         List<StatefulSet> sets = Rendering.of(RenderRequest.ofSpec(cluster, Images.ofRelease("1.2.3"), "")).stream()
                 .filter(StatefulSet.class::isInstance)
                 .map(StatefulSet.class::cast)

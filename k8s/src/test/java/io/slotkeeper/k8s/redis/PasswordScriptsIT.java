@@ -26,11 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The scripts of a Redis pod with a real server, while its Secret changes. The pod has a loopback address of its own. */
+/**
+ * Runs the scripts of a Redis pod with a real server while its Secret changes. The pod has its own loopback address.
+ */
 class PasswordScriptsIT {
     private static final String ADDRESS = "127.77.0.1";
 
-    /** Answers the probe of the start script as Redis 8 does. */
+    /** A stand-in that responds to the start script's probe like Redis 8. */
     private static final String REDIS_8 = """
             #!/bin/sh
             if [ "$1" = - ]; then cat >/dev/null; echo "# Configured to not listen anywhere, exiting."; exit 1; fi
@@ -38,7 +40,7 @@ class PasswordScriptsIT {
 
     private String path = System.getenv("PATH");
 
-    /** Others may use the port of 127.0.0.1. */
+    /** The pod's second bind address. Empty by default, because another process may use the port on 127.0.0.1. */
     private String local = "";
 
     @TempDir
@@ -48,8 +50,8 @@ class PasswordScriptsIT {
     private final List<Process> started = new ArrayList<>();
 
     @BeforeEach
-    void aPod() throws IOException {
-        assumeTrue(isInstalled("redis-server") && isInstalled("redis-cli"), "there is no redis-server on the PATH");
+    void createPod() throws IOException {
+        assumeTrue(isInstalled("redis-server") && isInstalled("redis-cli"), "requires redis-server on the PATH");
         assumeTrue(isFree(), "port 6379 of " + ADDRESS + " cannot be used");
         for (String directory : List.of("conf", "run", "data", "auth")) {
             Files.createDirectory(pod.resolve(directory));
@@ -84,8 +86,7 @@ class PasswordScriptsIT {
         Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
         assertThat(logins.readMasterauth(ADDRESS, "first \"one\"", Optional.empty()))
                 .contains("first \"one\"");
-        assertThat(logins.readMasterauth(ADDRESS, "second", Optional.empty()))
-                .contains("first \"one\"");
+        assertThat(logins.readMasterauth(ADDRESS, "second", Optional.empty())).contains("first \"one\"");
         assertThat(logins.readMasterauth(ADDRESS, "third", Optional.empty())).isEmpty();
 
         secret("third", "");
@@ -96,9 +97,9 @@ class PasswordScriptsIT {
         assertThat(logins.readMasterauth(ADDRESS, "third", Optional.empty())).isEmpty();
     }
 
-    /** As {@code kubectl port-forward} and {@code kubectl exec} do. */
+    /** Both {@code kubectl port-forward} and {@code kubectl exec} connect through the pod's loopback address. */
     @Test
-    void aServerAnswersItsOwnPodToo() throws Exception {
+    void aServerAlsoListensOnTheLoopbackAddress() throws Exception {
         local = "127.77.0.2";
         secret("one", "");
         run("start.sh");
@@ -113,8 +114,8 @@ class PasswordScriptsIT {
         run("start.sh");
         Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
 
-        assertThat(ask("SET", "key", "1")).contains("NOREPLICAS");
-        assertThat(ask("CONFIG", "GET", "repl-diskless-sync-delay")).contains("999999999");
+        assertThat(redisCli("SET", "key", "1")).contains("NOREPLICAS");
+        assertThat(redisCli("CONFIG", "GET", "repl-diskless-sync-delay")).contains("999999999");
     }
 
     @ParameterizedTest
@@ -135,10 +136,10 @@ class PasswordScriptsIT {
                 .containsExactly("vset-force-single-threaded-execution " + expected);
     }
 
-    private static String ask(String... command) throws IOException {
-        List<String> words = new ArrayList<>(List.of("redis-cli", "-h", ADDRESS));
-        words.addAll(List.of(command));
-        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+    private static String redisCli(String... command) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("redis-cli", "-h", ADDRESS));
+        arguments.addAll(List.of(command));
+        ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
         builder.environment().put("REDISCLI_AUTH", "one");
         return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }

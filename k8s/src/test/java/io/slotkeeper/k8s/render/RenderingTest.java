@@ -47,7 +47,7 @@ class RenderingTest {
     }
 
     @Test
-    void extrasComeOnlyWhenAskedFor() {
+    void optionalResourcesAreRenderedOnlyOnRequest() {
         RedisCluster cluster = Clusters.of("demo", """
                 monitoring: {serviceMonitor: true, dashboard: true}
                 network: {policies: false}
@@ -96,7 +96,7 @@ class RenderingTest {
     }
 
     @Test
-    void backupsAreMadeByTheCommandOfPlainHosts() {
+    void backupJobsRunTheStandardBackupCommand() {
         CronJob job = ofType(Clusters.of("demo", """
                         backup: {schedule: '15 2 * * *', volumeClaim: backups, throttle: 50M}
                         auth: {secretName: pw}
@@ -119,7 +119,7 @@ class RenderingTest {
                         .getTemplate()
                         .getMetadata()
                         .getLabels())
-                .as("no part of a Service, a budget or a shard")
+                .as("the pod is not selected by a Service, a disruption budget or a shard")
                 .containsEntry(ResourceNames.COMPONENT, "backup");
     }
 
@@ -143,7 +143,7 @@ class RenderingTest {
         });
     }
 
-    /** The rules of the "restricted" Pod Security Standard, and a root file system that nobody writes to. */
+    /** Checks the "restricted" Pod Security Standard, and a read-only root file system. */
     @Test
     void podsMeetTheRestrictedStandard() {
         RedisCluster cluster = Clusters.of("demo", "auth: {secretName: pw}\nstorage: {size: 1Gi}");
@@ -168,7 +168,7 @@ class RenderingTest {
     }
 
     @Test
-    void imagesOfSlotkeeperNeedNoRegistryOnceTheyAreThere() {
+    void slotkeeperImagesArePulledOnlyIfNotPresent() {
         assertThat(pods(Clusters.named("demo")))
                 .flatExtracting(RenderingTest::containers)
                 .filteredOn(container -> !container.getName().equals("redis"))
@@ -178,19 +178,21 @@ class RenderingTest {
     }
 
     @Test
-    void allPodsPullTheirImagesByTheSecretsOfTheSpec() {
+    void allPodsUseTheImagePullSecrets() {
         assertThat(pods(Clusters.of("demo", "imagePullSecrets: [{name: registry}]")))
                 .allSatisfy(pod ->
                         assertThat(pod.getImagePullSecrets()).extracting("name").containsExactly("registry"));
     }
 
     @Test
-    void aPodHandsOverBeforeItEnds() {
+    void aPodIsDrainedBeforeItTerminates() {
         StatefulSet set = shard(Clusters.named("demo"), 0);
         PodSpec pod = set.getSpec().getTemplate().getSpec();
         Container agent = pod.getInitContainers().get(0);
         assertThat(pod.getShareProcessNamespace()).isTrue();
-        assertThat(agent.getRestartPolicy()).as("a sidecar: ends after redis").isEqualTo("Always");
+        assertThat(agent.getRestartPolicy())
+                .as("the agent is a sidecar, which stops after redis")
+                .isEqualTo("Always");
         assertThat(agent.getResources().getLimits().get("memory"))
                 .as("enough for the agent and its hook")
                 .isEqualTo(new Quantity("384Mi"));
@@ -199,7 +201,7 @@ class RenderingTest {
                 .contains("--timeout=20s", "--then-create=/run/slotkeeper/left");
         Container redis = pod.getContainers().get(0);
         assertThat(redis.getResources().getRequests())
-                .as("without one it would starve beside its agent")
+                .as("without a CPU request, the agent would starve redis")
                 .containsEntry("cpu", new Quantity("250m"));
         assertThat(redis.getLifecycle().getPreStop().getExec().getCommand())
                 .containsExactly("sh", "/etc/slotkeeper/redis/leave.sh");
@@ -208,7 +210,7 @@ class RenderingTest {
     }
 
     @Test
-    void oneBudgetForEachShardLetsOnePodGo() {
+    void eachShardHasABudgetOfOneUnavailablePod() {
         List<PodDisruptionBudget> budgets = ofType(Clusters.named("demo"), PodDisruptionBudget.class);
         assertThat(budgets)
                 .map(budget -> budget.getSpec().getMaxUnavailable().getIntVal())
@@ -219,7 +221,7 @@ class RenderingTest {
     }
 
     @Test
-    void othersReachRedisRestAndMetricsOnly() {
+    void otherPodsReachOnlyRedisRestAndMetrics() {
         List<NetworkPolicy> policies =
                 ofType(Clusters.of("demo", "coordinators: {bridgePort: 7100}"), NetworkPolicy.class);
         assertThat(policies)
@@ -251,9 +253,12 @@ class RenderingTest {
                 .doesNotContain("secretKeyRef");
     }
 
-    /** By environment variables, which coordinators and agents of the first release pass over. */
+    /**
+     * The topology port is configured with environment variables, which coordinators and agents of the first release
+     * ignore.
+     */
     @Test
-    void theTopologyPortIsGuardedAsTheNodesAre() {
+    void theTopologyPortIsSecuredLikeTheNodes() {
         assertThat(Serialization.asYaml(render(Clusters.named("demo"))))
                 .containsPattern("SLOTKEEPER_TOPOLOGY_PASSWORDS\"\\s+value: \"none\"")
                 .doesNotContain("SLOTKEEPER_OUTSIDE", "--topology", "--outside");
@@ -273,7 +278,7 @@ class RenderingTest {
     }
 
     @Test
-    void withTlsNothingSpeaksInTheClear() {
+    void tlsDisablesAllPlaintextRedisTraffic() {
         String yaml = Serialization.asYaml(render(Clusters.of("demo", "tls: {secretName: certs}")));
         assertThat(yaml)
                 .contains("secretName: \"certs\"", "--redis-tls", "--redis-ca-file=/etc/slotkeeper/tls/ca.crt")
@@ -282,7 +287,7 @@ class RenderingTest {
     }
 
     @Test
-    void podsAreReplacedForWhatTheyAreMadeOfAndForNothingElse() {
+    void onlyChangesToThePodTemplateReplacePods() {
         String before = template(spec -> {});
         assertThat(template(spec -> spec.append("replicasPerShard: 2\n"))).isEqualTo(before);
         assertThat(template(spec -> spec.append("shards: 5\n"))).isEqualTo(before);
@@ -297,7 +302,10 @@ class RenderingTest {
                 .isNotEqualTo(before);
     }
 
-    /** Another fingerprint replaces all pods when only the operator is upgraded. Change these only on purpose, with a changelog entry. */
+    /**
+     * A changed fingerprint replaces all pods when only the Kubernetes operator is upgraded. Change these values only
+     * on purpose, with a changelog entry.
+     */
     @Test
     void podFingerprintsAreStable() {
         String images = "agent: {image: 'agent:1'}\nredis: {image: 'redis:7.2'";

@@ -16,10 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RollPlannerTest {
     private static final Instant NOW = Instant.parse("2026-11-25T10:00:00Z");
 
-    /** A letter for each pod: {@code o} outdated, {@code n} new, {@code s} new and not ready, {@code e} outdated and ending. */
+    /**
+     * Each letter is a pod: {@code o} outdated, {@code n} new, {@code s} new and not ready, {@code e} outdated and
+     * terminating.
+     */
     @ParameterizedTest
     @CsvSource({
-        // first shard, second, seconds since demo-shard-0-1 was replaced, reason, whom it names
+        // first shard, second shard, seconds since demo-shard-0-1 was replaced, reason, subject of the message
         "ns, nn, 601, StepTimedOut, demo-shard-0-1",
         "ns, nn, 599, ,",
         "ns, oo, 599, ,",
@@ -29,7 +32,7 @@ class RollPlannerTest {
         "o,  oo,    , ShardNotSafe, demo-shard-0",
         "ns, nn,    , ,"
     })
-    void aRollThatStandsSaysWhyUnlessAReplacedPodStillHasTime(
+    void aStalledUpdateReportsAReasonUnlessAStepIsWithinItsTimeout(
             String first, String second, Integer seconds, RollPlan.Reason reason, String named) {
         List<UpdateStep> steps = seconds == null
                 ? List.of()
@@ -42,7 +45,7 @@ class RollPlannerTest {
 
         assertThat(roll.actions()).isEmpty();
         assertThat(roll.blocked().map(RollPlan.Blocked::reason)).isEqualTo(Optional.ofNullable(reason));
-        roll.blocked().ifPresent(why -> assertThat(why.text()).startsWith(named + " "));
+        roll.blocked().ifPresent(block -> assertThat(block.text()).startsWith(named + " "));
     }
 
     private static ShardPods set(String name, String letters) {

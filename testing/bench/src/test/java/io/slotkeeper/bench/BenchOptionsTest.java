@@ -16,7 +16,7 @@ class BenchOptionsTest {
             new CommandLine(new BenchCommands().commands().get(0));
 
     @Test
-    void failoverDefaultsAreThoseOfTheDocs() {
+    void failoverDefaultsMatchTheDocs() {
         FailoverBenchCommand command = parse("failover");
         assertThat(command.kills).isEqualTo(20);
         assertThat(command.nativeTimeouts).containsExactly(1000, 15_000);
@@ -66,10 +66,10 @@ class BenchOptionsTest {
         "faults,--faults=flood,use crash",
         "faults,--variants=mongo,use slotkeeper",
         "faults,--rounds=0,use 1 to 1000",
-        "clients,--clients=telnet,use some of jedis",
+        "clients,--clients=telnet,choose from jedis",
         "clients,--clients=ioredis,To add: --node-modules DIR",
         "clients,--node-modules=missing,run npm install",
-        "clients,--redisson=missing.jar,give it the jars",
+        "clients,--redisson=missing.jar,pass the jars",
         "soak,--for=0,use 1s or more",
         "soak,--burners=0,use 1 to 256"
     })
@@ -81,7 +81,7 @@ class BenchOptionsTest {
     }
 
     @Test
-    void withoutAMeasurementTheyAreListed() {
+    void benchmarksAreListedIfNoneIsGiven() {
         StringWriter err = new StringWriter();
         bench.setErr(new PrintWriter(err));
         assertThat(bench.execute()).isEqualTo(2);

@@ -7,14 +7,14 @@ import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** What {@code bench simulate} prints, and how it ends. */
+/** Tests the output and the exit code of {@code bench simulate}. */
 class SimulateCommandTest {
     private final StringWriter out = new StringWriter();
     private final CommandLine bench =
             new CommandLine(new BenchCommands().commands().get(0));
 
     @Test
-    void seedsThatViolateNothingEndWell() {
+    void seedsWithoutViolationsExitWithZero() {
         assertThat(run("--seeds", "20", "--threads", "2")).isZero();
         assertThat(out.toString()).contains("SEEDS", "20", "no invariant was violated");
     }
@@ -30,7 +30,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    void aMistakeIsFoundAndExplained() {
+    void anInjectedFlawIsFoundAndExplained() {
         assertThat(run("--flaw", "LEASE_NOT_WAITED_FOR", "--seeds", "2000", "--threads", "1"))
                 .isZero();
         assertThat(out.toString())

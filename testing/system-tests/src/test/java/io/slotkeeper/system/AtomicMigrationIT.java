@@ -17,20 +17,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Servers move whole slots by themselves ({@code --migrate-atomic}), whatever dies meanwhile. Needs a server that can, Valkey 9 or Redis 8.4:
- * name its binary by {@code -Dslotkeeper.redis.binary}.
+ * Tests the servers' atomic slot migration ({@code --migrate-atomic}) while processes are killed. Requires Valkey 9 or
+ * Redis 8.4; select the binary with {@code -Dslotkeeper.redis.binary}.
  */
 class AtomicMigrationIT {
     private static final int KEYS_PER_SLOT = 100;
-    /** A move of so many keys is over by then, mostly. */
-    private static final int LASTS_MILLIS = 900;
+    /** The usual upper bound for the duration of this migration. */
+    private static final int DURATION_MILLIS = 900;
 
     private static SystemCluster cluster;
 
     @BeforeAll
     static void start() {
-        assumeTrue(
-                RedisBinary.find().hasAtomicMigration(), "this server cannot move slots by itself; Valkey 9 and Redis 8.4 can");
+        assumeTrue(RedisBinary.find().hasAtomicMigration(), "requires atomic slot migration (Valkey 9 or Redis 8.4)");
         cluster = SystemCluster.start(SystemOptions.of("atomic", 3, 1).withCoordinatorFlags("--migrate-atomic"));
     }
 
@@ -43,7 +42,7 @@ class AtomicMigrationIT {
 
     @ParameterizedTest
     @MethodSource("io.slotkeeper.system.MigrationIT#deaths")
-    void noKeyIsLostByADeathInTheMiddle(Victim victim) {
+    void noKeyIsLostWhenAProcessIsKilledDuringTheMigration(Victim victim) {
         long seed = System.nanoTime();
         Pair pair = MigrationIT.pair(cluster);
         MigrationIT.empty(cluster, pair.from());
@@ -52,7 +51,7 @@ class AtomicMigrationIT {
                         new CheckingClient(cluster.addresses(), Login.NONE).start(2, MigrationIT.slots(), 300, seed)) {
             Await.until(SystemCluster.SOON, client::toString, () -> client.answers() > 200);
             long id = MigrationIT.move(cluster, pair.to(), 0);
-            int millis = new Random(seed).nextInt(LASTS_MILLIS);
+            int millis = new Random(seed).nextInt(DURATION_MILLIS);
             long moment = System.nanoTime() + millis * 1_000_000L;
             Await.until(SystemCluster.SOON, () -> "", () -> System.nanoTime() - moment >= 0);
             victim.kill(cluster, pair);
@@ -68,7 +67,7 @@ class AtomicMigrationIT {
             assertThat(client.unexpected()).as(client.toString()).isEmpty();
             assertThat(data.differences()).isEmpty();
             assertThat(StrayKeys.count(cluster.addresses())).isZero();
-            MigrationIT.assertClosed(cluster);
+            MigrationIT.assertNoOpenSlots(cluster);
         }
         Await.asserted(SystemCluster.SOON, () -> ClusterChecks.assertServes(cluster, 3, 1));
     }

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
-/** Everything of a cluster is saved while it works, and restored into one of another shape. */
+/** Backs up a cluster under load, and restores it into a cluster with a different number of shards. */
 @OnSharedCluster
 class BackupIT {
     private static final String LIBRARY =
             "#!lua name=backed_up\nredis.register_function{function_name='answer', callback=function() return 42 end,"
                     + " flags={'no-writes'}}";
-    /** More than what is on its way between two sockets. */
+    /** The number of 1 MiB keys. Together they exceed the socket buffers of a connection. */
     private static final int BIG_KEYS = 24;
 
     @TempDir
@@ -50,7 +50,7 @@ class BackupIT {
         try (SlotData data = new SlotData(cluster.addresses()).fill("saved", slots(), 4, 1)) {
             int bigSlot = 100;
             fill(cluster, bigSlot);
-            whereFunctionsRun(cluster, probe -> probe.command("FUNCTION", "LOAD", "REPLACE", LIBRARY));
+            atPrimariesWithFunctions(cluster, probe -> probe.command("FUNCTION", "LOAD", "REPLACE", LIBRARY));
             assertThat(cluster.cli("settings", "set", "slowlog-max-len", "77").code())
                     .isZero();
             try (WriteLoad load = cluster.load(2)) {
@@ -59,28 +59,28 @@ class BackupIT {
                         CompletableFuture.supplyAsync(() -> cluster.cli("backup", "--to=" + backup, "--throttle=6M"));
                 Await.until(
                         SystemCluster.SOON,
-                        () -> "a dump on its way",
+                        () -> "an RDB transfer in progress",
                         () -> saving.isDone()
                                 || (Files.exists(backup.resolve("s1.rdb"))
                                         && Files.size(backup.resolve("s1.rdb")) > 1_000_000));
                 killWithItsChild(cluster.server(cluster.replicas("s1").get(0)));
                 CommandResult saved = saving.join();
                 assertThat(saved.code()).as(saved.toString()).isZero();
-                assertThat(saved.err()).contains("Shard s1 begins again", "Saved 3 shards");
+                assertThat(saved.err()).contains("Restarting the backup of shard s1", "Saved 3 shards");
             }
             assertThat(Files.readString(backup.resolve("manifest.json"))).contains("\"primary\"", "\"replica\"");
             assertThat(cluster.cli("backup", "--to=" + backup).err()).contains("holds a backup already");
 
             try (SystemCluster other =
                     SystemCluster.start(SystemOptions.of("restored", 2, 0).inOneJvm())) {
-                refuseWhatCannotBeUsed(other, backup);
+                assertUnusableBackupsAreRefused(other, backup);
                 CommandResult restored = other.cli("restore", backup.toString());
                 assertThat(restored.code()).as(restored.toString()).isZero();
                 assertThat(other.cli("settings", "list").out()).contains("slowlog-max-len 77");
                 assertThat(data.differencesAt(other.addresses())).isEmpty();
-                whereFunctionsRun(other, probe -> assertThat(probe.command("FCALL", "answer", "0"))
+                atPrimariesWithFunctions(other, probe -> assertThat(probe.command("FCALL", "answer", "0"))
                         .isEqualTo(42L));
-                goOnWithChosenKeys(other, backup, data, bigSlot);
+                restoreSelectedKeys(other, backup, data, bigSlot);
             }
         } finally {
             cluster.cli("settings", "reset", "slowlog-max-len");
@@ -99,20 +99,21 @@ class BackupIT {
         }
     }
 
-    private static void refuseWhatCannotBeUsed(SystemCluster other, Path backup) throws IOException {
-        Path dump = backup.resolve("s2.rdb");
-        byte[] whole = Files.readAllBytes(dump);
+    private static void assertUnusableBackupsAreRefused(SystemCluster other, Path backup) throws IOException {
+        Path rdb = backup.resolve("s2.rdb");
+        byte[] whole = Files.readAllBytes(rdb);
         byte[] damaged = whole.clone();
         damaged[damaged.length / 2]++;
-        Files.write(dump, damaged);
+        Files.write(rdb, damaged);
         assertThat(other.cli("restore", backup.toString()).err())
                 .contains("Nothing was restored: the RDB s2 cannot be used");
-        Files.write(dump, whole);
+        Files.write(rdb, whole);
 
         String small = other.primary("s1");
         try (RedisProbe probe = other.probe(small)) {
             probe.command("CONFIG", "SET", "maxmemory", "10000000");
-            assertThat(other.cli("restore", backup.toString()).err()).contains("Nothing was restored: shard s1 gets");
+            assertThat(other.cli("restore", backup.toString()).err())
+                    .contains("Nothing was restored: shard s1 would receive");
             probe.command("CONFIG", "SET", "maxmemory", "0");
             assertThat(probe.dbSize()).isZero();
         }
@@ -122,7 +123,7 @@ class BackupIT {
         Files.move(away, manifest);
     }
 
-    private static void goOnWithChosenKeys(SystemCluster other, Path backup, SlotData data, int slot) {
+    private static void restoreSelectedKeys(SystemCluster other, Path backup, SlotData data, int slot) {
         assertThat(other.cli("restore", backup.toString()).err()).contains("the cluster holds", "--match '*'");
         String key = "{" + HashTags.forSlot(slot) + "}big0";
         try (RedisProbe probe = other.probe(other.primary("s1"))) {
@@ -136,11 +137,11 @@ class BackupIT {
     }
 
     private static void clear(SystemCluster cluster) {
-        whereFunctionsRun(cluster, probe -> probe.command("FUNCTION", "DELETE", "backed_up"));
+        atPrimariesWithFunctions(cluster, probe -> probe.command("FUNCTION", "DELETE", "backed_up"));
         atPrimaries(cluster, probe -> probe.command("FLUSHALL"));
     }
 
-    private static void whereFunctionsRun(SystemCluster cluster, Consumer<RedisProbe> action) {
+    private static void atPrimariesWithFunctions(SystemCluster cluster, Consumer<RedisProbe> action) {
         if (RedisBinary.find().hasFunctions()) {
             atPrimaries(cluster, action);
         }
@@ -154,9 +155,9 @@ class BackupIT {
         }
     }
 
-    /** A new primary that lacks the last writes holds the very values that were to be replaced. */
+    /** A new primary that missed the last writes still holds the values that the restore had replaced. */
     @Test
-    void whatWasReplacedIsReplacedAgainAfterAnElection(SystemCluster cluster) {
+    void replacedKeysAreRestoredAgainAfterAPromotion(SystemCluster cluster) {
         Path backup = temporary.resolve("backup");
         try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + cluster.httpPort()));
                 RedisClusterClient client = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
@@ -216,7 +217,7 @@ class BackupIT {
     }
 
     @Test
-    void aReplicaThatFollowsAnotherShardGivesNoDump(SystemCluster cluster) {
+    void aReplicaOfAnotherShardIsNotUsedForTheBackup(SystemCluster cluster) {
         Path backup = temporary.resolve("backup");
         assertThat(cluster.cli("pause").code()).isZero();
         try (RedisProbe own = cluster.probe(cluster.primary("s1"));
@@ -255,7 +256,7 @@ class BackupIT {
     }
 
     @Test
-    void noKeyIsMissingOrThereTwiceWhileSlotsMove(SystemCluster cluster) throws IOException {
+    void noKeyIsMissingOrDuplicatedWhileSlotsMigrate(SystemCluster cluster) throws IOException {
         try (SlotData data = new SlotData(cluster.addresses()).fill("moving", slots(), 8, 2)) {
             CommandResult move =
                     cluster.cli("move", "--slots=0-5000", "--to=s2", "--throttle=100", "--detach", "-ojson");
@@ -273,12 +274,12 @@ class BackupIT {
                         .as("keys of round %s: %s", round, counted)
                         .isEqualTo(data.size());
             }
-            // Others who share the cluster find it as it was.
+            // Move the slots back for the other tests that share the cluster.
             assertThat(cluster.cli("move", "--slots=0-5000", "--to=s1").code()).isZero();
         }
     }
 
-    /** The child of Redis 8 sends the dump by itself, and would go on. */
+    /** Kills a server and its child processes. In Redis 8 the child sends the RDB itself, and would continue. */
     private static void killWithItsChild(RedisServer server) {
         List<ProcessHandle> children =
                 ProcessHandle.of(server.pid()).orElseThrow().children().toList();

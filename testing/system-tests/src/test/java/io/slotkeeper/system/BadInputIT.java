@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A coordinator that wants one shard with one replica gets agents whose servers or names are not usable. */
+/** Connects agents with unusable servers or names to a coordinator that expects one shard with one replica. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(PrintLogs.class)
@@ -61,13 +61,13 @@ class BadInputIT implements PrintLogs.Source {
 
     @Test
     @Order(1)
-    void serversThatAreNotUsable() throws IOException {
-        int garbage = StrangeServer.thatTalksGarbage(servers);
-        int closing = StrangeServer.thatCloses(servers);
+    void unusableServersAreReportedWithARemedy() throws IOException {
+        int garbage = NonRedisServer.startSendingGarbage(servers);
+        int closing = NonRedisServer.startClosing(servers);
         int alone = redis(options -> options.withLine("cluster-enabled no"));
         int full = redis(UnaryOperator.identity());
         try (RedisProbe probe = new RedisProbe(redis.get(1).address())) {
-            // A node refuses keys until it owns their slots, and keeps them when it gives the slots away.
+            // A node rejects keys until it owns their slot, and keeps the keys when it drops the slot.
             probe.command("CLUSTER", "ADDSLOTS", "12182");
             Await.asserted(SystemCluster.SOON, () -> assertThat(probe.command("SET", "foo", "bar"))
                     .isEqualTo("OK"));
@@ -79,18 +79,18 @@ class BadInputIT implements PrintLogs.Source {
                         "unusable",
                         Map.of(
                                 "garbage",
-                                beside(garbage),
+                                redisFlag(garbage),
                                 "closing",
-                                beside(closing),
+                                redisFlag(closing),
                                 "alone",
-                                beside(alone),
+                                redisFlag(alone),
                                 "full",
-                                beside(full),
+                                redisFlag(full),
                                 "locked",
-                                beside(locked)));
+                                redisFlag(locked)));
 
-        assertProblem("garbage", garbage, "NOT_REDIS", "point the agent's --redis at a redis-server's port");
-        assertProblem("closing", closing, "NOT_REDIS", "point the agent's --redis at a redis-server's port");
+        assertProblem("garbage", garbage, "NOT_REDIS", "point the agent's --redis at the port of a redis-server");
+        assertProblem("closing", closing, "NOT_REDIS", "point the agent's --redis at the port of a redis-server");
         assertProblem("alone", alone, "CLUSTER_DISABLED", "cluster-enabled yes");
         assertProblem("full", full, "DATA_WITHOUT_SLOTS", "FLUSHALL");
         assertProblem("locked", locked, "WRONG_PASSWORD", "--redis-password-file");
@@ -104,43 +104,43 @@ class BadInputIT implements PrintLogs.Source {
 
     @Test
     @Order(2)
-    void tooFewNodes() {
+    void theClusterIsNotFormedWithTooFewNodes() {
         int first = redis(UnaryOperator.identity());
         agent("good1", first);
         Await.asserted(START, () -> {
             JsonNode status = cluster.rest().get("/v1/status");
             assertThat(status.path("phase").asText()).isEqualTo("gathering");
             assertThat(status.path("text").asText())
-                    .contains("1 of 2 nodes are there; 1 more are needed to form 1 shards.");
+                    .contains("1 of 2 nodes are available; 1 more are needed to form 1 shards.");
         });
-        Rest.Answer refused = cluster.rest().promoteNow("failover", "s1", "");
+        Rest.Response refused = cluster.rest().promoteNow("failover", "s1", "");
         assertThat(refused.code()).as(refused.toString()).isIn("CLUSTER_NOT_FORMED", "UNKNOWN_SHARD");
     }
 
     @Test
     @Order(3)
-    void twoAgentsOfOneNameAndTwoOnOneNode() {
+    void duplicateAgentNamesAndSecondAgentsOfANodeAreRefused() {
         int port = redis.get(redis.size() - 1).port();
-        JavaProcess namesake = cluster.agents().startExtra("good1", "namesake", beside(freshRedis()));
-        JavaProcess second = cluster.agents().startExtra("second", "second", beside(port));
-        assertThat(namesake.awaitExit(START)).as(namesake.output()).isEqualTo(FAILED);
-        assertThat(namesake.output())
+        JavaProcess duplicate = cluster.agents().startExtra("good1", "namesake", redisFlag(freshRedis()));
+        JavaProcess second = cluster.agents().startExtra("second", "second", redisFlag(port));
+        assertThat(duplicate.awaitExit(START)).as(duplicate.output()).isEqualTo(FAILED);
+        assertThat(duplicate.output())
                 .contains("AGENT_NAME_TAKEN")
                 .contains("'good1'")
-                .contains("names are unique")
-                .contains("another --name");
+                .contains("names must be unique")
+                .contains("a different --name");
         assertThat(second.awaitExit(START)).as(second.output()).isEqualTo(FAILED);
         assertThat(second.output())
                 .contains("NODE_ALREADY_GUARDED")
                 .contains("'good1'")
-                .contains("a node has one agent")
-                .contains("Point --redis");
+                .contains("a node can have only one agent")
+                .contains("Point this agent's --redis");
         assertThat(cluster.agent("good1").isAlive()).isTrue();
     }
 
     @Test
     @Order(4)
-    void aNodeTooManyIsASpare() {
+    void anExtraNodeBecomesASpare() {
         agent("good2", redis(UnaryOperator.identity()));
         Await.asserted(
                 START, () -> assertThat(cluster.rest().exchange("/health/ready").status())
@@ -161,7 +161,7 @@ class BadInputIT implements PrintLogs.Source {
         return port;
     }
 
-    /** Not remembered as the latest of the nodes. */
+    /** Starts a node without changing which node is last in the list. */
     private int freshRedis() {
         int port = redis(UnaryOperator.identity());
         redis.add(0, redis.remove(redis.size() - 1));
@@ -169,10 +169,10 @@ class BadInputIT implements PrintLogs.Source {
     }
 
     private void agent(String name, int port) {
-        cluster.agents().startExtra(name, name, beside(port));
+        cluster.agents().startExtra(name, name, redisFlag(port));
     }
 
-    private static List<String> beside(int port) {
+    private static List<String> redisFlag(int port) {
         return List.of("--redis=127.0.0.1:" + port);
     }
 
@@ -190,7 +190,7 @@ class BadInputIT implements PrintLogs.Source {
                     .contains(remedy);
         }));
         Await.asserted(
-                SystemCluster.SOON, () -> assertThat(cluster.coordinator().output())
-                        .contains("127.0.0.1:" + port + " beside agent " + agent));
+                SystemCluster.SOON,
+                () -> assertThat(cluster.coordinator().output()).contains("127.0.0.1:" + port + " of agent " + agent));
     }
 }

@@ -10,22 +10,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What a client command printed and returned. */
+/** The exit code and output of a client command. */
 record CommandResult(int code, String out, String err) {
     private static final long TIMEOUT_SECONDS = 60;
 
-    /** In this JVM. */
-    static CommandResult here(String coordinator, String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    /** Runs a command in this JVM. */
+    static CommandResult runInProcess(String coordinator, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.add("--coordinator=" + coordinator);
         CommandRun run = CommandRun.of(all.toArray(String[]::new));
         return new CommandResult(run.code(), run.out(), run.err());
     }
 
-    /** In a JVM of its own. */
-    static CommandResult run(Path log, String coordinator, String... words) {
+    /** Runs a command in a new JVM. */
+    static CommandResult run(Path log, String coordinator, String... arguments) {
         List<String> command = SlotkeeperJvm.command(List.of());
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         command.add("--coordinator=" + coordinator);
         Path out = log.resolveSibling("cli.out");
         Path err = log.resolveSibling("cli.err");
@@ -36,14 +36,14 @@ record CommandResult(int code, String out, String err) {
             Process process = ProcessReaper.start(builder);
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new AssertionError(String.join(" ", words) + " still runs after " + TIMEOUT_SECONDS + " s");
+                throw new AssertionError(String.join(" ", arguments) + " still runs after " + TIMEOUT_SECONDS + " s");
             }
             return new CommandResult(process.exitValue(), Files.readString(out), Files.readString(err));
         } catch (IOException e) {
-            throw new UncheckedIOException("the command cannot be run", e);
+            throw new UncheckedIOException("cannot run the command", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while a command runs", e);
+            throw new IllegalStateException("interrupted while waiting for a command", e);
         }
     }
 

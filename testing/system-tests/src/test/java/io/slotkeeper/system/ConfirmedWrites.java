@@ -17,21 +17,25 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 
 /**
- * Makes, changes and deletes keys while slots move and hosts fail. Only what all replicas have confirmed counts, so no failover excuses a difference. A
- * write right after a change of owner is what tells a target that has lost keys from one that never had any.
+ * Creates, changes and deletes keys while slots migrate and hosts fail. Only writes that all replicas have confirmed
+ * are checked, so a failover cannot explain a difference.
+ *
+ * <p>A write right after a change of owner distinguishes a target that has lost keys from one that never had any.
  */
 final class ConfirmedWrites {
     private static final int TIMEOUT_MILLIS = 400;
     private static final int WAIT_MILLIS = 50;
     private static final long PACE_NANOS = 2_000_000;
     private static final int REDIRECTIONS = 3;
-    /** Beyond so many keys the oldest is deleted. */
-    private static final int KEPT = 600;
+    /** The oldest key is deleted when there are more keys than this. */
+    private static final int MAX_KEYS = 600;
 
     private final Random random = StormSeed.random("writes");
     private final Map<HostAndPort, Jedis> connections = new HashMap<>();
     private final List<String> present = new ArrayList<>();
-    /** Confirmed elements of each present list. A push that comes late makes none shorter, and brings none back. */
+    /**
+     * The confirmed length of each existing list. A delayed RPUSHX neither shortens a list nor recreates a deleted one.
+     */
     private final Map<String, Long> lengths = new HashMap<>();
 
     private final List<String> deleted = new ArrayList<>();
@@ -39,7 +43,7 @@ final class ConfirmedWrites {
     private final List<Integer> slots;
     private final int replicas;
     private long made;
-    private boolean mayComeBack;
+    private boolean mayReappear;
     private volatile boolean writing;
     private Thread writer;
 
@@ -51,25 +55,25 @@ final class ConfirmedWrites {
 
     void start() {
         deleted.clear();
-        mayComeBack = false;
+        mayReappear = false;
         writing = true;
         writer = new Thread(this::write, "confirmed-writes");
         writer.setDaemon(true);
         writer.start();
     }
 
-    /** Also when it is not running. */
+    /** Stops the writer. Does nothing if the writer is not running. */
     void stop() {
         writing = false;
-        Await.until(SystemCluster.SOON, () -> "the writer's end", () -> writer == null || !writer.isAlive());
+        Await.until(SystemCluster.SOON, () -> "the writer to stop", () -> writer == null || !writer.isAlive());
     }
 
-    /** Until the next start. */
-    void letDeletedKeysComeBack() {
-        mayComeBack = true;
+    /** Allows deleted keys to reappear, until the next {@link #start}. */
+    void allowDeletedKeysToReappear() {
+        mayReappear = true;
     }
 
-    /** Once it has stopped. */
+    /** Returns the differences between the confirmed writes and the cluster. The writer must be stopped. */
     List<String> differencesAt(List<HostAndPort> members) {
         List<String> differences = new ArrayList<>();
         try (RedisClusterClient cluster = RedisClusterClient.create(Set.copyOf(members))) {
@@ -80,8 +84,8 @@ final class ConfirmedWrites {
                 }
             }
             deleted.stream()
-                    .filter(key -> !mayComeBack && cluster.exists(key))
-                    .forEach(key -> differences.add(key + " is back"));
+                    .filter(key -> !mayReappear && cluster.exists(key))
+                    .forEach(key -> differences.add(key + " has reappeared"));
         }
         return differences;
     }
@@ -89,15 +93,15 @@ final class ConfirmedWrites {
     private void write() {
         while (writing) {
             String key = "w" + made++ + "{" + HashTags.forSlot(slots.get(random.nextInt(slots.size()))) + "}";
-            if (isConfirmed(node -> node.rpush(key, "first"))) {
+            if (tryConfirmedWrite(node -> node.rpush(key, "first"))) {
                 present.add(key);
                 lengths.put(key, 1L);
                 lengthen(present.get(random.nextInt(present.size())));
             }
-            if (present.size() > KEPT) {
+            if (present.size() > MAX_KEYS) {
                 String oldest = present.remove(0);
                 lengths.remove(oldest);
-                if (isConfirmed(node -> node.del(oldest))) {
+                if (tryConfirmedWrite(node -> node.del(oldest))) {
                     deleted.add(oldest);
                 }
             }
@@ -108,13 +112,16 @@ final class ConfirmedWrites {
     }
 
     private void lengthen(String key) {
-        if (isConfirmed(node -> node.rpushx(key, "more"))) {
+        if (tryConfirmedWrite(node -> node.rpushx(key, "more"))) {
             lengths.merge(key, 1L, Long::sum);
         }
     }
 
-    /** Begins at any node, so that those are asked too that have yet to hear of a change. */
-    private boolean isConfirmed(Consumer<Jedis> command) {
+    /**
+     * Runs a write, and returns whether all replicas confirmed it. Starts at a random node, so that nodes with an
+     * outdated view get commands too.
+     */
+    private boolean tryConfirmedWrite(Consumer<Jedis> command) {
         HostAndPort at = nodes.get(random.nextInt(nodes.size()));
         boolean asking = false;
         for (int i = 0; i <= REDIRECTIONS; i++) {
@@ -130,21 +137,21 @@ final class ConfirmedWrites {
                 at = redirected.getTargetNode();
                 asking = redirected instanceof JedisAskDataException;
             } catch (JedisException refused) {
-                hangUp(at);
+                disconnect(at);
                 return false;
             }
         }
         return false;
     }
 
-    private void hangUp(HostAndPort at) {
+    private void disconnect(HostAndPort at) {
         Jedis node = connections.remove(at);
         try {
             if (node != null) {
                 node.close();
             }
         } catch (JedisException broken) {
-            // It is closed all the same.
+            // The connection is closed despite the error.
         }
     }
 

@@ -13,9 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import redis.clients.jedis.HostAndPort;
 
-/** The coordinators of a {@link SystemCluster}, {@code c1} and on: a JVM for each, and where it listens. */
+/**
+ * Runs the coordinators of a {@link SystemCluster} ({@code c1}, {@code c2} and so on), and tracks their JVMs and ports.
+ */
 final class CoordinatorJvms implements AutoCloseable {
-    private static final int LINES_OFFSET = 10_000;
+    private static final int CONTROL_PORT_OFFSET = 10_000;
     private static final List<String> HEAP = List.of("-Xmx256m", "-Xmn32m");
 
     private final SystemOptions options;
@@ -23,12 +25,12 @@ final class CoordinatorJvms implements AutoCloseable {
     private final Path data;
     private final Map<String, Ports> ports = new TreeMap<>();
     private final Map<String, JavaProcess> jvms = new TreeMap<>();
-    /** By their base addresses; each has threads and connections of its own. */
-    private final Map<String, Rest> alone = new ConcurrentHashMap<>();
+    /** Caches one REST client per base URL, because each client has its own threads and connections. */
+    private final Map<String, Rest> clientsByBase = new ConcurrentHashMap<>();
 
     private Rest rest;
 
-    /** Where one coordinator listens. */
+    /** The host and ports of one coordinator. */
     private record Ports(String host, int http, int cluster, int raft, int bridge, int topology) {
         static Ports reserve(String host) {
             return new Ports(
@@ -44,8 +46,10 @@ final class CoordinatorJvms implements AutoCloseable {
             return "http://" + host + ":" + http;
         }
 
-        int lines() {
-            return cluster + LINES_OFFSET <= 65_535 ? cluster + LINES_OFFSET : cluster - LINES_OFFSET;
+        int control() {
+            return cluster + CONTROL_PORT_OFFSET <= 65_535
+                    ? cluster + CONTROL_PORT_OFFSET
+                    : cluster - CONTROL_PORT_OFFSET;
         }
 
         Ports moved() {
@@ -59,9 +63,9 @@ final class CoordinatorJvms implements AutoCloseable {
     }
 
     /**
-     * Starts none yet.
+     * Reserves the ports without starting any coordinator.
      *
-     * @param data below which each has its directory
+     * @param data the parent of the coordinators' data directories
      */
     CoordinatorJvms(SystemOptions options, Path logs, Path data) {
         this.options = options;
@@ -70,55 +74,61 @@ final class CoordinatorJvms implements AutoCloseable {
         for (int i = 1; i <= options.coordinators(); i++) {
             reserve("c" + i);
         }
-        this.rest = everybody();
+        this.rest = clientForAll();
     }
 
     private void reserve(String id) {
-        ports.put(id, Ports.reserve(options.places().address(id)));
+        ports.put(id, Ports.reserve(options.hostLayout().address(id)));
     }
 
-    private Rest everybody() {
+    private Rest clientForAll() {
         return new Rest(bases());
     }
 
-    /** Starts all. */
+    /** Starts all coordinators. */
     void start() {
         ports.keySet().forEach(id -> jvms.put(id, start(id, List.of())));
     }
 
-    /** Starts all in one JVM, beside the agents of these words. */
-    JavaProcess startBeside(List<String> agents) {
+    /** Starts all coordinators in one JVM, together with the agents that the arguments describe. */
+    JavaProcess startWithAgents(List<String> agents) {
         List<String> all = new ArrayList<>(agents);
-        ports.keySet().forEach(id -> all.addAll(words(id)));
+        ports.keySet().forEach(id -> all.addAll(arguments(id)));
         JavaProcess together = JavaProcess.together(logs.resolve("all.log"), HEAP, all);
         ports.keySet().forEach(id -> jvms.put(id, together));
         return together;
     }
 
-    /** Starts a coordinator of the group with more words than usual; the later ones count. Its end is the test's business. */
+    /**
+     * Starts a coordinator of the group with additional arguments, which override the usual ones. The caller must stop
+     * the process.
+     */
     JavaProcess start(String id, List<String> more) {
-        List<String> words = new ArrayList<>(words(id));
-        for (String word : more) {
-            String flag = word.split("=", 2)[0];
-            words.removeIf(each -> each.startsWith(flag + "="));
-            words.add(word);
+        List<String> arguments = new ArrayList<>(arguments(id));
+        for (String argument : more) {
+            String flag = argument.split("=", 2)[0];
+            arguments.removeIf(each -> each.startsWith(flag + "="));
+            arguments.add(argument);
         }
         return JavaProcess.slotkeeper(
-                options.release(), options.places().enter(id), logs.resolve(id + ".log"), HEAP, words);
+                options.release(), options.hostLayout().enter(id), logs.resolve(id + ".log"), HEAP, arguments);
     }
 
-    /** Starts more coordinators, which know each other and the former ones; the former ones do not know them. */
+    /**
+     * Starts additional coordinators. They list each other and the existing coordinators as peers, but the existing
+     * ones do not list them.
+     */
     void startMore(String... ids) {
         List.of(ids).forEach(this::reserve);
         List.of(ids).forEach(id -> jvms.put(id, start(id, List.of())));
-        rest = everybody();
+        rest = clientForAll();
     }
 
     void startMissing() {
         jvms.values().stream().filter(each -> !each.isAlive()).forEach(JavaProcess::start);
     }
 
-    /** Ends a coordinator and starts it at another address, with its directory. */
+    /** Stops a coordinator, and restarts it with the same data directory on another Raft port. */
     void move(String id) {
         get(id).terminate();
         get(id).awaitExit(SystemCluster.SOON);
@@ -126,27 +136,27 @@ final class CoordinatorJvms implements AutoCloseable {
         jvms.put(id, start(id, List.of()));
     }
 
-    /** Starts one that has ended again, with the group's present addresses and more words. */
-    void startAnew(String id, String... more) {
+    /** Restarts a stopped coordinator with the group's current addresses and additional arguments. */
+    void restartWith(String id, String... more) {
         jvms.put(id, start(id, List.of(more)));
     }
 
-    /** One that has ended is not missed from now on. */
-    void forget(String id) {
+    /** Removes a coordinator from the fixture, so that it is neither restarted nor checked. */
+    void remove(String id) {
         jvms.remove(id).close();
         ports.remove(id).release();
-        rest = everybody();
+        rest = clientForAll();
     }
 
-    /** Restarts one as another release, with more words than it had at first. */
+    /** Restarts a coordinator with another release, and with arguments in addition to its original ones. */
     void replace(String id, Release release, List<String> more) {
         get(id).replaceBy(release, HEAP, more);
     }
 
-    /** The command line of a coordinator of this group. */
-    List<String> words(String id) {
+    /** Returns the command line of a coordinator of this group. */
+    List<String> arguments(String id) {
         Ports own = ports.get(id);
-        List<String> words = new ArrayList<>(List.of(
+        List<String> arguments = new ArrayList<>(List.of(
                 "coordinator",
                 "--id=" + id,
                 "--host=" + own.host(),
@@ -160,13 +170,16 @@ final class CoordinatorJvms implements AutoCloseable {
                 "--shards=" + options.shards(),
                 "--replicas=" + options.replicas()));
         if (options.release().equals(Release.THIS)) {
-            words.add("--topology-port=" + own.topology());
+            arguments.add("--topology-port=" + own.topology());
         }
-        words.addAll(options.coordinatorFlags());
-        return words;
+        arguments.addAll(options.coordinatorFlags());
+        return arguments;
     }
 
-    /** An even number is refused; a group that has one for the moment is found by fewer too. */
+    /**
+     * Returns the value of {@code --peers}. An even number of peers is refused, so one is left out; the others suffice
+     * to find the group.
+     */
     private String peersOf(String id) {
         List<String> listed = new ArrayList<>(ports.keySet());
         if (listed.size() % 2 == 0) {
@@ -175,14 +188,14 @@ final class CoordinatorJvms implements AutoCloseable {
         return listed.stream().map(this::peer).collect(Collectors.joining(","));
     }
 
-    /** Where agents and coordinators look for others, as {@code --seeds} names it. */
+    /** Returns the value of {@code --seeds}, where agents and coordinators look for other members. */
     String seeds() {
         return ports.values().stream()
                 .map(each -> each.host() + ":" + each.cluster())
                 .collect(Collectors.joining(","));
     }
 
-    /** A coordinator as {@code --peers} names it. */
+    /** Returns a coordinator's entry for {@code --peers}. */
     String peer(String id) {
         Ports own = ports.get(id);
         return id + "=" + own.host() + ":" + own.raft();
@@ -196,12 +209,12 @@ final class CoordinatorJvms implements AutoCloseable {
         return jvms.get(id);
     }
 
-    /** Of those that were started and not forgotten. */
+    /** Returns the IDs of the coordinators that were started and not removed. */
     Set<String> ids() {
         return jvms.keySet();
     }
 
-    /** The coordinator that leads, in the eyes of one that runs. */
+    /** Returns the leader according to a running coordinator. */
     String leader() {
         return Await.value(SystemCluster.SOON, () -> "a leader in " + rest.get("/v1/status"), () -> Optional.of(
                         rest.get("/v1/status").path("leader").asText())
@@ -209,22 +222,22 @@ final class CoordinatorJvms implements AutoCloseable {
                 .filter(id -> get(id).isAlive()));
     }
 
-    /** Waits until a coordinator says, since its last start, that it runs. */
+    /** Waits until a coordinator has logged that it is running, since its last start. */
     void await(String id, Duration timeout) {
         get(id).awaitOutput("coordinator " + id + " runs", timeout);
     }
 
-    /** The REST interfaces of all. */
+    /** Returns a REST client for all coordinators. */
     Rest rest() {
         return rest;
     }
 
-    /** One coordinator alone. */
+    /** Returns a REST client for one coordinator. */
     Rest rest(String id) {
-        return alone.computeIfAbsent(ports.get(id).base(), base -> new Rest(List.of(base)));
+        return clientsByBase.computeIfAbsent(ports.get(id).base(), base -> new Rest(List.of(base)));
     }
 
-    /** Base addresses of their REST interfaces. */
+    /** Returns the base URLs of the coordinators' REST APIs. */
     List<String> bases() {
         return ports.values().stream().map(Ports::base).toList();
     }
@@ -241,26 +254,26 @@ final class CoordinatorJvms implements AutoCloseable {
         return ports.get(id).bridge();
     }
 
-    /** Where a coordinator serves people and programs. */
-    Set<Integer> openPorts(String id) {
+    /** Returns the ports on which a coordinator serves operators and applications. */
+    Set<Integer> clientPorts(String id) {
         Ports own = ports.get(id);
         return Set.of(own.http(), own.bridge(), own.topology());
     }
 
-    /** Where a coordinator listens to agents and other coordinators; the port of its log comes last. */
-    List<Integer> guardedPorts(String id) {
+    /** Returns the ports on which a coordinator accepts agents and other coordinators. The Raft port is last. */
+    List<Integer> internalPorts(String id) {
         Ports own = ports.get(id);
-        return List.of(own.cluster(), own.lines(), own.raft());
+        return List.of(own.cluster(), own.control(), own.raft());
     }
 
-    /** Where clients of Redis Cluster and of Sentinel find the nodes. */
+    /** Returns the address of the topology port, where Redis Cluster and Sentinel clients discover the nodes. */
     HostAndPort topology(String id) {
         Ports own = ports.get(id);
         return new HostAndPort(own.host(), own.topology());
     }
 
-    void takePrecedence() {
-        jvms.values().forEach(JavaProcess::takePrecedence);
+    void raisePriority() {
+        jvms.values().forEach(JavaProcess::raisePriority);
     }
 
     @Override

@@ -13,14 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The only coordinator dies: clients notice nothing, and it goes on from its log. */
+/** Kills the only coordinator. Clients are not affected, and the coordinator recovers from its log. */
 @OnSharedCluster
 class CoordinatorLossIT {
-    /** It takes half a second on an idle machine; agents on a saturated one took 8 s to find the third coordinator in 25 s. */
+    /**
+     * Recovery takes half a second on an idle machine. On a saturated one, agents took 8 s to reconnect after the third
+     * restart within 25 s.
+     */
     private static final Duration BOUND = Duration.ofSeconds(15);
 
     @Test
-    void noClientNoticesTheDeathOfTheCoordinator(SystemCluster cluster) {
+    void aCoordinatorCrashDoesNotAffectClients(SystemCluster cluster) {
         List<JsonNode> history = historyWithAPromotion(cluster);
         long version = cluster.version();
         try (WriteLoad load = cluster.load(2)) {
@@ -40,7 +43,7 @@ class CoordinatorLossIT {
     }
 
     @Test
-    void aCoordinatorThatIsStoppedSaysSoAndNothingElse(SystemCluster cluster) {
+    void anOrderlyStopLogsNoException(SystemCluster cluster) {
         long version = cluster.version();
         int before = cluster.coordinator().output().length();
         cluster.coordinator().terminate();
@@ -53,7 +56,10 @@ class CoordinatorLossIT {
         assertThat(cluster.version()).isEqualTo(version);
     }
 
-    /** Ends in a switchover, whose last figure comes a moment after it. */
+    /**
+     * Returns a history that ends with a switchover. Waits for the switchover's last timing, which is recorded slightly
+     * later.
+     */
     private static List<JsonNode> historyWithAPromotion(SystemCluster cluster) {
         long before = cluster.historyEnd();
         Promote.bySwitchover(cluster.rest(), "s1");
@@ -67,9 +73,9 @@ class CoordinatorLossIT {
     }
 
     @Test
-    void aPrimaryThatDiesMeanwhileIsReplacedSoonAfterTheReturn(SystemCluster cluster) {
+    void aPrimaryThatCrashesDuringTheOutageIsReplacedAfterTheRestart(SystemCluster cluster) {
         String former = cluster.primary("s2");
-        String heir = cluster.nodeId(cluster.replicas("s2").get(0));
+        String successor = cluster.nodeId(cluster.replicas("s2").get(0));
         List<JsonNode> seen = new ArrayList<>();
         try (WriteLoad load = cluster.load(2)) {
             try (FrameRecorder frames = cluster.stream()) {
@@ -84,7 +90,7 @@ class CoordinatorLossIT {
             cluster.awaitCoordinator();
             long ready = System.nanoTime();
             try (FrameRecorder frames = FrameRecorder.since(cluster.httpPort(), version)) {
-                frames.awaitPrimary("s2", heir, version, BOUND);
+                frames.awaitPrimary("s2", successor, version, BOUND);
                 System.out.printf(
                         "Failed over %.0f ms after the coordinator's return%n", (System.nanoTime() - ready) / 1e6);
                 seen.addAll(frames.frames());

@@ -5,7 +5,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Five coordinators go on deciding without two of them, and without three no shard suffers. */
+/**
+ * Checks that five coordinators keep their quorum after losing two, and that shards keep serving after the loss of a
+ * third.
+ */
 @ExtendWith(PrintLogs.class)
 class FiveCoordinatorsIT implements PrintLogs.Source {
     private static final Duration SEVERAL_LEASES = Duration.ofSeconds(4);
@@ -35,7 +38,7 @@ class FiveCoordinatorsIT implements PrintLogs.Source {
 
             ClusterChecks.assertUndisturbed(cluster, () -> {
                 cluster.coordinator(followers.get(2)).kill9();
-                Await.pass(System.nanoTime(), SEVERAL_LEASES);
+                Await.sleepUntilElapsed(System.nanoTime(), SEVERAL_LEASES);
             });
         }
     }

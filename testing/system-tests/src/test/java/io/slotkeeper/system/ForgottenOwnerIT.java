@@ -13,12 +13,17 @@ import java.nio.file.Files;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** From Redis 7.2 on all nodes forget a primary for a minute, and its slots are nobody's to them. */
+/**
+ * From Redis 7.2 on, {@code CLUSTER FORGET} makes all nodes forget a primary for a minute, and they treat its slots as
+ * unassigned.
+ */
 class ForgottenOwnerIT {
     @Test
-    void aSourceThatStartsFromAnOldDumpCostsTheOwnerNoKey() {
+    void theOwnerLosesNoKeyWhenTheSourceRestartsFromAnOldRdb() {
         Optional<RedisBinary> server = RedisBinary.find(binary -> binary.isValkey() || binary.major() >= 8);
-        assumeTrue(server.isPresent(), "no Valkey and no Redis 8 here; name one in " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        assumeTrue(
+                server.isPresent(),
+                "requires Valkey or Redis 8; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         SystemOptions options = SystemOptions.of("forgotten", 3, 0)
                 .withBinary(server.orElseThrow())
                 .inOneJvm();
@@ -26,16 +31,16 @@ class ForgottenOwnerIT {
                 RedisProbe owner = cluster.probe(cluster.primary("s2"));
                 RedisProbe third = cluster.probe(cluster.primary("s3"))) {
             String source = cluster.primary("s1");
-            long claim = moveAfterDump(cluster, source);
+            long claim = moveAfterSave(cluster, source);
 
             third.command("CLUSTER", "FORGET", owner.nodeId());
 
             Await.asserted(SystemCluster.SOON, () -> assertThat(epochOf(owner)).isGreaterThan(claim));
-            killWhileItLacks(cluster.server(source), owner.nodeId());
+            killWhileNodeIsForgotten(cluster.server(source), owner.nodeId());
             cluster.server(source).start().awaitAnswering(SystemCluster.SOON);
             assertThat(read(cluster.server(source), "redis.log")).contains("Taking responsibility");
             try (RedisProbe restarted = cluster.probe(source)) {
-                Await.until(SystemCluster.SOON, () -> "the end of its claim", () -> !restarted
+                Await.until(SystemCluster.SOON, () -> "the source to drop its claim", () -> !restarted
                         .myself()
                         .slots()
                         .contains(MigrationIT.slots().get(0)));
@@ -44,8 +49,11 @@ class ForgottenOwnerIT {
         }
     }
 
-    /** Returns the source's config epoch, which is the highest, as after a failover of its shard. */
-    private static long moveAfterDump(SystemCluster cluster, String name) {
+    /**
+     * Saves an RDB on the source, and then migrates the slots. Returns the source's config epoch, which is made the
+     * highest, as after a failover of its shard.
+     */
+    private static long moveAfterSave(SystemCluster cluster, String name) {
         try (RedisProbe source = cluster.probe(name);
                 RedisProbe target = cluster.probe(cluster.primary("s2"))) {
             Await.asserted(SystemCluster.SOON, () -> MigrationIT.slots()
@@ -64,8 +72,11 @@ class ForgottenOwnerIT {
         return Long.parseLong(node.clusterInfo("cluster_my_epoch"));
     }
 
-    /** The leader introduces the two again and again. */
-    private static void killWhileItLacks(RedisServer server, String other) {
+    /**
+     * Kills the server at a moment when its nodes.conf lacks the other node. The leader keeps reintroducing the two
+     * nodes.
+     */
+    private static void killWhileNodeIsForgotten(RedisServer server, String other) {
         Await.until(SystemCluster.SOON, () -> "a moment in which the owner is forgotten", () -> {
             server.sigstop();
             boolean lacks = !read(server, "nodes.conf").contains(other);

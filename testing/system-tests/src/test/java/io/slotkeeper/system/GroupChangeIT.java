@@ -12,10 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A group of coordinators grows, moves and shrinks under load, one coordinator at a time. */
+/** Adds, moves and removes coordinators under load, one at a time. */
 @ExtendWith(PrintLogs.class)
 class GroupChangeIT implements PrintLogs.Source {
-    /** Several processes begin at once. */
+    /** The timeout for several processes that start at the same time. */
     private static final Duration START = Duration.ofMinutes(4);
 
     private final List<LossCheck.Deposed> kills = new ArrayList<>();
@@ -27,13 +27,13 @@ class GroupChangeIT implements PrintLogs.Source {
     }
 
     @Test
-    void oneBecomesThreeThenFiveAndOneAgain() {
+    void theGroupGrowsFromOneToFiveAndShrinksAgain() {
         underLoad(SystemOptions.of("group-of-one", 1, 1), () -> {
-            refused(cluster.cli("coordinator", "add", "c2=127.0.0.1:1"), "c2 does not answer");
-            refused(cluster.cli("coordinator", "remove", "c1"), "the only coordinator");
+            assertRefused(cluster.cli("coordinator", "add", "c2=127.0.0.1:1"), "c2 does not answer");
+            assertRefused(cluster.cli("coordinator", "remove", "c1"), "the only coordinator");
             add("c2", "c3");
             failOver();
-            loseTheLeader();
+            killAndRestartLeader();
 
             add("c4", "c5");
             failOver();
@@ -68,15 +68,15 @@ class GroupChangeIT implements PrintLogs.Source {
         for (String id : ids) {
             String command = "coordinator add " + cluster.coordinators().peer(id);
             cluster.coordinator(id).awaitOutput("`slotkeeper " + command + "`", START);
-            done(cluster.cli(command.split(" ")), id + " votes now");
+            assertSucceeded(cluster.cli(command.split(" ")), id + " is now a voter");
             cluster.awaitCoordinator(id);
         }
     }
 
     private void move(String id) {
         cluster.coordinators().move(id);
-        cluster.coordinator(id).awaitOutput("its group knows it at", START);
-        done(cluster.cli("coordinator", "add", cluster.coordinators().peer(id)), id + " votes now");
+        cluster.coordinator(id).awaitOutput("its group has it registered at", START);
+        assertSucceeded(cluster.cli("coordinator", "add", cluster.coordinators().peer(id)), id + " is now a voter");
         cluster.awaitCoordinator(id);
         assertThat(cluster.cli("coordinator", "list").out())
                 .contains(cluster.coordinators().peer(id).substring(id.length() + 1));
@@ -84,23 +84,23 @@ class GroupChangeIT implements PrintLogs.Source {
 
     private void remove(String id) {
         CommandResult removed = cluster.cli("coordinator", "remove", id);
-        // On a busy machine an election may take longer than a leader waits for it.
-        if (removed.err().contains("no other coordinator took that over; try again")) {
+        // On a busy machine the election can take longer than the old leader waits for it.
+        if (removed.err().contains("no other coordinator took over; try again")) {
             cluster.awaitHealthy();
             removed = cluster.cli("coordinator", "remove", id);
         }
-        done(removed, id + " has no vote any more, and ends");
+        assertSucceeded(removed, id + " was removed from the group and is shutting down");
         assertThat(cluster.coordinator(id).awaitExit(SystemCluster.SOON))
                 .as(cluster.coordinator(id).output())
                 .isZero();
-        cluster.coordinators().forget(id);
+        cluster.coordinators().remove(id);
     }
 
-    /** The first one is started again as it was when it was alone. */
-    private void loseTheLeader() {
+    /** Kills the leader and restarts it. The first coordinator still has the arguments of a group of one. */
+    private void killAndRestartLeader() {
         String leader = cluster.leader();
         cluster.coordinator(leader).kill9();
-        Await.until(SystemCluster.SOON, () -> "another leader than " + leader, () -> !cluster.leader()
+        Await.until(SystemCluster.SOON, () -> "a leader other than " + leader, () -> !cluster.leader()
                 .equals(leader));
         cluster.coordinator(leader).start();
         cluster.awaitHealthy();
@@ -116,12 +116,12 @@ class GroupChangeIT implements PrintLogs.Source {
         cluster.heal();
     }
 
-    private static void done(CommandResult result, String text) {
+    private static void assertSucceeded(CommandResult result, String text) {
         assertThat(result.code()).as(result.toString()).isZero();
         assertThat(result.out()).contains(text);
     }
 
-    private static void refused(CommandResult result, String reason) {
+    private static void assertRefused(CommandResult result, String reason) {
         assertThat(result.code()).as(result.toString()).isNotZero();
         assertThat(result.err()).contains(reason);
     }

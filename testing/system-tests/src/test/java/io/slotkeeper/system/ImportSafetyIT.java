@@ -17,7 +17,7 @@ import redis.clients.jedis.args.ListDirection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** An import neither loses the data that it has copied nor blocks its source, and it reports success only if the cluster is complete. */
-class ImportSafetyIT extends SourceAndCluster {
+class ImportSafetyIT extends ImportFixture {
     private static final ImportPlan VERIFIED = new ImportPlan(false, false, true);
     private static final String LARGE = "x".repeat(100_000);
 
@@ -41,8 +41,8 @@ class ImportSafetyIT extends SourceAndCluster {
 
     @ParameterizedTest
     @ValueSource(strings = {"+psync", "-psync"})
-    void aSourceThatRestartsFromAnOldRdbStopsTheImport(String right) throws IOException {
-        source.aclSetUser("default", right);
+    void aSourceThatRestartsFromAnOldRdbStopsTheImport(String aclRule) throws IOException {
+        source.aclSetUser("default", aclRule);
         try (RunningImport running = follow(ImportPlan.FRESH)) {
             atSource("SET saved v", "SAVE", "SET saved newer", "SET unsaved v");
             awaitApplied();
@@ -135,7 +135,8 @@ class ImportSafetyIT extends SourceAndCluster {
             target.zrem("same-zset", LARGE);
 
             assertThat(running.cutOver())
-                    .contains("Failed: No cut-over: 9 keys differ", "'missing': missing in the cluster")
+                    .contains(
+                            "Failed: The cutover was not performed: 9 keys differ", "'missing': missing in the cluster")
                     .contains("'surplus': not in the source", "'ttl': the TTL differs", "'type': the type differs")
                     .doesNotContain("'same-");
         }
@@ -157,7 +158,7 @@ class ImportSafetyIT extends SourceAndCluster {
                     redis.del("lock");
                 }
             } catch (JedisException e) {
-                // The cut-over ends the writes.
+                // The cutover fences the source, which stops this writer.
                 return;
             }
         });
@@ -177,7 +178,7 @@ class ImportSafetyIT extends SourceAndCluster {
                             cluster.cli("status", "-ojson").out())
                     .contains("IMPORT_RUNNING", "An import from " + address()));
             target.del("key");
-            assertThat(running.cutOver()).contains("All keys are copied again", "Succeeded");
+            assertThat(running.cutOver()).contains("Copying all keys again", "Succeeded");
         }
         assertThat(target.keys("*")).containsExactly("key");
     }

@@ -22,20 +22,23 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** A server that is written to is imported while slots move and hosts of the cluster fail. After the cut-over both hold the same. */
+/**
+ * Imports a server under write load while slots migrate and hosts of the cluster fail. After the cutover, source and
+ * cluster must hold the same data.
+ */
 class ImportStormIT {
     private static final List<Integer> SLOTS = MigrationIT.slots();
     private static final int KEYS_OF_A_KIND = 2000;
     private static final int LARGE_LISTS = 12;
 
-    /** Commands to a value of this size are passed on, and must not be carried out twice. */
+    /** Commands on a value of this size are replayed instead of copying the key, and must not run twice. */
     private static final String LARGE = "x".repeat(100_000);
 
     @Test
-    void theClusterEndsWithWhatTheSourceHolds() throws IOException {
+    void theClusterMatchesTheSourceAfterTheCutover() throws IOException {
         try (Storm storm = new Storm("import-storm", SLOTS);
                 RedisServer source = source(storm.cluster().scratch().resolve("source"))) {
-            storm.blow(round -> play(storm, round, source.address()));
+            storm.runRounds(round -> runRound(storm, round, source.address()));
         }
     }
 
@@ -47,15 +50,15 @@ class ImportStormIT {
         return new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SystemCluster.SOON);
     }
 
-    private static void play(Storm storm, int round, HostAndPort source) {
+    private static void runRound(Storm storm, int round, HostAndPort source) {
         SystemCluster cluster = storm.cluster();
         storm.empty();
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> writeUntilRefused(source));
         try (JavaProcess importing = importOf(cluster, source, round)) {
-            importing.awaitOutput(round % 2 == 0 ? "All that the source held" : "Press Enter", SystemCluster.START);
-            // A full node ends an import.
-            storm.strikeBesideMove(round, "SHORTAGE_OF_MEMORY");
-            importing.enter();
+            importing.awaitOutput(round % 2 == 0 ? ImportIT.INITIAL_COPY_DONE : "Press Enter", SystemCluster.START);
+            // A node without free memory aborts an import.
+            storm.injectDuringMigration(round, "SHORTAGE_OF_MEMORY");
+            importing.pressEnter();
             cluster.heal();
             assertThat(importing.awaitExit(SystemCluster.START))
                     .as(importing.output())
@@ -92,7 +95,7 @@ class ImportStormIT {
                 redis.del(key("text", random.nextInt(KEYS_OF_A_KIND)));
                 redis.incr(key("counter", random.nextInt(KEYS_OF_A_KIND)));
                 redis.rpush(key("large", random.nextInt(LARGE_LISTS)), "v" + i);
-                Strikes.pass(1);
+                FaultInjector.sleep(1);
             }
         } catch (JedisDataException e) {
             assertThat(e).hasMessageStartingWith("NOREPLICAS");
@@ -111,7 +114,7 @@ class ImportStormIT {
                         .map(key -> key + " has " + after.llen(key) + " of " + before.llen(key) + " elements");
                 assertThat(Stream.concat(lists, strings)).isEmpty();
                 assertThat(after.exists("slotkeeper:import"))
-                        .as("the mark of an import")
+                        .as("the import marker")
                         .isFalse();
             }
         });

@@ -22,20 +22,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Slots move with their keys while a client reads and writes them, whatever dies meanwhile. */
+/** Migrates slots while a client reads and writes their keys, and while processes are killed. */
 @OnSharedCluster
 class MigrationIT {
-    private static final Duration WITHIN = Duration.ofSeconds(40);
-    /** Of clients that run while JVMs start again; those of an undisturbed move ask as fast as they can. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    /**
+     * The pause between requests for clients that run while JVMs restart. In a migration without faults, clients do not
+     * pause.
+     */
     private static final Duration PACE = Duration.ofNanos(500_000);
 
     private static final int SLOTS = 300;
     private static final int KEYS_PER_SLOT = 5;
     private static final int FIRST = 100;
     private static final int KEYS_PER_SECOND = 500;
-    private static final int LASTS_MILLIS = SLOTS * KEYS_PER_SLOT * 1000 / KEYS_PER_SECOND;
+    private static final int DURATION_MILLIS = SLOTS * KEYS_PER_SLOT * 1000 / KEYS_PER_SECOND;
 
-    /** What is killed in the middle. */
+    /** The process that is killed during the migration. */
     enum Victim {
         SOURCE,
         TARGET,
@@ -54,7 +57,7 @@ class MigrationIT {
         }
     }
 
-    /** Two shards. */
+    /** The source and target shards of a migration. */
     record Pair(String from, String to) {}
 
     static List<Integer> slots() {
@@ -65,14 +68,14 @@ class MigrationIT {
         return FIRST + "-" + (FIRST + SLOTS - 1);
     }
 
-    /** Where the slots are now, and the next shard. */
+    /** Returns the current owner of the slots, and another shard as the target. */
     static Pair pair(SystemCluster cluster) {
         for (String shard : cluster.shards()) {
             if (cluster.owns(shard, FIRST)) {
                 return new Pair(shard, shard.equals("s1") ? "s2" : "s1");
             }
         }
-        throw new AssertionError("nobody owns slot " + FIRST);
+        throw new AssertionError("no shard owns slot " + FIRST);
     }
 
     @Test
@@ -88,7 +91,7 @@ class MigrationIT {
             assertThat(there.code()).as(there.toString()).isZero();
             assertThat(cluster.owns(pair.to(), FIRST)).isTrue();
             assertThat(data.differences()).isEmpty();
-            assertClosed(cluster);
+            assertNoOpenSlots(cluster);
             CommandResult back = cluster.cli("move", "--slots", range(), "--to", pair.from(), "-o", "json");
             assertThat(back.code()).as(back.toString()).isZero();
             assertThat(back.json().path("state").asText()).isEqualTo("done");
@@ -99,11 +102,11 @@ class MigrationIT {
             assertThat(data.differences()).isEmpty();
             frames.assertGapFree();
         }
-        assertClosed(cluster);
+        assertNoOpenSlots(cluster);
         ClusterChecks.assertServes(cluster, 3, 1);
     }
 
-    /** Every victim once, or {@code -Dslotkeeper.migration.rounds} times, each at a moment of its own. */
+    /** Returns every victim once, or {@code -Dslotkeeper.migration.rounds} times. Each run kills at a random moment. */
     static Stream<Victim> deaths() {
         return IntStream.range(0, Integer.getInteger("slotkeeper.migration.rounds", 1))
                 .boxed()
@@ -112,7 +115,7 @@ class MigrationIT {
 
     @ParameterizedTest
     @MethodSource("deaths")
-    void goesOnAfterADeathInTheMiddle(Victim victim, SystemCluster cluster) {
+    void theMigrationContinuesAfterAProcessIsKilled(Victim victim, SystemCluster cluster) {
         long seed = System.nanoTime();
         System.out.println("seed " + seed);
         Pair pair = pair(cluster);
@@ -122,13 +125,15 @@ class MigrationIT {
                         new CheckingClient(cluster.addresses(), Login.NONE, PACE).start(2, slots(), 300, seed)) {
             Await.until(SystemCluster.SOON, client::toString, () -> client.answers() > 200);
             long id = move(cluster, pair.to(), KEYS_PER_SECOND);
-            int millis = new Random(seed).nextInt(LASTS_MILLIS * 2 / 3);
+            int millis = new Random(seed).nextInt(DURATION_MILLIS * 2 / 3);
             long moment = System.nanoTime() + millis * 1_000_000L;
             Await.until(
-                    WITHIN,
+                    TIMEOUT,
                     () -> operation(cluster, id).toString(),
                     () -> System.nanoTime() - moment >= 0 || !isRunning(cluster, id));
-            assertThat(isRunning(cluster, id)).as("too fast to be disturbed").isTrue();
+            assertThat(isRunning(cluster, id))
+                    .as("the migration is still running at the time of the kill")
+                    .isTrue();
             victim.kill(cluster, pair);
             if (victim == Victim.LEADER) {
                 cluster.restartCoordinator();
@@ -136,7 +141,7 @@ class MigrationIT {
             } else if (victim == Victim.SOURCE_AGENT || victim == Victim.TARGET_AGENT) {
                 cluster.heal();
             } else if (victim == Victim.TARGET && RedisBinary.find().isValkey()) {
-                // The move waits for it: see ValkeyIT.
+                // The migration waits for the killed target to return. See ValkeyIT.
                 cluster.heal();
             }
             awaitDone(cluster, id);
@@ -148,16 +153,19 @@ class MigrationIT {
             assertThat(data.differences()).isEmpty();
             assertThat(cluster.owns(pair.to(), FIRST)).isTrue();
             assertThat(StrayKeys.count(cluster.addresses())).isZero();
-            assertClosed(cluster);
+            assertNoOpenSlots(cluster);
         }
-        // A node that has just come back hears of the new owner by gossip.
+        // A node that has just restarted learns the new owner by gossip.
         Await.asserted(SystemCluster.SOON, () -> ClusterChecks.assertServes(cluster, 3, 1));
     }
 
-    /** Nobody remembers the copy then but the log. The source is not allowed to delete its copies until both are gone. */
+    /**
+     * After both kills, only the Raft log records the copy. An ACL keeps the source from deleting its leftover keys
+     * until then.
+     */
     @Test
-    void aDeletedKeyStaysSoWhenLeaderAndSourcesAgentDieAfterTheSwitch(SystemCluster cluster) {
-        assumeFalse(RedisBinary.find().isValkey(), "Valkey deletes its copies with the switch");
+    void aDeletedKeyStaysDeletedWhenLeaderAndSourceAgentDieAfterTheCutover(SystemCluster cluster) {
+        assumeFalse(RedisBinary.find().isValkey(), "Valkey deletes the source's keys at the cutover");
         Pair pair = pair(cluster);
         String tag = "{" + HashTags.forSlot(FIRST) + "}";
         try (RedisProbe source = cluster.probe(cluster.primary(pair.from()));
@@ -168,9 +176,9 @@ class MigrationIT {
             try {
                 id = move(cluster, pair.to(), 0);
                 Await.asserted(
-                        WITHIN, () -> assertThat(target.get("deleted" + tag)).isPresent());
-                Await.asserted(WITHIN, () -> target.command("DEL", "deleted" + tag));
-                Await.asserted(WITHIN, () -> assertThat(
+                        TIMEOUT, () -> assertThat(target.get("deleted" + tag)).isPresent());
+                Await.asserted(TIMEOUT, () -> target.command("DEL", "deleted" + tag));
+                Await.asserted(TIMEOUT, () -> assertThat(
                                 operation(cluster, id).path("code").asText())
                         .isEqualTo("SOURCE_REFUSES"));
                 Victim.SOURCE_AGENT.kill(cluster, pair);
@@ -188,10 +196,10 @@ class MigrationIT {
             assertThat(owner.get("kept" + tag)).isPresent();
             assertThat(owner.get("deleted" + tag)).isEmpty();
         }
-        assertClosed(cluster);
+        assertNoOpenSlots(cluster);
     }
 
-    /** What earlier rounds have left would make this one last longer and longer. */
+    /** Deletes the keys of a shard. The keys of earlier rounds would make each round longer. */
     static void empty(SystemCluster cluster, String shard) {
         try (RedisProbe primary = cluster.probe(cluster.primary(shard))) {
             primary.command("FLUSHALL");
@@ -199,18 +207,18 @@ class MigrationIT {
     }
 
     @Test
-    void anAbortLeavesNothingOpen(SystemCluster cluster) {
+    void anAbortLeavesNoOpenSlot(SystemCluster cluster) {
         Pair pair = pair(cluster);
         try (SlotData data = new SlotData(cluster.addresses()).fill("a", slots(), KEYS_PER_SLOT, 5)) {
             long id = move(cluster, pair.to(), 250);
-            Await.until(WITHIN, () -> operation(cluster, id).toString(), () -> progress(cluster, id) > 0);
+            Await.until(TIMEOUT, () -> operation(cluster, id).toString(), () -> progress(cluster, id) > 0);
             CommandResult aborted = cluster.cli("operations", Long.toString(id), "--abort");
             assertThat(aborted.code()).as(aborted.toString()).isZero();
             Await.until(
-                    WITHIN,
+                    TIMEOUT,
                     () -> operation(cluster, id).toString(),
                     () -> operation(cluster, id).path("state").asText().equals("aborted"));
-            assertClosed(cluster);
+            assertNoOpenSlots(cluster);
             assertThat(cluster.owns(pair.from(), FIRST + SLOTS - 1)).isTrue();
             assertThat(data.differences()).isEmpty();
             awaitDone(cluster, move(cluster, pair.from(), 0));
@@ -220,7 +228,7 @@ class MigrationIT {
     }
 
     static long move(SystemCluster cluster, String to, int keysPerSecond) {
-        Rest.Answer answer = cluster.rest()
+        Rest.Response answer = cluster.rest()
                 .post(
                         "/v1/operations",
                         "{\"kind\":\"move\",\"slots\":\"" + range() + "\",\"shard\":\"" + to + "\",\"keysPerSecond\":"
@@ -243,13 +251,13 @@ class MigrationIT {
 
     static void awaitDone(SystemCluster cluster, long id) {
         Await.until(
-                WITHIN,
+                TIMEOUT,
                 () -> operation(cluster, id).toString(),
                 () -> operation(cluster, id).path("state").asText().equals("done"));
     }
 
-    /** No node holds a mark of an open slot, and the map shows none. */
-    static void assertClosed(SystemCluster cluster) {
+    /** Checks that no node has a slot in IMPORTING or MIGRATING state, and that the slot map lists no migration. */
+    static void assertNoOpenSlots(SystemCluster cluster) {
         assertThat(cluster.rest().get("/v1/slots").path("migrations").size()).isZero();
         for (String shard : cluster.shards()) {
             for (String agent :

@@ -20,16 +20,19 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
 
 /**
- * Gives random commands to a cluster and to a single server: both must answer alike. Keys are given up after a write that got no answer, or that no
- * replica has confirmed, since a failover may undo it. Not thread-safe.
+ * Sends the same random commands to a cluster and to a standalone server, and checks that the replies are equal. Not
+ * thread-safe.
+ *
+ * <p>The client abandons a slot's keys after a write that got no reply or that no replica confirmed, because a failover
+ * may undo that write.
  */
 final class MirroredClient implements AutoCloseable {
-    private static final JedisClientConfig PATIENT = DefaultJedisClientConfig.builder()
+    private static final JedisClientConfig CLIENT_CONFIG = DefaultJedisClientConfig.builder()
             .serverDefaultProtocol()
             .timeoutMillis(10_000)
             .build();
     private static final int CONFIRM_MILLIS = 300;
-    private static final Duration AFTER_REFUSAL = Duration.ofMillis(5);
+    private static final Duration REJECTION_BACKOFF = Duration.ofMillis(5);
 
     private final String name;
     private final List<HostAndPort> nodes;
@@ -37,35 +40,37 @@ final class MirroredClient implements AutoCloseable {
     private final Random random;
     private final Map<HostAndPort, Jedis> connections = new HashMap<>();
     private final Map<Integer, HostAndPort> owners = new HashMap<>();
-    /** By slot: how often its keys were given up. */
+    /** Counts per slot how often its keys were abandoned. */
     private final Map<Integer, Integer> generations = new HashMap<>();
 
     private long compared;
 
-    /** @param name tells its keys from those of other clients */
-    MirroredClient(String name, List<HostAndPort> nodes, HostAndPort single) {
+    /**
+     * @param name distinguishes this client's keys from those of other clients
+     */
+    MirroredClient(String name, List<HostAndPort> nodes, HostAndPort standalone) {
         this.name = name;
         this.random = StormSeed.random(name);
         this.nodes = List.copyOf(nodes);
-        this.mirror = new Jedis(single, PATIENT);
+        this.mirror = new Jedis(standalone, CLIENT_CONFIG);
     }
 
-    /** Answers that were alike. */
+    /** Returns the number of replies that were compared and equal. */
     long compared() {
         return compared;
     }
 
-    /** One command, unless the node refuses it. */
-    void ask(int slot) {
+    /** Sends one command and compares the replies, unless the node rejects the command. */
+    void sendCommand(int slot) {
         HostAndPort node = owners.computeIfAbsent(slot, unknown -> nodes.get(random.nextInt(nodes.size())));
         try {
-            connection(node).ifPresentOrElse(redis -> compare(slot, redis), () -> refused(slot));
+            connection(node).ifPresentOrElse(redis -> compare(slot, redis), () -> onRejected(slot));
         } catch (JedisMovedDataException e) {
             owners.put(slot, e.getTargetNode());
         } catch (JedisDataException e) {
-            refused(slot);
+            onRejected(slot);
         } catch (JedisConnectionException e) {
-            giveUp(slot);
+            abandonKeys(slot);
             closeQuietly(connections.remove(node));
         }
     }
@@ -74,15 +79,15 @@ final class MirroredClient implements AutoCloseable {
         String key = "{" + HashTags.forSlot(slot) + "}" + name + ":" + generations.getOrDefault(slot, 0);
         Function<Jedis, Object> command = command(key);
         assertThat(command.apply(redis))
-                .as(() -> "answer of " + owners.get(slot) + " in slot " + slot + " at " + Instant.now())
+                .as(() -> "reply of " + owners.get(slot) + " in slot " + slot + " at " + Instant.now())
                 .isEqualTo(command.apply(mirror));
         compared++;
         if (!isConfirmed(redis)) {
-            giveUp(slot);
+            abandonKeys(slot);
         }
     }
 
-    /** Each answers with something of what its key held. */
+    /** Returns a random command. The reply of each command depends on the previous value of its key. */
     private Function<Jedis, Object> command(String key) {
         String value = Long.toString(compared);
         return switch (random.nextInt(6)) {
@@ -103,18 +108,18 @@ final class MirroredClient implements AutoCloseable {
         }
     }
 
-    private void giveUp(int slot) {
+    private void abandonKeys(int slot) {
         generations.merge(slot, 1, Integer::sum);
     }
 
-    private void refused(int slot) {
+    private void onRejected(int slot) {
         owners.remove(slot);
-        Await.pass(System.nanoTime(), AFTER_REFUSAL);
+        Await.sleepUntilElapsed(System.nanoTime(), REJECTION_BACKOFF);
     }
 
     private Optional<Jedis> connection(HostAndPort node) {
         try {
-            return Optional.of(connections.computeIfAbsent(node, at -> new Jedis(at, PATIENT)));
+            return Optional.of(connections.computeIfAbsent(node, at -> new Jedis(at, CLIENT_CONFIG)));
         } catch (JedisConnectionException | JedisDataException down) {
             return Optional.empty();
         }
@@ -124,7 +129,7 @@ final class MirroredClient implements AutoCloseable {
         try {
             redis.close();
         } catch (JedisConnectionException broken) {
-            // It is closed all the same.
+            // The connection is closed despite the error.
         }
     }
 

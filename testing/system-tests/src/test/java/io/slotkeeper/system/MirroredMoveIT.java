@@ -32,19 +32,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Slots move round and round while shards are switched over and processes fail, one at a time. Clients give every command to a single server too,
- * and both must answer alike. Unlike a comparison at the end that also finds keys that come back, and those that are missing for a moment.
+ * Migrates slots from shard to shard during switchovers, while one process fails at a time. Clients send every command
+ * to a standalone server too, and both replies must be equal.
+ *
+ * <p>Unlike a comparison at the end, this also detects keys that reappear or are missing briefly.
  */
 class MirroredMoveIT {
     private static final String TIME = "slotkeeper.mirror.time";
     private static final String FAULTS = "slotkeeper.mirror.faults";
     private static final String MOVE = "{\"kind\":\"move\",\"slots\":\"0-%d\",\"shard\":\"%s\"}";
-    /** More than one window. */
+    /** More slots than fit into one slot batch. */
     private static final int SLOTS = 1500;
 
     private static final int SHARDS = 3;
     private static final int CLIENTS = 3;
-    /** Beyond a lease, and beyond the pause of writes at a handover. */
+    /** Longer than a lease, and longer than the write pause of a cutover. */
     private static final int LONGEST_FAULT_MILLIS = 4500;
 
     private enum Fault {
@@ -61,44 +63,44 @@ class MirroredMoveIT {
     }
 
     private final Random random = StormSeed.random("faults");
-    /** Moves that were asked for, and those that are done. */
+    /** The numbers of requested and of completed migrations. */
     private final AtomicInteger rounds = new AtomicInteger();
 
     private final AtomicInteger moves = new AtomicInteger();
-    private volatile boolean goesOn = true;
+    private volatile boolean running = true;
 
     @Test
-    void theClusterAnswersAsASingleServerDoes(@TempDir Path directory) throws Exception {
+    void theClusterRepliesLikeAStandaloneServer(@TempDir Path directory) throws Exception {
         Duration time = Duration.parse(System.getProperty(TIME, "PT0S"));
-        assumeTrue(!time.isZero(), "it needs minutes to find anything; ask for some with -D" + TIME);
+        assumeTrue(!time.isZero(), "this test needs several minutes; enable it with -D" + TIME);
         RedisServerOptions alone =
                 RedisServerOptions.in(directory, FreePorts.reserve()).withLine("cluster-enabled no");
         SystemOptions options =
-                SystemOptions.of("mirrored", SHARDS, 1).withAgentsApart().withCoordinators(3);
+                SystemOptions.of("mirrored", SHARDS, 1).withSeparateAgents().withCoordinators(3);
         try (SystemCluster cluster = SystemCluster.start(options);
-                RedisServer single =
+                RedisServer standalone =
                         new RedisServer(RedisBinary.find(), alone).start().awaitAnswering(SystemCluster.SOON)) {
-            // So it gets its first slots, and gives its last ones away, in every round.
+            // With s3 empty, a shard receives its first slots and gives up its last ones in every cycle.
             assertThat(cluster.cli("drain-shard", "s3").code()).isZero();
             Map<String, Callable<Number>> tasks = new TreeMap<>();
             tasks.put("moves", () -> move(cluster));
             tasks.put("switchovers", () -> switchOver(cluster));
-            tasks.put("faults", () -> strike(cluster, time));
+            tasks.put("faults", () -> inject(cluster, time));
             for (int i = 1; i <= CLIENTS; i++) {
                 String name = "client" + i;
-                tasks.put("answers to " + name, () -> compare(name, cluster, single));
+                tasks.put("replies to " + name, () -> compare(name, cluster, standalone));
             }
             try {
                 runTogether(tasks);
             } finally {
-                cluster.keepLogsOfNodes();
+                cluster.keepNodeLogs();
             }
         } finally {
             FreePorts.release(alone.port());
         }
     }
 
-    /** Until one ends; each must have done something by then. */
+    /** Runs the tasks until one of them ends. Each task must have made progress by then. */
     private void runTogether(Map<String, Callable<Number>> tasks) throws InterruptedException {
         ExecutorService threads = Executors.newCachedThreadPool();
         Map<String, Future<Number>> counts = new TreeMap<>();
@@ -106,7 +108,7 @@ class MirroredMoveIT {
             try {
                 return task.call();
             } finally {
-                goesOn = false;
+                running = false;
             }
         })));
         threads.shutdown();
@@ -122,36 +124,36 @@ class MirroredMoveIT {
         }
     }
 
-    private long compare(String name, SystemCluster cluster, RedisServer single) {
-        try (MirroredClient client = new MirroredClient(name, cluster.addresses(), single.address())) {
-            while (goesOn) {
-                // Every second one stays where it is.
-                client.ask(random.nextBoolean() ? 10 * random.nextInt(SLOTS / 10) : 1000 * random.nextInt(17));
-                Await.pass(System.nanoTime(), Duration.ofMillis(1));
+    private long compare(String name, SystemCluster cluster, RedisServer standalone) {
+        try (MirroredClient client = new MirroredClient(name, cluster.addresses(), standalone.address())) {
+            while (running) {
+                // Half of the commands go to slots spread over the whole range, most of which do not migrate.
+                client.sendCommand(random.nextBoolean() ? 10 * random.nextInt(SLOTS / 10) : 1000 * random.nextInt(17));
+                Await.sleepUntilElapsed(System.nanoTime(), Duration.ofMillis(1));
             }
             return client.compared();
         }
     }
 
-    /** After each fault slots have to move again without anybody's help. */
-    private int strike(SystemCluster cluster, Duration time) {
+    /** Injects faults for the given time. After each fault, migrations must continue without intervention. */
+    private int inject(SystemCluster cluster, Duration time) {
         List<Fault> faults = Stream.of(Fault.values())
                 .filter(fault -> fault.name().matches(System.getProperty(FAULTS, ".*")))
                 .toList();
         int done = 0;
-        for (long began = System.nanoTime(); goesOn && System.nanoTime() - began < time.toNanos(); done++) {
-            passUpTo(500);
+        for (long began = System.nanoTime(); running && System.nanoTime() - began < time.toNanos(); done++) {
+            sleepUpTo(500);
             Fault fault = faults.get(random.nextInt(faults.size()));
             JavaProcess leader = cluster.coordinator(cluster.leader());
-            String agent = random.nextInt(4) == 0 ? anyAgent() : awaitHandover(cluster);
+            String agent = random.nextInt(4) == 0 ? anyAgent() : awaitCutover(cluster);
             System.out.println(Instant.now() + " " + fault + " " + agent + ", after " + moves + " moves");
-            strike(cluster, fault, agent, fault.name().startsWith("LEADER") ? leader : cluster.agent(agent));
+            inject(cluster, fault, agent, fault.name().startsWith("LEADER") ? leader : cluster.agent(agent));
             cluster.heal();
             int before = moves.get();
             Await.until(
                     SystemCluster.SOON.multipliedBy(2),
                     () -> "another move: " + cluster.rest().get("/v1/status"),
-                    () -> moves.get() > before || !goesOn);
+                    () -> moves.get() > before || !running);
         }
         return done;
     }
@@ -160,21 +162,24 @@ class MirroredMoveIT {
         return "a" + (1 + random.nextInt(2 * SHARDS));
     }
 
-    /** It takes milliseconds, and follows when the copy leaves the source's replicas. Returns the agent of source or target. */
-    private String awaitHandover(SystemCluster cluster) {
+    /**
+     * Waits for a cutover, and returns the agent of the source or the target. The cutover takes milliseconds, and
+     * follows when the copy disappears from the source's replica list.
+     */
+    private String awaitCutover(SystemCluster cluster) {
         int next = rounds.get();
         String source = cluster.primary(targetOf(next - 1));
         String target = cluster.primary(targetOf(next));
         try (RedisProbe probe = cluster.probe(source)) {
             for (boolean copying : List.of(true, false)) {
-                while (goesOn
+                while (running
                         && rounds.get() == next
                         && probe.command("INFO", "replication").toString().contains("port=0,") != copying) {
-                    passUpTo(10);
+                    sleepUpTo(10);
                 }
             }
         }
-        passUpTo(40);
+        sleepUpTo(40);
         return random.nextBoolean() ? source : target;
     }
 
@@ -182,20 +187,20 @@ class MirroredMoveIT {
         return "s" + (1 + Math.floorMod(round, SHARDS));
     }
 
-    private void strike(SystemCluster cluster, Fault fault, String name, JavaProcess jvm) {
+    private void inject(SystemCluster cluster, Fault fault, String name, JavaProcess jvm) {
         RedisServer node = cluster.server(name);
         switch (fault) {
             case NONE -> {}
             case AGENT_STOPPED, LEADER_STOPPED -> {
                 jvm.freeze();
-                passUpTo(LONGEST_FAULT_MILLIS);
+                sleepUpTo(LONGEST_FAULT_MILLIS);
                 jvm.thaw();
             }
             case AGENT_KILLED, LEADER_KILLED -> jvm.kill9();
             case NODE_STOPPED -> stop(node);
             case NODE_KILLED -> {
                 node.kill9();
-                passUpTo(LONGEST_FAULT_MILLIS / 4);
+                sleepUpTo(LONGEST_FAULT_MILLIS / 4);
             }
             case NODE_SHUT_DOWN -> node.stop();
             case HOST_STOPPED -> {
@@ -206,20 +211,20 @@ class MirroredMoveIT {
             case HOST_KILLED -> {
                 jvm.terminateForcibly();
                 node.kill9();
-                // A primary that is back before it was replaced serves its old data until it has an agent (safety.md,
+                // A primary that restarts before it is replaced serves its old data until its agent is back (safety.md,
                 // A5).
                 Await.asserted(
                         SystemCluster.SOON,
                         () -> assertThat(cluster.shards()).map(cluster::primary).doesNotContain(name));
-                passUpTo(LONGEST_FAULT_MILLIS);
+                sleepUpTo(LONGEST_FAULT_MILLIS);
             }
         }
     }
 
-    /** Its agent may kill it meanwhile. */
+    /** Freezes a node for a random time. The node's agent may kill it meanwhile. */
     private void stop(RedisServer node) {
         node.sigstop();
-        passUpTo(LONGEST_FAULT_MILLIS);
+        sleepUpTo(LONGEST_FAULT_MILLIS);
         try {
             node.sigcont();
         } catch (RedisProcessException killed) {
@@ -230,20 +235,20 @@ class MirroredMoveIT {
     }
 
     private int move(SystemCluster cluster) {
-        while (goesOn) {
+        while (running) {
             String move = MOVE.formatted(SLOTS - 1, targetOf(rounds.incrementAndGet()));
-            granted(() -> cluster.rest().post("/v1/operations", move))
+            tryRequest(() -> cluster.rest().post("/v1/operations", move))
                     .ifPresent(
                             operation -> awaitEnd(cluster, operation.path("id").asLong()));
-            passUpTo(50);
+            sleepUpTo(50);
         }
         return moves.get();
     }
 
     private void awaitEnd(SystemCluster cluster, long id) {
-        while (goesOn) {
-            passUpTo(100);
-            Optional<JsonNode> operation = granted(() -> cluster.rest().exchange("/v1/operations/" + id));
+        while (running) {
+            sleepUpTo(100);
+            Optional<JsonNode> operation = tryRequest(() -> cluster.rest().exchange("/v1/operations/" + id));
             String state = operation.map(known -> known.path("state").asText()).orElse("");
             assertThat(state).as("%s", operation).isNotIn("paused", "aborted");
             if (state.equals("done")) {
@@ -255,10 +260,10 @@ class MirroredMoveIT {
 
     private int switchOver(SystemCluster cluster) {
         int done = 0;
-        while (goesOn) {
-            passUpTo(3000);
+        while (running) {
+            sleepUpTo(3000);
             String shard = "s" + (1 + random.nextInt(SHARDS));
-            if (granted(() -> cluster.rest().promoteNow("switchover", shard, ""))
+            if (tryRequest(() -> cluster.rest().promoteNow("switchover", shard, ""))
                     .isPresent()) {
                 done++;
             }
@@ -266,19 +271,22 @@ class MirroredMoveIT {
         return done;
     }
 
-    /** Requests are refused now and then, as in the moment of a handover, or meet a coordinator that is down. */
-    private static Optional<JsonNode> granted(Supplier<Rest.Answer> request) {
+    /**
+     * Returns the body of a successful response. A request can be refused, for example during a cutover, or reach a
+     * coordinator that is down.
+     */
+    private static Optional<JsonNode> tryRequest(Supplier<Rest.Response> request) {
         try {
             return Optional.of(request.get())
                     .filter(answer -> answer.status() < 300)
-                    .map(Rest.Answer::body);
+                    .map(Rest.Response::body);
         } catch (CompletionException unanswered) {
             return Optional.empty();
         }
     }
 
-    /** When a fault comes, and how long it lasts, is part of it. */
-    private void passUpTo(int millis) {
-        Await.pass(System.nanoTime(), Duration.ofMillis(random.nextInt(millis)));
+    /** Sleeps for a random time, which varies the start and the duration of faults. */
+    private void sleepUpTo(int millis) {
+        Await.sleepUntilElapsed(System.nanoTime(), Duration.ofMillis(random.nextInt(millis)));
     }
 }

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Slots move back and forth between real servers while their hosts fail, at one end or both and without a rest in between; all keys are compared
- * after each. It finds what a server does by itself, of which the simulator knows nothing.
+ * Migrates slots back and forth between real servers while the source host, the target host or both fail, with no pause
+ * between rounds. All keys are compared after each round. This finds server behaviour that the simulator does not
+ * model.
  */
 class MoveStormIT {
     private static final Duration AGREED_FOR = Duration.ofSeconds(2);
@@ -24,15 +25,15 @@ class MoveStormIT {
             .filter(start -> start.name().matches(System.getProperty("slotkeeper.storm.starts", ".*")))
             .toList();
 
-    /** How the move begins that a fault meets. */
+    /** The state of the migration when the fault hits. */
     private enum Start {
         ORDERED,
-        /** It is ordered, and paused right before the fault. */
+        /** The migration is requested, and paused right before the fault. */
         PAUSED,
         ABORTED,
-        /** A tool has given up in the middle of some slots, and the move is ordered to finish them. */
+        /** An external tool has left some slots half migrated, and a migration is requested to finish them. */
         AFTER_A_TOOL,
-        /** The same, but the fault comes before the order. */
+        /** Like {@link #AFTER_A_TOOL}, but the fault comes before the request. */
         BY_A_TOOL;
 
         boolean isHalfDone() {
@@ -40,56 +41,57 @@ class MoveStormIT {
         }
     }
 
-    private record Strike(StormFault fault, String shard) {}
+    private record ShardFault(StormFault fault, String shard) {}
 
     @Test
     void noKeyIsLost() throws IOException {
-        assumeTrue(ClusterChecks.redisCliInstalled(), "no redis-cli here");
+        assumeTrue(ClusterChecks.redisCliInstalled(), "requires redis-cli");
         try (Storm storm = new Storm("storm", MigrationIT.slots())) {
-            storm.blow(round -> play(storm, round));
+            storm.runRounds(round -> runRound(storm, round));
         }
     }
 
-    private static void play(Storm storm, int round) {
+    private static void runRound(Storm storm, int round) {
         SystemCluster cluster = storm.cluster();
         Pair pair = MigrationIT.pair(cluster);
         Start start = storm.any(STARTS);
-        List<Strike> strikes = strikes(storm, pair, start);
-        System.out.println("round " + round + ": " + strikes + " during " + pair + ", " + start);
-        storm.age(pair.from(), round);
-        OptionalLong ordered = begin(storm, start, pair);
+        List<ShardFault> shardFaults = shardFaults(storm, pair, start);
+        System.out.println("round " + round + ": " + shardFaults + " during " + pair + ", " + start);
+        storm.saveAndChangeKeys(pair.from(), round);
+        OptionalLong operationId = begin(storm, start, pair);
 
-        if (start == Start.BY_A_TOOL && strikes.get(0).fault == StormFault.CUT_WITH_OTHER_END) {
-            // Marks that both ends take with them before they were read are beyond the limits in docs/design/slots.md.
+        if (start == Start.BY_A_TOOL && shardFaults.get(0).fault == StormFault.CUT_WITH_OTHER_END) {
+            // Losing the slot state on both nodes before an agent has read it is outside the limits in
+            // docs/design/slots.md.
             Await.asserted(SystemCluster.SOON, () -> assertThat(
                             cluster.rest().get("/v1/status").toString())
                     .contains("OPEN_SLOT"));
         }
-        for (Strike strike : strikes) {
-            String other = strike.shard.equals(pair.from()) ? pair.to() : pair.from();
-            storm.strike(strike.fault, storm.hosts(strike.shard), storm.hosts(other));
+        for (ShardFault shardFault : shardFaults) {
+            String other = shardFault.shard.equals(pair.from()) ? pair.to() : pair.from();
+            storm.inject(shardFault.fault, storm.hosts(shardFault.shard), storm.hosts(other));
         }
 
         cluster.heal();
         if (start == Start.PAUSED) {
             Await.asserted(SystemCluster.START, () -> {
-                steer(cluster, ordered.orElseThrow(), "--resume");
-                assertState(cluster, ordered.orElseThrow(), "running|done");
+                control(cluster, operationId.orElseThrow(), "--resume");
+                assertState(cluster, operationId.orElseThrow(), "running|done");
             });
         }
-        ordered.ifPresent(id -> awaitState(cluster, id, start == Start.ABORTED ? "aborted|done" : "done"));
-        // Before any further order, which would find keys that are stranded at its target.
-        storm.assertAllThere();
+        operationId.ifPresent(id -> awaitState(cluster, id, start == Start.ABORTED ? "aborted|done" : "done"));
+        // Check before the next migration, which would recover keys that are stranded on its target.
+        storm.assertAllKeysIntact();
         JsonNode target = cluster.shard(pair.to());
-        if (!MigrationIT.slots().stream().allMatch(slot -> ClusterByRest.inSlots(target, slot))) {
-            awaitState(cluster, order(cluster, pair), "done");
-            storm.assertAllThere();
+        if (!MigrationIT.slots().stream().allMatch(slot -> ClusterRestView.inSlots(target, slot))) {
+            awaitState(cluster, requestMigration(cluster, pair), "done");
+            storm.assertAllKeysIntact();
         }
-        storm.assertNoCopiesLeft();
+        storm.assertNoLeftoverKeys();
     }
 
-    /** It is refused when the operation has ended. */
-    private static void steer(SystemCluster cluster, long id, String flag) {
+    /** Pauses, resumes or aborts an operation. The command is refused if the operation has ended. */
+    private static void control(SystemCluster cluster, long id, String flag) {
         cluster.cli("operations", Long.toString(id), flag);
     }
 
@@ -105,48 +107,52 @@ class MoveStormIT {
         assertThat(operation.path("state").asText()).as(operation.toString()).matches(states);
     }
 
-    private static List<Strike> strikes(Storm storm, Pair pair, Start start) {
-        // The replacement of a lost node would wait behind the paused move.
-        String unfit = start == Start.PAUSED ? "LOSS_OF_DISK.*" : "";
-        List<Strike> both = storm.shuffled(List.of(pair.from(), pair.to())).stream()
-                .map(shard -> new Strike(storm.anyFaultBut(unfit), shard))
+    private static List<ShardFault> shardFaults(Storm storm, Pair pair, Start start) {
+        // The replacement of a lost node would wait behind the paused migration.
+        String excluded = start == Start.PAUSED ? "LOSS_OF_DISK.*" : "";
+        List<ShardFault> both = storm.shuffled(List.of(pair.from(), pair.to())).stream()
+                .map(shard -> new ShardFault(storm.anyFaultBut(excluded), shard))
                 .toList();
-        // A second fault while a half-moved slot cannot be marked is beyond the limits in docs/design/slots.md.
+        // A second fault while the state of a half-migrated slot cannot be set is outside the limits in
+        // docs/design/slots.md.
         boolean unmarked = start.isHalfDone()
-                && both.stream().anyMatch(strike -> strike.fault == StormFault.CRASH_BESIDE_FORGOTTEN);
+                && both.stream().anyMatch(shardFault -> shardFault.fault == StormFault.CRASH_BESIDE_FORGOTTEN);
         return both.subList(0, unmarked ? 1 : storm.any(List.of(1, 1, 2)));
     }
 
-    /** Returns the operation, if there is one yet. */
+    /** Starts the migration, and returns the operation's ID unless only the external tool has run. */
     private static OptionalLong begin(Storm storm, Start start, Pair pair) {
         SystemCluster cluster = storm.cluster();
         if (start.isHalfDone()) {
-            // A tool begins only where all nodes agree, and not just for the moment after an introduction.
-            storm.outlastBans();
+            // A tool starts only when all nodes agree, and the agreement must outlast the moment after a CLUSTER MEET.
+            storm.awaitForgetExpiry();
             Await.asserted(
                     SystemCluster.START,
                     () -> Await.throughout(AGREED_FOR, () -> ClusterChecks.assertCleanForRedisCli(cluster)));
-            try (ByHand tool = new ByHand(cluster, pair.from(), pair.to())) {
+            try (ManualResharder tool = new ManualResharder(cluster, pair.from(), pair.to())) {
                 MigrationIT.slots().stream().filter(slot -> slot % 50 == 1).forEach(slot -> tool.begin(slot, 2));
             }
-            // What a tool has moved is lost with a target whose replica has not heard of it.
+            // Keys that the tool has migrated are lost if the target fails before its replica has them.
             cluster.awaitReplicated(pair.from());
             cluster.awaitReplicated(pair.to());
         }
         if (!start.isHalfDone()) {
-            // Slots that move key by key do not promise as much: deleted keys may come back.
-            storm.write();
+            // Key-by-key migration gives a weaker guarantee: deleted keys may reappear.
+            storm.startWrites();
         }
-        OptionalLong ordered = start == Start.BY_A_TOOL ? OptionalLong.empty() : OptionalLong.of(order(cluster, pair));
-        storm.passUpTo(600);
+        OptionalLong operationId =
+                start == Start.BY_A_TOOL ? OptionalLong.empty() : OptionalLong.of(requestMigration(cluster, pair));
+        storm.sleepUpTo(600);
         if (start == Start.PAUSED || start == Start.ABORTED) {
-            steer(cluster, ordered.orElseThrow(), start == Start.PAUSED ? "--pause" : "--abort");
+            control(cluster, operationId.orElseThrow(), start == Start.PAUSED ? "--pause" : "--abort");
         }
-        return ordered;
+        return operationId;
     }
 
-    /** It is refused while the leader finishes a slot by itself. */
-    private static long order(SystemCluster cluster, Pair pair) {
+    /**
+     * Requests the migration. Retries, because the request is refused while the leader finishes a half-migrated slot.
+     */
+    private static long requestMigration(SystemCluster cluster, Pair pair) {
         AtomicLong id = new AtomicLong();
         Await.asserted(SystemCluster.START, () -> {
             Shortages.resumeOperations(cluster);

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Redis 6.2, as the embedded-redis library ships it: the oldest that is supported. */
+/** Tests Redis 6.2, the oldest supported version, with the binary from the embedded-redis library. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(PrintLogs.class)
 class OldRedisIT implements PrintLogs.Source {
-    /** Of a line in nodes.conf: id, address, flags, primary, ping, pong, config epoch, … */
+    /** The index of the config epoch in a line of nodes.conf: ID, address, flags, primary, ping, pong, config epoch. */
     private static final int EPOCH = 6;
 
     private SystemCluster cluster;
@@ -53,14 +53,14 @@ class OldRedisIT implements PrintLogs.Source {
     void failsOver() {
         ClusterChecks.assertServes(cluster, 2, 1);
         String former = cluster.primary("s1");
-        String heir = cluster.replicas("s1").get(0);
+        String successor = cluster.replicas("s1").get(0);
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             long killed = cluster.server(former).kill9();
             load.awaitAckSentAfter(killed, slot -> true, SystemCluster.SOON);
-            // The write is accepted a commit earlier than the slot map says so.
+            // The new primary accepts writes one commit before the slot map shows it.
             Await.asserted(
-                    SystemCluster.SOON, () -> assertThat(cluster.primary("s1")).isEqualTo(heir));
+                    SystemCluster.SOON, () -> assertThat(cluster.primary("s1")).isEqualTo(successor));
         }
         cluster.heal();
         assertThat(cluster.replicas("s1")).containsExactly(former);
@@ -68,7 +68,7 @@ class OldRedisIT implements PrintLogs.Source {
 
     @Test
     void switchesOver() {
-        String heir = cluster.replicas("s1").get(0);
+        String successor = cluster.replicas("s1").get(0);
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             Promote.bySwitchover(cluster.rest(), "s1");
@@ -76,15 +76,15 @@ class OldRedisIT implements PrintLogs.Source {
             HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(load.stop());
             assertThat(report.clean()).as(report.toString()).isTrue();
         }
-        assertThat(cluster.primary("s1")).isEqualTo(heir);
+        assertThat(cluster.primary("s1")).isEqualTo(successor);
     }
 
     /**
-     * It has heard the former owner, which has taken a higher config epoch since, before the present one; by its own account it never
-     * believes that one then.
+     * The node sees the former owner, whose config epoch has risen since, before it sees the current owner. Without a
+     * repair the node would never accept the current owner.
      */
     @Test
-    void aNodeThatWasDownWhileSlotsMovedHearsWhoOwnsThem() throws IOException {
+    void aNodeThatWasDownDuringAMigrationLearnsTheNewOwner() throws IOException {
         String viewer = cluster.replicas("s1").get(0);
         String former = cluster.nodeId(cluster.primary("s1"));
         String present = cluster.nodeId(cluster.primary("s2"));
@@ -119,8 +119,8 @@ class OldRedisIT implements PrintLogs.Source {
     }
 
     private static String withEpoch(String line, String epoch) {
-        String[] words = line.split(" ", -1);
-        words[EPOCH] = epoch;
-        return String.join(" ", words);
+        String[] fields = line.split(" ", -1);
+        fields[EPOCH] = epoch;
+        return String.join(" ", fields);
     }
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 
-/** Processes that are killed or frozen, several at once. */
+/** Kills or freezes processes, including several at once. */
 @Tag("faults")
 @OnSharedHosts
 class ProcessFaultsIT {
@@ -17,48 +17,51 @@ class ProcessFaultsIT {
 
     @FaultTest
     void theLeaderIsKilledTogetherWithAPrimary(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1")) {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1")) {
             JavaProcess leader = cluster.coordinator(cluster.leader());
-            RedisServer primary = cluster.server(watch.primary("s1"));
+            RedisServer primary = cluster.server(workload.primary("s1"));
             leader.terminateForcibly();
             long fault = primary.kill9();
-            Duration writable = watch.awaitHeirWritable("s1", fault);
-            FaultFigures.add("leader and primary killed: writable", writable, Duration.ofMillis(1_500));
-            watch.lossAllowed("s1", fault);
-            watch.judge();
+            Duration writable = workload.awaitReplicaWritable("s1", fault);
+            FaultTimings.add("leader and primary killed: writable", writable, Duration.ofMillis(1_500));
+            workload.allowLoss("s1", fault);
+            workload.verify();
         }
     }
 
-    /** Half of all nodes and a coordinator lose their power: nobody is left there to fence anything, and nothing is to be. */
+    /**
+     * Simulates a power loss of half of the nodes and one coordinator. No agent is left in the zone to fence, and no
+     * node is left that needs fencing.
+     */
     @FaultTest
     void aZoneIsKilled(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster)) {
+        try (FaultWorkload workload = FaultWorkload.start(cluster)) {
             Zone zone = Zone.withAllPrimaries(cluster);
-            watch.rememberPrimaries();
-            cluster.shards().forEach(watch::atHeir);
+            workload.rememberPrimaries();
+            cluster.shards().forEach(workload::writeToReplica);
             long fault = zone.kill();
             for (String shard : cluster.shards()) {
-                Duration writable = watch.awaitHeirWritable(shard, fault);
-                watch.lossAllowed(shard, fault);
-                FaultFigures.add("zone killed: shard writable", writable, Duration.ofSeconds(3));
+                Duration writable = workload.awaitReplicaWritable(shard, fault);
+                workload.allowLoss(shard, fault);
+                FaultTimings.add("zone killed: shard writable", writable, Duration.ofSeconds(3));
             }
-            watch.judge();
+            workload.verify();
         }
     }
 
-    /** The agent kills the frozen primary before a replica takes its place, so that SIGCONT finds nothing to wake. */
+    /** The agent kills the frozen primary before a replica is promoted, so SIGCONT cannot wake it. */
     @FaultTest
     void aPrimaryIsFrozenWhileWritesOfManyClientsAreQueued(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1")) {
-            watch.manyAt("s1", CLIENTS);
-            RedisServer primary = cluster.server(watch.primary("s1"));
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1")) {
+            workload.addClients("s1", CLIENTS);
+            RedisServer primary = cluster.server(workload.primary("s1"));
             long fault = System.nanoTime();
             primary.sigstop();
-            Duration writable = watch.awaitHeirWritable("s1", fault);
-            FaultFigures.add("primary frozen: writable", writable, Duration.ofMillis(2_500));
+            Duration writable = workload.awaitReplicaWritable("s1", fault);
+            FaultTimings.add("primary frozen: writable", writable, Duration.ofMillis(2_500));
             wakeIfAlive(primary);
-            watch.lossAllowed("s1", fault);
-            watch.judge();
+            workload.allowLoss("s1", fault);
+            workload.verify();
         }
     }
 
@@ -66,23 +69,24 @@ class ProcessFaultsIT {
         try {
             server.sigcont();
         } catch (RedisProcessException e) {
-            // Killed as it should be, perhaps just now; anything else that kept the signal away is a failure.
+            // The agent has killed the node as expected, perhaps just now. Any other reason for the failed signal fails
+            // the test.
             assertThat(server.isAlive()).as("%s", e.getMessage()).isFalse();
         }
     }
 
-    /** What its clients wrote meanwhile is answered late, and kept. */
+    /** The writes sent during the freeze are acknowledged late, and are kept. */
     @FaultTest
     void aPrimaryIsFrozenForLessThanHangAfter(SystemCluster cluster) {
-        try (FaultWatch watch = FaultWatch.start(cluster)) {
-            watch.manyAt("s1", CLIENTS);
-            RedisServer primary = cluster.server(watch.primary("s1"));
+        try (FaultWorkload workload = FaultWorkload.start(cluster)) {
+            workload.addClients("s1", CLIENTS);
+            RedisServer primary = cluster.server(workload.primary("s1"));
             primary.sigstop();
-            // How long it is frozen is what the test is about.
+            // The length of the freeze is the subject of this test, so a fixed sleep is right.
             LockSupport.parkNanos(SHORT_FREEZE.toNanos());
             primary.sigcont();
-            watch.judge();
-            assertThat(watch.elections("s1")).isEmpty();
+            workload.verify();
+            assertThat(workload.elections("s1")).isEmpty();
         }
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.HostAndPort;
 
-/** One shard with two replicas whose nodes ask for a password; their agents talk to them over unix sockets. */
+/** Tests one shard with two replicas whose nodes require a password. The agents connect over Unix sockets. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(PrintLogs.class)
 class SecuredIT implements PrintLogs.Source {
@@ -79,10 +79,10 @@ class SecuredIT implements PrintLogs.Source {
     void switchesOverToEachReplicaByName() {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
-            for (String heir : List.copyOf(cluster.replicas("s1"))) {
+            for (String successor : List.copyOf(cluster.replicas("s1"))) {
                 cluster.awaitHealthy();
-                Promote.bySwitchover(cluster.rest(), "s1", heir);
-                assertThat(cluster.primary("s1")).isEqualTo(heir);
+                Promote.bySwitchover(cluster.rest(), "s1", successor);
+                assertThat(cluster.primary("s1")).isEqualTo(successor);
             }
             cluster.awaitHealthy();
             HistoryChecker.Report report = check(load.stop());
@@ -90,17 +90,21 @@ class SecuredIT implements PrintLogs.Source {
         }
     }
 
-    /** As docs/security.md says, and back. Clients go on over connections that know the first password. */
+    /**
+     * Rotates the password as described in docs/security.md, and rotates it back. Clients keep using connections that
+     * authenticated with the first password.
+     */
     @Test
     void thePasswordIsChangedWhileClientsWrite() {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             changePassword(SECRET, NEXT);
-            // Agents that could not log in with the one would not set the other.
+            // This also proves that the agents logged in with the new password; otherwise they could not set the old
+            // one.
             changePassword(NEXT, SECRET);
             cluster.awaitHealthy();
-            String heir = cluster.replicas("s1").get(0);
-            Promote.bySwitchover(cluster.rest(), "s1", heir);
+            String successor = cluster.replicas("s1").get(0);
+            Promote.bySwitchover(cluster.rest(), "s1", successor);
             load.awaitMore(100, SystemCluster.SOON);
             History writes = load.stop();
             assertThat(writes.errors()).isEmpty();
@@ -110,7 +114,7 @@ class SecuredIT implements PrintLogs.Source {
 
     private void changePassword(String old, String next) {
         atEachNode(old, probe -> probe.command("ACL", "SETUSER", "default", ">" + next));
-        cluster.agents().secretFile(next);
+        cluster.agents().writePasswordFile(next);
         atEachNode(
                 next,
                 probe -> Await.until(
@@ -118,7 +122,7 @@ class SecuredIT implements PrintLogs.Source {
                                 .equals(next)));
         atEachNode(next, probe -> {
             probe.command("ACL", "SETUSER", "default", "<" + old);
-            // Only agents come over the socket: they have to log in again.
+            // Only agents use the Unix socket. Killing their connections makes them log in again.
             Matcher overSocket =
                     Pattern.compile(" addr=(\\S+) .* flags=U").matcher((String) probe.command("CLIENT", "LIST"));
             assertThat(overSocket.find()).isTrue();

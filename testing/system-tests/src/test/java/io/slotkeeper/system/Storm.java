@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
-/** A cluster of three shards with keys in them, whose hosts fail at random, for as many rounds as were asked for. */
+/** Runs a cluster of three shards with test data, whose hosts fail at random for a configured number of rounds. */
 final class Storm implements AutoCloseable {
     private static final String ROUNDS = "slotkeeper.storm.rounds";
     private static final String FAULTS = "slotkeeper.storm.faults";
@@ -30,7 +30,7 @@ final class Storm implements AutoCloseable {
     static final String NETWORK = "slotkeeper.storm.network";
     private static final int SHARDS = 3;
 
-    /** A shard and the agents of its nodes, at one moment. */
+    /** A snapshot of a shard and the agents of its nodes. */
     record Hosts(String shard, String primary, List<String> replicas) {
         Stream<String> all() {
             return Stream.concat(Stream.of(primary), replicas.stream());
@@ -42,60 +42,62 @@ final class Storm implements AutoCloseable {
             .filter(fault -> fault.isPossible() && fault.name().matches(System.getProperty(FAULTS, "(?!TAKEOVER).*")))
             .toList();
     private final SystemCluster cluster;
-    private final Strikes strikes;
+    private final FaultInjector injector;
     private final SlotData data;
     private final ConfirmedWrites writes;
     private final List<Integer> slots;
 
-    /** @param slots those that will move */
+    /**
+     * @param slots the slots that the test will migrate
+     */
     Storm(String name, List<Integer> slots) {
         this(name, SHARDS, Integer.getInteger(COORDINATORS, 1), slots);
     }
 
-    /** Of another size. */
+    /** Starts a cluster with the given numbers of shards and coordinators. */
     Storm(String name, int shards, int coordinators, List<Integer> slots) {
-        assumeTrue(Integer.getInteger(ROUNDS, 0) > 0, "a round takes up to minutes; ask for some with -D" + ROUNDS);
+        assumeTrue(Integer.getInteger(ROUNDS, 0) > 0, "a round can take minutes; enable the test with -D" + ROUNDS);
         this.slots = slots;
         SystemOptions options = SystemOptions.of(name, shards, Integer.getInteger(REPLICAS, 1));
-        this.cluster = SystemCluster.start(options.withPlaces(places(options.nodes(), coordinators))
+        this.cluster = SystemCluster.start(options.withHostLayout(places(options.nodes(), coordinators))
                 .withCoordinators(coordinators)
-                .withAgentsApart()
+                .withSeparateAgents()
                 .withAppendOnly(Boolean.getBoolean(APPEND_ONLY))
                 .withPlainConf(Boolean.getBoolean(PLAIN_CONF))
                 .withCoordinatorFlags("--foreign-change=adopt", "--migrate-atomic=" + Boolean.getBoolean(ATOMIC)));
-        this.strikes = new Strikes(cluster, random);
+        this.injector = new FaultInjector(cluster, random);
         this.data = new SlotData(cluster.addresses());
         this.writes = new ConfirmedWrites(cluster.addresses(), slots, options.replicas());
     }
 
-    private static Places places(int nodes, int group) {
+    private static HostLayout places(int nodes, int group) {
         Stream<String> agents = IntStream.rangeClosed(1, nodes).mapToObj(i -> "a" + i);
         Stream<String> coordinators = IntStream.rangeClosed(1, group).mapToObj(i -> "c" + i);
         return Boolean.getBoolean(NETWORK)
-                ? Places.on(
+                ? HostLayout.on(
                         TestNetwork.create(Stream.concat(coordinators, agents).toList()))
-                : Places.LOOPBACK;
+                : HostLayout.LOOPBACK;
     }
 
     SystemCluster cluster() {
         return cluster;
     }
 
-    /** The logs of the nodes are kept if a round fails. */
-    void blow(IntConsumer round) throws IOException {
+    /** Writes the test data and runs all rounds. Keeps the logs of the nodes if a round fails. */
+    void runRounds(IntConsumer round) throws IOException {
         List<Integer> everywhere =
                 IntStream.range(0, 160).mapToObj(i -> 100 * i).toList();
         data.fill("stays", everywhere, 2, 1).fill("moves", slots, 5, 1);
         try {
             IntStream.rangeClosed(1, Integer.getInteger(ROUNDS)).forEach(round);
         } catch (AssertionError | RuntimeException e) {
-            cluster.keepLogsOfNodes();
+            cluster.keepNodeLogs();
             throw e;
         }
     }
 
-    /** Some nodes of a shard save, and then keys change: so it shows when an older copy of one comes back. */
-    void age(String shard, int round) {
+    /** Saves RDBs on some nodes of a shard, and then changes keys. This makes it detectable when old data reappears. */
+    void saveAndChangeKeys(String shard, int round) {
         for (String node : List.of(cluster.primary(shard), any(cluster.replicas(shard)))) {
             try (RedisProbe probe = cluster.probe(node)) {
                 if (random.nextBoolean()) {
@@ -111,19 +113,19 @@ final class Storm implements AutoCloseable {
         cluster.shards().forEach(cluster::awaitReplicated);
     }
 
-    /** More keys in the slots that move. */
+    /** Adds keys to the migrating slots. */
     void fill(String prefix, int perSlot) {
         data.fill(prefix, slots, perSlot, 1);
     }
 
-    /** Deletes all keys, also in the nodes' dumps. */
+    /** Deletes all keys, including those in the nodes' RDBs. */
     void empty() {
-        cluster.shards().forEach(shard -> insist(cluster.primary(shard), "FLUSHALL"));
+        cluster.shards().forEach(shard -> runWithRetries(cluster.primary(shard), "FLUSHALL"));
         cluster.shards().forEach(cluster::awaitReplicated);
-        cluster.agents().names().forEach(node -> insist(node, "SAVE"));
+        cluster.agents().names().forEach(node -> runWithRetries(node, "SAVE"));
     }
 
-    private void insist(String node, String command) {
+    private void runWithRetries(String node, String command) {
         Await.asserted(SystemCluster.SOON, () -> {
             try (RedisProbe probe = cluster.probe(node)) {
                 probe.command(command);
@@ -131,21 +133,22 @@ final class Storm implements AutoCloseable {
         });
     }
 
-    /** Faults at one end of a move or at both; the move is ordered every other time. */
-    void strikeBesideMove(int round, String unfit) {
+    /** Injects faults into the source shard, the target shard or both. Starts the migration in half of the rounds. */
+    void injectDuringMigration(int round, String excluded) {
         MigrationIT.Pair pair = MigrationIT.pair(cluster);
         List<Hosts> ends = shuffled(List.of(hosts(pair.from()), hosts(pair.to())));
-        List<StormFault> both = List.of(anyFaultBut(unfit), anyFaultBut(unfit)).subList(0, any(List.of(1, 2)));
+        List<StormFault> both =
+                List.of(anyFaultBut(excluded), anyFaultBut(excluded)).subList(0, any(List.of(1, 2)));
         boolean moves = random.nextBoolean();
         System.out.println("round " + round + ": " + both + " of " + ends + (moves ? " during " + pair : ""));
-        passUpTo(1000);
+        sleepUpTo(1000);
         if (moves) {
             Await.asserted(SystemCluster.START, () -> MigrationIT.move(cluster, pair.to(), 0));
         }
-        passUpTo(1500);
+        sleepUpTo(1500);
         for (int i = 0; i < both.size(); i++) {
-            strike(both.get(i), ends.get(i), ends.get(1 - i));
-            passUpTo(1500);
+            inject(both.get(i), ends.get(i), ends.get(1 - i));
+            sleepUpTo(1500);
         }
     }
 
@@ -156,31 +159,37 @@ final class Storm implements AutoCloseable {
                 .forEach(state -> assertThat(state.asText()).matches("done|aborted")));
     }
 
-    /** Until the keys are compared. */
-    void write() {
+    /** Starts confirmed writes, which run until the keys are compared. */
+    void startWrites() {
         writes.start();
     }
 
-    /** Nodes may not know each other for a minute. */
-    void assertAllThere() {
+    /**
+     * Checks that all keys are intact. The timeout is doubled, because nodes may have forgotten each other for a
+     * minute.
+     */
+    void assertAllKeysIntact() {
         writes.stop();
         Await.asserted(SystemCluster.SOON.multipliedBy(2), () -> {
             data.reconnect(primaries());
             assertThat(data.differences()).isEmpty();
             assertThat(writes.differencesAt(primaries())).isEmpty();
         });
-        System.out.println("all there, with " + writes);
+        System.out.println("all keys intact, with " + writes);
     }
 
-    /** The next move to their shard would take them for keys that were moved by hand. */
-    void assertNoCopiesLeft() {
+    /**
+     * Checks that no shard has leftover keys. The next migration to that shard would mistake them for manually migrated
+     * keys.
+     */
+    void assertNoLeftoverKeys() {
         Await.asserted(SystemCluster.SOON, () -> {
             for (String shard : cluster.shards()) {
                 JsonNode owned = cluster.shard(shard);
                 try (RedisProbe primary = cluster.probe(cluster.primary(shard))) {
                     assertThat(slots)
-                            .as("slots of others with keys at %s", shard)
-                            .filteredOn(slot -> !ClusterByRest.inSlots(owned, slot))
+                            .as("slots of other shards with keys on %s", shard)
+                            .filteredOn(slot -> !ClusterRestView.inSlots(owned, slot))
                             .allMatch(slot -> primary.command("CLUSTER", "COUNTKEYSINSLOT", slot.toString())
                                     .equals(0L));
                 }
@@ -198,31 +207,40 @@ final class Storm implements AutoCloseable {
         return new Hosts(shard, cluster.primary(shard), cluster.replicas(shard));
     }
 
-    /** @param unfit names of those that the test cannot bear; a crash comes in their place */
-    StormFault anyFaultBut(String unfit) {
+    /**
+     * Returns a random fault.
+     *
+     * @param excluded a regular expression for the faults that the test cannot tolerate; a crash replaces them
+     */
+    StormFault anyFaultBut(String excluded) {
         StormFault fault = any(faults);
-        return fault.name().matches(unfit) ? StormFault.CRASH : fault;
+        return fault.name().matches(excluded) ? StormFault.CRASH : fault;
     }
 
-    /** @param other the other end of a move */
-    void strike(StormFault fault, Hosts hosts, Hosts other) {
+    /**
+     * Injects a fault.
+     *
+     * @param other the other shard of the migration
+     */
+    void inject(StormFault fault, Hosts hosts, Hosts other) {
         if (fault.restartsFromFile()) {
-            // If it hits a target right after a switch: a limit in docs/design/slots.md.
-            writes.letDeletedKeysComeBack();
+            // Deleted keys can reappear if this hits a target right after a cutover. See the limits in
+            // docs/design/slots.md.
+            writes.allowDeletedKeysToReappear();
         }
         if (fault.name().matches("(SWITCHOVER|PAUSE|SHUTDOWN)_BY_HAND|LONG_SCRIPT")) {
-            // For as long as the target has them wait: a limit in docs/design/slots.md.
+            // TTLs can shift by the time that the target is stalled. See the limits in docs/design/slots.md.
             data.setExpiryTolerance(Duration.ofMinutes(1));
         }
-        strikes.strike(fault, hosts, other);
+        injector.inject(fault, hosts, other);
         if (fault.restartsFromFile() && fault.name().startsWith("RESTART")) {
-            strikes.settleWhoseDataCounts(hosts.shard());
+            injector.resolveDataConflict(hosts.shard());
         }
     }
 
-    /** Waits until nobody has to forget a node any more that {@link StormFault#CRASH_BESIDE_FORGOTTEN} has named. */
-    void outlastBans() {
-        strikes.outlastBans();
+    /** Waits until the {@code CLUSTER FORGET} ban from {@link StormFault#CRASH_BESIDE_FORGOTTEN} has expired. */
+    void awaitForgetExpiry() {
+        injector.awaitForgetExpiry();
     }
 
     <T> T any(List<T> choices) {
@@ -235,9 +253,9 @@ final class Storm implements AutoCloseable {
         return shuffled;
     }
 
-    /** When a fault comes is part of it. */
-    void passUpTo(int millis) {
-        Strikes.pass(random.nextInt(millis));
+    /** Sleeps for a random time, which varies the moment of a fault. */
+    void sleepUpTo(int millis) {
+        FaultInjector.sleep(random.nextInt(millis));
     }
 
     @Override

@@ -18,14 +18,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** {@code --write-safety strict} on real processes, and on hosts of their own where the machine can make some. */
+/** Tests {@code --write-safety strict} with real processes, on separate test hosts if the machine supports them. */
 @ExtendWith(PrintLogs.class)
 class StrictWritesIT implements PrintLogs.Source {
-    /** From the last word of the replica, by the rules of the server: {@code max-lag} and two turns of its own clock. */
+    /**
+     * The time from the replica's last acknowledgement until the server rejects writes: {@code min-replicas-max-lag}
+     * plus two of the server's periodic checks.
+     */
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(6);
 
     private static final Duration RESUMES_WITHIN = Duration.ofSeconds(30);
-    /** Two seconds of lag, by the whole second, and a second until the server looks again. */
+    /** Two seconds of lag, which the server counts in whole seconds, plus one second until its next check. */
     private static final Duration STOPPED = Duration.ofSeconds(3);
 
     private static final Duration WRITABLE = Duration.ofSeconds(4);
@@ -35,10 +38,10 @@ class StrictWritesIT implements PrintLogs.Source {
     @BeforeAll
     static void startCluster() {
         SystemOptions options =
-                SystemOptions.of("strict", 1, 1).withAgentsApart().withCoordinatorFlags("--write-safety=strict");
+                SystemOptions.of("strict", 1, 1).withSeparateAgents().withCoordinatorFlags("--write-safety=strict");
         cluster = SystemCluster.start(
                 TestNetwork.missing().isEmpty()
-                        ? options.withPlaces(Places.on(TestNetwork.create(List.of("c1", "a1", "a2"))))
+                        ? options.withHostLayout(HostLayout.on(TestNetwork.create(List.of("c1", "a1", "a2"))))
                         : options);
     }
 
@@ -55,12 +58,15 @@ class StrictWritesIT implements PrintLogs.Source {
     }
 
     @BeforeEach
-    void awaitTightened() {
+    void awaitStrictMode() {
         cluster.heal();
-        Await.until(SystemCluster.SOON, () -> "the server's own fence", () -> required(cluster.primary("s1")) == 1);
+        Await.until(
+                SystemCluster.SOON,
+                () -> "min-replicas-to-write to be 1",
+                () -> requiredReplicas(cluster.primary("s1")) == 1);
     }
 
-    private static int required(String agent) {
+    private static int requiredReplicas(String agent) {
         try (RedisProbe probe = cluster.probe(agent)) {
             return Integer.parseInt(probe.config("min-replicas-to-write"));
         }
@@ -68,7 +74,7 @@ class StrictWritesIT implements PrintLogs.Source {
 
     @ParameterizedTest
     @ValueSource(strings = {"10", "0"})
-    void anotherLagIsSetBack(String seconds) {
+    void aChangedMaxLagIsReverted(String seconds) {
         try (RedisProbe probe = cluster.probe(cluster.primary("s1"))) {
             probe.command("CONFIG", "SET", "min-replicas-max-lag", seconds);
 
@@ -86,12 +92,12 @@ class StrictWritesIT implements PrintLogs.Source {
             long killed = cluster.server(cluster.replicas("s1").get(0)).kill9();
             long lastRefusal = killed;
             while (probe.config("min-replicas-to-write").equals("1")) {
-                lastRefusal = isRefused(probe) ? System.nanoTime() : lastRefusal;
+                lastRefusal = writeFails(probe) ? System.nanoTime() : lastRefusal;
                 assertThat(System.nanoTime() - killed)
                         .as("nanoseconds until writes need no replica")
                         .isLessThan(RESUMES_WITHIN.toNanos());
             }
-            assertThat(isRefused(probe)).isFalse();
+            assertThat(writeFails(probe)).isFalse();
             System.out.printf(
                     "Strict: the last write was refused %.1f ms after the only replica was killed%n",
                     (lastRefusal - killed) / 1e6);
@@ -103,7 +109,7 @@ class StrictWritesIT implements PrintLogs.Source {
     }
 
     @Test
-    void primaryWithoutAgentCoordinatorAndReplicaStopsByItself() {
+    void aPrimaryWithoutAgentCoordinatorAndReplicaRejectsWrites() {
         String primary = cluster.primary("s1");
         String replica = cluster.replicas("s1").get(0);
         try (RedisProbe probe = cluster.probe(primary)) {
@@ -112,8 +118,8 @@ class StrictWritesIT implements PrintLogs.Source {
             cluster.server(replica).sigstop();
             long cut = System.nanoTime();
             probe.command("SET", "inside", "1");
-            Await.until(STOPS_WITHIN, () -> "a refusal by the server itself", () -> isRefused(probe));
-            System.out.printf("Strict: the primary stopped by itself after %.0f ms%n", (System.nanoTime() - cut) / 1e6);
+            Await.until(STOPS_WITHIN, () -> "the server to reject writes", () -> writeFails(probe));
+            System.out.printf("Strict: the primary rejected writes after %.0f ms%n", (System.nanoTime() - cut) / 1e6);
             assertThatThrownBy(() -> probe.command("SET", "inside", "2")).hasMessageContaining("NOREPLICAS");
             assertThat(probe.command("GET", "inside")).isNotNull();
         } finally {
@@ -121,56 +127,66 @@ class StrictWritesIT implements PrintLogs.Source {
         }
         cluster.heal();
         try (RedisProbe probe = cluster.probe(cluster.primary("s1"))) {
-            Await.until(SystemCluster.SOON, () -> "an accepted write", () -> !isRefused(probe));
+            Await.until(SystemCluster.SOON, () -> "an accepted write", () -> !writeFails(probe));
         }
     }
 
     @Test
     void newPrimaryAcceptsWritesAtOnce() {
         String former = cluster.primary("s1");
-        String heir = cluster.replicas("s1").get(0);
+        String successor = cluster.replicas("s1").get(0);
         long killed = cluster.server(former).kill9();
-        try (RedisProbe probe = cluster.probe(heir)) {
-            Await.until(RESUMES_WITHIN, () -> "a write at the new primary", () -> !isRefused(probe));
+        try (RedisProbe probe = cluster.probe(successor)) {
+            Await.until(RESUMES_WITHIN, () -> "a write at the new primary", () -> !writeFails(probe));
             System.out.printf("Strict: failed over in %.0f ms%n", (System.nanoTime() - killed) / 1e6);
         }
         cluster.heal();
-        Await.until(SystemCluster.SOON, () -> "the need of a replica", () -> required(heir) == 1);
-        assertThat(required(former)).isZero();
+        Await.until(
+                SystemCluster.SOON,
+                () -> "the new primary to require a replica",
+                () -> requiredReplicas(successor) == 1);
+        assertThat(requiredReplicas(former)).isZero();
     }
 
     /**
-     * Nobody is left to fence a primary that is cut off: under {@code --write-safety strict} the server stops by itself, some time
-     * after another one has taken its place. That gap is documented; nothing may outlast it.
+     * No agent is left to fence the partitioned primary. With {@code --write-safety strict} the server rejects writes
+     * on its own, some time after its successor was promoted. That split-brain period is documented, and no write may
+     * be accepted after it.
      */
     @Tag("faults")
     @FaultTest
     void theAgentIsKilledJustBeforeItsHostIsCutOff() {
         assumeThat(TestNetwork.missing()).as("test networks").isEmpty();
-        try (FaultWatch watch = FaultWatch.start(cluster).atHeir("s1").inside("s1")) {
-            String former = watch.primary("s1");
+        try (FaultWorkload workload =
+                FaultWorkload.start(cluster).writeToReplica("s1").localWriter("s1")) {
+            String former = workload.primary("s1");
             Await.until(
-                    SystemCluster.START, () -> "a strict primary without its agent", () -> killAgentOfStrict(former));
+                    SystemCluster.START,
+                    () -> "a strict primary without its agent",
+                    () -> tryKillAgentWhileStrict(former));
             long fault = cluster.network().cut(cluster.host(former));
-            Duration writable = watch.awaitHeirWritable("s1", fault);
-            FaultFigures.add("agent killed, then cut off: writable outside", writable, WRITABLE);
+            Duration writable = workload.awaitReplicaWritable("s1", fault);
+            FaultTimings.add("agent killed, then cut off: writable outside", writable, WRITABLE);
             Await.until(
                     SystemCluster.SOON,
-                    () -> "the time by when the server stops",
+                    () -> "the deadline for the server to reject writes",
                     () -> System.nanoTime() - fault > STOPPED.plusSeconds(3).toNanos());
-            Duration last = watch.lastInside("s1", fault);
-            FaultFigures.add("agent killed, then cut off: refused inside", last, STOPPED);
+            Duration last = workload.stopLocalWriter("s1", fault);
+            FaultTimings.add("agent killed, then cut off: refused inside", last, STOPPED);
             assertThat(last).isLessThan(STOPPED.plusSeconds(2));
-            watch.secondPrimaryAllowed("s1", fault, last);
-            watch.judge();
+            workload.allowSplitBrain("s1", fault, last);
+            workload.verify();
         }
     }
 
-    /** The leader may let the primary go on alone until the last moment: on a busy machine a replica can be late. */
-    private static boolean killAgentOfStrict(String primary) {
+    /**
+     * Kills the primary's agent, and returns whether the primary still requires a replica. On a busy machine a replica
+     * can lag, and the leader may lift the requirement at the last moment.
+     */
+    private static boolean tryKillAgentWhileStrict(String primary) {
         cluster.heal();
         try (RedisProbe probe = cluster.probe(primary)) {
-            Await.until(SystemCluster.SOON, () -> "strictness of " + primary, () -> isStrict(probe));
+            Await.until(SystemCluster.SOON, () -> "strict mode on " + primary, () -> isStrict(probe));
             cluster.agent(primary).kill9();
             return isStrict(probe);
         }
@@ -180,7 +196,7 @@ class StrictWritesIT implements PrintLogs.Source {
         return node.config("min-replicas-to-write").equals("1");
     }
 
-    private static boolean isRefused(RedisProbe probe) {
+    private static boolean writeFails(RedisProbe probe) {
         try {
             probe.command("SET", "inside", "1");
             return false;

@@ -16,11 +16,11 @@ import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Planned promotions: nothing acknowledged is lost, and what cannot work is refused or undone. */
+/** Tests switchovers. No acknowledged write is lost, and a switchover that cannot succeed is refused or rolled back. */
 @OnSharedCluster
 class SwitchoverIT {
     private static final int ROUNDS = 20;
-    /** No agent takes that for a hang. */
+    /** Short enough that no agent reports a hang. */
     private static final String BUSY_MILLIS = "400";
 
     @Test
@@ -45,46 +45,49 @@ class SwitchoverIT {
         cluster.awaitHealthy();
     }
 
-    /** Names the target by agent or not at all; returns the milliseconds of paused writes. */
+    /**
+     * Switches over, with or without naming the target's agent. Returns how long writes were paused, in milliseconds.
+     */
     private static double switchOver(SystemCluster cluster, String shard, boolean named) {
-        String heir = cluster.replicas(shard).get(0);
-        JsonNode answer =
-                named ? Promote.bySwitchover(cluster.rest(), shard, heir) : Promote.bySwitchover(cluster.rest(), shard);
-        assertThat(answer.path("primary").path("id").asText()).isEqualTo(cluster.nodeId(heir));
+        String successor = cluster.replicas(shard).get(0);
+        JsonNode answer = named
+                ? Promote.bySwitchover(cluster.rest(), shard, successor)
+                : Promote.bySwitchover(cluster.rest(), shard);
+        assertThat(answer.path("primary").path("id").asText()).isEqualTo(cluster.nodeId(successor));
         return answer.path("blockedMillis").asDouble();
     }
 
-    /** The old primary is busy, so the leader hears of its successor while it still counts as serving. */
+    /** The old primary is busy, so the leader sees the successor while the old primary still counts as serving. */
     @Test
-    void aTakeoverByHandIsFollowedAndCostsNoKey(SystemCluster cluster) {
-        String heir = cluster.replicas("s1").get(0);
+    void aManualTakeoverIsFollowedWithoutLosingKeys(SystemCluster cluster) {
+        String successor = cluster.replicas("s1").get(0);
         int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
         try (SlotData data = new SlotData(cluster.addresses()).fill("t", List.of(slot), 20, 1);
                 RedisProbe primary = cluster.probe(cluster.primary("s1"));
-                RedisProbe replica = cluster.probe(heir)) {
+                RedisProbe replica = cluster.probe(successor)) {
             cluster.awaitReplicated("s1");
             long since = cluster.historyEnd();
 
-            CompletableFuture<?> busy =
-                    CompletableFuture.runAsync(() -> primary.command("EVAL", Meddler.BUSY_SCRIPT, "0", BUSY_MILLIS));
+            CompletableFuture<?> busy = CompletableFuture.runAsync(
+                    () -> primary.command("EVAL", ManualCommands.BUSY_SCRIPT, "0", BUSY_MILLIS));
             replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
             busy.join();
 
             cluster.awaitHistory(since, "s1", "PRIMARY_ACTIVATED", "PRIMARY_REPLACED");
             cluster.awaitHealthy();
-            assertThat(cluster.primary("s1")).isEqualTo(heir);
+            assertThat(cluster.primary("s1")).isEqualTo(successor);
             assertThat(data.differences()).isEmpty();
         }
     }
 
     @Test
-    void whatCannotWorkIsRefused(SystemCluster cluster) {
+    void invalidSwitchoversAreRefused(SystemCluster cluster) {
         String primary = cluster.primary("s1");
-        String stranger = cluster.replicas("s2").get(0);
+        String otherShardReplica = cluster.replicas("s2").get(0);
         JsonNode map = cluster.rest().get("/v1/slots");
         assertRefused(cluster, "s9", "", 404, "UNKNOWN_SHARD");
         assertRefused(cluster, "s1", "a99", 404, "UNKNOWN_NODE");
-        assertRefused(cluster, "s1", stranger, 409, "NOT_A_REPLICA");
+        assertRefused(cluster, "s1", otherShardReplica, 409, "NOT_A_REPLICA");
         assertRefused(cluster, "s1", primary, 409, "ALREADY_PRIMARY");
         assertThat(cluster.rest().get("/v1/slots")).isEqualTo(map);
     }
@@ -94,7 +97,7 @@ class SwitchoverIT {
         String replica = cluster.replicas("s1").get(0);
         try (RedisProbe primary = cluster.probe(cluster.primary("s1"))) {
             primary.command("SET", "{" + HashTags.forSlot(0) + "}kept", "yes");
-            // The primary waits a minute for more replicas before it sends its data to the emptied one.
+            // The primary waits a minute for more replicas before it starts the full sync to the emptied replica.
             primary.command("CONFIG", "SET", "repl-diskless-sync", "yes");
             primary.command("CONFIG", "SET", "repl-diskless-sync-delay", "60");
             cluster.server(replica).restartEmpty().awaitAnswering(SystemCluster.SOON);
@@ -108,14 +111,14 @@ class SwitchoverIT {
     }
 
     @Test
-    void aSwitchoverToAFrozenReplicaIsUndone(SystemCluster cluster) {
+    void aSwitchoverToAFrozenReplicaIsRolledBack(SystemCluster cluster) {
         String primary = cluster.primary("s3");
         String replica = cluster.replicas("s3").get(0);
         int slot = cluster.shard("s3").path("slots").path(0).path(0).asInt();
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             cluster.server(replica).sigstop();
-            CompletableFuture<Rest.Answer> first =
+            CompletableFuture<Rest.Response> first =
                     cluster.rest().promote("switchover", "s3", "{\"timeoutMillis\":1500}");
             Await.until(
                     SystemCluster.SOON,
@@ -123,14 +126,14 @@ class SwitchoverIT {
                     () -> cluster.shard("s3").path("state").asText().equals("switching-over"));
             assertRefused(cluster, "s3", "", 409, "OPERATION_IN_PROGRESS");
 
-            Rest.Answer answer = first.join();
+            Rest.Response answer = first.join();
             assertThat(answer.status()).as(answer.toString()).isEqualTo(504);
             assertThat(answer.code())
-                    .as("on a slow machine nobody knows in time how it ended")
+                    .as("on a slow machine the outcome may still be unknown at the timeout")
                     .isIn("TIMED_OUT", "OUTCOME_UNKNOWN");
             Await.until(
                     SystemCluster.SOON,
-                    () -> "s3 at rest: " + cluster.shard("s3"),
+                    () -> "s3 to be active: " + cluster.shard("s3"),
                     () -> cluster.shard("s3").path("state").asText().equals("active"));
             assertThat(cluster.primary("s3")).isEqualTo(primary);
             load.awaitAckSentAfter(System.nanoTime(), s -> s >= slot && cluster.owns("s3", s), SystemCluster.SOON);
@@ -147,12 +150,12 @@ class SwitchoverIT {
     private static void assertRefused(SystemCluster cluster, String shard, String to, int status, String code) {
         String body = to.isEmpty() ? "" : "{\"to\":\"" + to + "\"}";
         Await.asserted(SystemCluster.SOON, () -> {
-            Rest.Answer answer = cluster.rest().promoteNow("switchover", shard, body);
+            Rest.Response answer = cluster.rest().promoteNow("switchover", shard, body);
             assertThat(answer.status()).as(answer.toString()).isNotEqualTo(200);
             assertThat(answer.code()).as(answer.toString()).isEqualTo(code);
             assertThat(answer.status()).isEqualTo(status);
             assertThat(answer.body().path("detail").asText())
-                    .as("names what was asked for")
+                    .as("the detail names the requested shard or node")
                     .contains(to.isEmpty() ? shard : to);
         });
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two shards whose nodes speak nothing but TLS, and want to see a certificate. */
+/** Tests two shards whose nodes accept only TLS and require a client certificate. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(PrintLogs.class)
 class TlsIT implements PrintLogs.Source {
@@ -77,9 +77,12 @@ class TlsIT implements PrintLogs.Source {
         }
     }
 
-    /** The target holds a copy of one of them already, so all go by {@code MIGRATE}, through the gate of the target's agent. */
+    /**
+     * The target already holds one of the keys, so all keys go by {@code MIGRATE} through the migration port of the
+     * target's agent.
+     */
     @Test
-    void keysOfASlotThatSomebodyHasOpenedMoveThroughTheGate() {
+    void keysOfAManuallyOpenedSlotMigrateThroughTheMigrationPort() {
         String from = cluster.owns("s1", MIGRATED) ? "s1" : "s2";
         try (RedisProbe source = cluster.probe(cluster.primary(from));
                 RedisProbe target = cluster.probe(cluster.primary(other(from)))) {
@@ -92,9 +95,9 @@ class TlsIT implements PrintLogs.Source {
         }
     }
 
-    /** With no more rights than docs/backup.md names. */
+    /** The user has only the permissions that docs/backup.md lists. */
     @Test
-    void aUserOfItsOwnSavesAndRestores(@TempDir Path temporary) throws IOException {
+    void aDedicatedUserCanBackUpAndRestore(@TempDir Path temporary) throws IOException {
         Path password = Files.writeString(temporary.resolve("password"), "secret\n");
         Await.until(
                 SystemCluster.SOON,
@@ -117,15 +120,15 @@ class TlsIT implements PrintLogs.Source {
                     "--redis-ca-file=" + cluster.tls().orElseThrow().authority(),
                     "--redis-cert-file=" + cluster.tls().orElseThrow().certificate(),
                     "--redis-key-file=" + cluster.tls().orElseThrow().key());
-            String shelf = temporary.resolve("backups").toString();
+            String backups = temporary.resolve("backups").toString();
             for (int i = 0; i < 2; i++) {
-                CommandRun saved = run(login, "backup", "--keep=1", "--to=" + shelf);
+                CommandRun saved = run(login, "backup", "--keep=1", "--to=" + backups);
                 assertThat(saved.code()).as(saved.toString()).isZero();
-                assertThat(saved.err()).contains("now holds 1 backups");
-                Await.pass(System.nanoTime(), Duration.ofSeconds(1));
+                assertThat(saved.err()).containsPattern("Backups in .*: 1\\.");
+                Await.sleepUntilElapsed(System.nanoTime(), Duration.ofSeconds(1));
             }
             node.command("DEL", key(SAVED, 7));
-            CommandRun restored = run(login, "restore", shelf, "--match=key*{" + HashTags.forSlot(SAVED) + "}");
+            CommandRun restored = run(login, "restore", backups, "--match=key*{" + HashTags.forSlot(SAVED) + "}");
             assertThat(restored.out())
                     .as(restored.toString())
                     .contains("1 keys restored; " + (KEYS - 1) + " already existed");
@@ -134,12 +137,12 @@ class TlsIT implements PrintLogs.Source {
         run("users", "remove", "saver");
     }
 
-    private CommandRun run(String... words) {
-        return run(List.of(), words);
+    private CommandRun run(String... arguments) {
+        return run(List.of(), arguments);
     }
 
-    private CommandRun run(List<String> more, String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    private CommandRun run(List<String> more, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(more);
         all.add("--coordinator=http://127.0.0.1:" + cluster.httpPort());
         return CommandRun.of(all.toArray(String[]::new));
@@ -161,7 +164,7 @@ class TlsIT implements PrintLogs.Source {
 
     private void move(int slot, String to) {
         String move = "{\"kind\":\"move\",\"slots\":\"" + slot + "\",\"shard\":\"" + to + "\"}";
-        Rest.Answer begun = cluster.rest().post("/v1/operations", move);
+        Rest.Response begun = cluster.rest().post("/v1/operations", move);
         assertThat(begun.status()).as(begun.toString()).isEqualTo(200);
         String operation = "/v1/operations/" + begun.body().path("id").asLong();
         Await.until(

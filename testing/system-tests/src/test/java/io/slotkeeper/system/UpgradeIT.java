@@ -13,18 +13,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Processes of an earlier release are replaced by those of this one, and back, while clients write: {@code -Dslotkeeper.released=DIR} names a
- * build of it. Coordinators go first both ways, so that each release's coordinators meet the other's agents.
+ * Upgrades the processes of an earlier release to this one and rolls them back, under write load.
+ * {@code -Dslotkeeper.released=DIR} names a build of the earlier release. Coordinators go first in both directions, so
+ * that the coordinators of each release run with the agents of the other.
  */
 class UpgradeIT {
     private static final int DAYS = 30;
-    /** Right after a switchover the former primary has yet to follow; an agent that has just started has yet to tell of its node. */
     private static final List<String> COORDINATORS = List.of("c1", "c2", "c3");
 
     private static final List<String> AGENTS = List.of("a1", "a2");
 
     @Test
-    void rollsForthAndBackUnderLoad() {
+    void upgradesAndRollsBackUnderLoad() {
         Release earlier = Release.earlier();
         try (SystemCluster cluster = start("upgrade", earlier)) {
             roll(cluster, COORDINATORS, Release.THIS_AS_SHIPPED, "--keep-way-back");
@@ -38,7 +38,7 @@ class UpgradeIT {
         }
     }
 
-    /** With long leases: what a busy machine does to short ones is another test's business. */
+    /** Starts a cluster with long leases. Other tests cover short leases on a busy machine. */
     private static SystemCluster start(String name, Release release) {
         return SystemCluster.start(SystemOptions.of(name, 1, 1)
                 .withCoordinators(3)
@@ -46,29 +46,32 @@ class UpgradeIT {
                 .withRelease(release));
     }
 
-    /** Whoever is replaced, people are served by each coordinator, and clients notice nothing. */
-    private static void roll(SystemCluster cluster, List<String> parts, Release next, String... words) {
+    /**
+     * Replaces the processes one by one. After each replacement, every coordinator must serve a switchover, and clients
+     * must see no error.
+     */
+    private static void roll(SystemCluster cluster, List<String> members, Release next, String... arguments) {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
-            for (String part : parts) {
-                cluster.replace(part, next, words);
+            for (String member : members) {
+                cluster.replace(member, next, arguments);
                 cluster.awaitHealthy();
                 assertThat(load.history().errors())
-                        .as("until %s was replaced", part)
+                        .as("until %s was replaced", member)
                         .isEmpty();
                 for (String id : COORDINATORS) {
                     Promote.bySwitchover(cluster.rest(id), "s1");
                     assertThat(load.history().errors())
-                            .as("until the switchover by %s, after %s was replaced", id, part)
+                            .as("until the switchover by %s, after %s was replaced", id, member)
                             .isEmpty();
                 }
             }
             load.awaitMore(100, SystemCluster.SOON);
-            assertUnharmed(cluster, load);
+            assertNoErrorsOrLoss(cluster, load);
         }
     }
 
-    private static void assertUnharmed(SystemCluster cluster, WriteLoad load) {
+    private static void assertNoErrorsOrLoss(SystemCluster cluster, WriteLoad load) {
         var writes = load.stop();
         assertThat(writes.errors()).isEmpty();
         HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(writes);
@@ -86,9 +89,9 @@ class UpgradeIT {
         }
     }
 
-    /** As docs/security.md says: without agents nobody is failed over, and no node stops. */
+    /** Follows docs/security.md. While the agents are stopped there is no failover, and no node stops serving. */
     @Test
-    void getsCertificatesOnTheWay(@TempDir Path directory) {
+    void enablesCertificatesDuringTheUpgrade(@TempDir Path directory) {
         try (SystemCluster cluster = start("upgrade-certificates", Release.earlier());
                 CertificateAuthority authority = CertificateAuthority.open(directory);
                 WriteLoad load = cluster.load(2)) {
@@ -104,7 +107,7 @@ class UpgradeIT {
             cluster.awaitHealthy();
             COORDINATORS.forEach(id -> Promote.bySwitchover(cluster.rest(id), "s1"));
             load.awaitMore(100, SystemCluster.SOON);
-            assertUnharmed(cluster, load);
+            assertNoErrorsOrLoss(cluster, load);
             failOver(cluster);
         }
     }

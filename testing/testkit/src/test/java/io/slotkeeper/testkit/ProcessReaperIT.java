@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another JVM owns a redis-server and is ended in different ways; the redis-server must go with it. */
+/** Another JVM starts a redis-server and is terminated in different ways. The redis-server must exit with it. */
 class ProcessReaperIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -47,7 +47,7 @@ class ProcessReaperIT {
     }
 
     @Test
-    void kill9OfTheJvmEndsTheChild() throws IOException {
+    void kill9OfTheJvmKillsTheChild() throws IOException {
         assumeTrue(ProcessReaper.coversKill9(), "no setpriv --pdeathsig here");
         startOwner("wait");
         assertThat(alive()).isTrue();
@@ -56,7 +56,7 @@ class ProcessReaperIT {
     }
 
     @Test
-    void sigtermAndCtrlCEndTheChild() throws IOException {
+    void sigtermAndCtrlCKillTheChild() throws IOException {
         startOwner("wait");
         owner.destroy();
         await().atMost(TIMEOUT).until(() -> !alive());
@@ -66,7 +66,7 @@ class ProcessReaperIT {
     }
 
     @Test
-    void aNormalExitEndsEvenAFrozenChild() throws IOException {
+    void aNormalExitKillsEvenAFrozenChild() throws IOException {
         startOwner("wait");
         Signals.send("STOP", redisPid);
         owner.destroy();
@@ -78,7 +78,7 @@ class ProcessReaperIT {
     @Test
     void childrenStillLiveWhenTheTasksBeforeReapingRun() throws IOException {
         startOwner("wait");
-        // Not destroy(): that would also close the output to be read.
+        // Process.destroy() would also close the output that the test reads.
         Signals.send("TERM", owner.pid());
         assertThat(output.readLine()).isEqualTo("alive=true");
         await().atMost(TIMEOUT).until(() -> !alive());
@@ -87,8 +87,8 @@ class ProcessReaperIT {
     @Test
     void aProgramThatDoesNotExistIsAnError() throws IOException {
         owner = new ProcessBuilder("true").start();
-        RedisBinary gone = new RedisBinary(directory.resolve("gone"), "7.0.0", RedisBinary.Origin.EXPLICIT);
-        RedisServer server = new RedisServer(gone, RedisServerOptions.in(directory, port));
+        RedisBinary missing = new RedisBinary(directory.resolve("gone"), "7.0.0", RedisBinary.Origin.EXPLICIT);
+        RedisServer server = new RedisServer(missing, RedisServerOptions.in(directory, port));
         assertThatThrownBy(() -> server.start().awaitAnswering(TIMEOUT)).isInstanceOf(RedisProcessException.class);
     }
 

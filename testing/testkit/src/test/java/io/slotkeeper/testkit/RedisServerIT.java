@@ -47,7 +47,7 @@ class RedisServerIT {
     }
 
     @Test
-    void closingEndsAForkThatSaves() {
+    void closingKillsABgsaveChild() {
         server.start().awaitAnswering(TIMEOUT);
         write("k", "v");
         try (RedisProbe probe = new RedisProbe(server.address())) {
@@ -61,7 +61,7 @@ class RedisServerIT {
 
         server.close();
 
-        // An orphan that nobody reaps counts as alive, but has no program.
+        // An orphan that is never reaped counts as alive, but has no command.
         await().atMost(TIMEOUT).until(() -> fork.info().command().isEmpty());
     }
 
@@ -100,7 +100,7 @@ class RedisServerIT {
         assertThat(server.start().awaitAnswering(TIMEOUT).pid()).isNotEqualTo(first);
     }
 
-    /** As a child does that the killed process forked to save: it holds its ports until it gets to run. */
+    /** The test holds the port, as a BGSAVE child of the killed process does until it is scheduled again. */
     @Test
     void aRestartWaitsForThePortsOfTheKilledProcess() throws Exception {
         server.start().awaitAnswering(TIMEOUT).kill9();
@@ -114,7 +114,7 @@ class RedisServerIT {
     }
 
     @Test
-    void stopEndsItOrderlyAndEvenWhenItIsFrozen() throws Exception {
+    void stopShutsDownCleanlyAndAlsoStopsAFrozenServer() throws Exception {
         server.start().awaitAnswering(TIMEOUT).stop();
         assertThat(server.onExit().get(1, TimeUnit.SECONDS)).isZero();
         server.start().awaitAnswering(TIMEOUT).sigstop();
@@ -123,7 +123,7 @@ class RedisServerIT {
     }
 
     @Test
-    void aFrozenServerAnswersNothingUntilItGoesOn() {
+    void aFrozenServerAnswersNothingUntilItResumes() {
         server.start().awaitAnswering(TIMEOUT).sigstop();
         assertThat(server.isAlive()).isTrue();
         assertThatThrownBy(() -> server.awaitAnswering(Duration.ofMillis(100)))
@@ -146,7 +146,7 @@ class RedisServerIT {
     }
 
     @Test
-    void aBadSettingIsShownWithRedisOwnWords() {
+    void aBadSettingIsReportedWithTheErrorFromRedis() {
         server = new RedisServer(
                 RedisBinary.find(), RedisServerOptions.in(directory, port).withLine("no-such-setting 1"));
         server.start();
@@ -181,7 +181,7 @@ class RedisServerIT {
     }
 
     @Test
-    void aGuardedRestartedPrimaryFeedsNoReplicaUntilTheDelayIsZero() {
+    void aGuardedPrimaryBlocksFullSyncsUntilTheDelayIsZero() {
         try (LocalRedisGroup group = LocalRedisGroup.start(2);
                 RedisProbe primary = new RedisProbe(group.server(0).address());
                 RedisProbe replica = new RedisProbe(group.server(1).address())) {
@@ -194,7 +194,7 @@ class RedisServerIT {
             await().until(() ->
                     replica.clusterNodes().stream().anyMatch(node -> node.id().equals(id)));
             replica.command("CLUSTER", "REPLICATE", id);
-            // The replica asks for its full sync and is kept waiting.
+            // The replica requests a full sync, and the primary delays it.
             await().until(() ->
                     primary.command("INFO", "replication").toString().contains("state=wait_bgsave"));
             await().during(Duration.ofMillis(1500)).atMost(TIMEOUT).until(() -> !replica.role()

@@ -9,8 +9,8 @@ import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ServerRelease;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.Objects;
@@ -102,6 +102,14 @@ public record ObservedNode(
     }
 
     /**
+     * Returns whether the node is up and its agent has read its state. An agent that has just started can report a
+     * slow node as up before that, so every decision that depends on the node's data must check this.
+     */
+    public boolean isUpWithState() {
+        return isUp() && reportedState().isPresent();
+    }
+
+    /**
      * Returns whether a live agent reports that the node responds but is unusable, for example because of a wrong
      * password.
      */
@@ -136,10 +144,10 @@ public record ObservedNode(
 
     /**
      * Returns whether the process may be running, but cannot be queried for its data. A node that is loading sometimes
-     * appears busy or hung. An agent that has just started can report a node as up before it has read its state.
+     * appears busy or hung.
      */
     public boolean isRunningButUnavailable() {
-        return isUp() ? reportedState().isEmpty() : !isPresumedDead();
+        return isUp() ? !isUpWithState() : !isPresumedDead();
     }
 
     /** Returns whether the node is down because its agent has killed it. */
@@ -186,7 +194,8 @@ public record ObservedNode(
      * away, and that either enforced the lease in its last heartbeat or has not sent a heartbeat yet.
      */
     public boolean isGuarded() {
-        return !agentMoved && report.filter(r -> !r.guardStatus().enforcesLease()).isEmpty();
+        return !agentMoved
+                && report.filter(r -> !r.guardStatus().enforcesLease()).isEmpty();
     }
 
     /** Returns whether this replica has received no replication data for longer than a normal reconnect takes. */
@@ -196,7 +205,7 @@ public record ObservedNode(
 
     /** Returns whether the node is up and reports that role. */
     public boolean isUpAs(NodeRole role) {
-        return isUp() && reportedState().isPresent() && reportedState().get().role() == role;
+        return isUpWithState() && reportedState().get().role() == role;
     }
 
     /** Returns the reason why the node would reject writes or clients although it is up. */
@@ -211,7 +220,8 @@ public record ObservedNode(
 
     /** Returns whether the node, as last reported, replicates from that primary and its link is up. */
     public boolean follows(NodeId primary) {
-        return reportedState().map(v -> v.primary().filter(primary::equals).isPresent() && v.linkUp())
+        return reportedState()
+                .map(v -> v.primary().filter(primary::equals).isPresent() && v.linkUp())
                 .orElse(false);
     }
 

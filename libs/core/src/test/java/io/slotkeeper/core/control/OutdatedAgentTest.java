@@ -8,9 +8,9 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class OutdatedAgentTest {
     }
 
     @Test
-    void anAgentOfThePreviousReleaseStays() {
+    void anAgentOfThePreviousReleaseIsAccepted() {
         assertThat(commandsFor(FeatureLevel.V0_2)).noneMatch(AgentCommand.Dismiss.class::isInstance);
     }
 }

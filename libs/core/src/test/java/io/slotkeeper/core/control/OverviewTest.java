@@ -10,8 +10,8 @@ import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import org.junit.jupiter.api.Test;
 
@@ -23,15 +23,16 @@ class OverviewTest {
     private long sequence;
 
     @Test
-    void aClusterWhosePrimariesRefuseTheirClientsIsNotReady() {
+    void aClusterWhosePrimaryRejectsClientsIsNotReady() {
         loop.step(new ControlEvent.StateReplaced(Samples.formed()), NOW);
         report(Samples.primaryView(4), 4);
         report(Samples.primaryView(1), 1);
         assertThat(loop.overview(NOW).ready()).isTrue();
 
-        report(withoutMajority(Samples.primaryView(1)), 1);
+        report(withClusterStateFail(Samples.primaryView(1)), 1);
         assertThat(loop.overview(NOW).ready()).isFalse();
-        assertThat(loop.overview(NOW).text()).contains("rejects clients (cluster_state:fail) until it can reach a majority of the primaries.");
+        assertThat(loop.overview(NOW).text())
+                .contains("rejects clients (cluster_state:fail) until it can reach a majority of the primaries.");
         assertThat(loop.overview(NOW).shards())
                 .extracting(status -> status.refusal().isEmpty())
                 .containsExactly(false, true);
@@ -62,7 +63,7 @@ class OverviewTest {
                 NOW);
     }
 
-    private static ReportedNodeState withoutMajority(ReportedNodeState view) {
+    private static ReportedNodeState withClusterStateFail(ReportedNodeState view) {
         return new ReportedNodeState(
                 view.id(),
                 view.runId(),

@@ -10,8 +10,8 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.PrimaryElected;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class UnknownPromotionTest {
 
     @Test
-    void promotionThatNobodyKnewOfIsAdopted() {
+    void aPromotionThatIsNotInTheLogIsAdopted() {
         ControlLoop loop = new ControlLoop(ControlOptions.of(new ClusterSettings(2, 1)));
         loop.step(new ControlEvent.LeadershipGained(1, Samples.formed(), "c-1"), at(0));
         loop.step(report(1, 1, Samples.replicaView(1, 2)), at(1));

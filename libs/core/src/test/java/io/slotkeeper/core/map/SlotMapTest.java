@@ -31,7 +31,8 @@ class SlotMapTest {
         Shard greedy = withSlots(s2(), SlotSet.parse("8191-16383"));
         assertThatThrownBy(() -> two.apply(delta(2, greedy)))
                 .hasMessageContaining("slot 8191 has two owners: s1 and s2");
-        assertThatThrownBy(() -> SlotMap.of(1, List.of(s1(), s1()), List.of())).hasMessageContaining("s1 appears twice");
+        assertThatThrownBy(() -> SlotMap.of(1, List.of(s1(), s1()), List.of()))
+                .hasMessageContaining("s1 appears twice");
     }
 
     @Test
@@ -54,7 +55,7 @@ class SlotMapTest {
     }
 
     @Test
-    void applyingADeltaIsTheSameAsBuildingTheMapAnew() {
+    void applyingADeltaEqualsRebuildingTheMap() {
         Property.check(200, input -> {
             int boundary = input.draw("boundary", ints(0, 16383));
             Shard first = withSlots(s1(), SlotSet.all().minus(from(boundary)));
@@ -74,7 +75,7 @@ class SlotMapTest {
     }
 
     @Test
-    void shardIdsAreOrderedAsPeopleCount() {
+    void shardIdsAreSortedNumerically() {
         assertThat(Stream.of("s10", "s2", "s1").sorted(ShardIdOrder.INSTANCE)).containsExactly("s1", "s2", "s10");
     }
 

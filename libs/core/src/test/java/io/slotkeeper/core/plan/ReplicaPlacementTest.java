@@ -16,7 +16,7 @@ class ReplicaPlacementTest {
     private final SlotMap map = SlotMap.of(1, List.of(shard("s1", node(1, "A")), shard("s2", node(2, "B"))), List.of());
 
     @Test
-    void ofEquallyNeedyShardsThatIsServedWhichTheSparesSuitBest() {
+    void aTieGoesToTheShardThatTheSparesSuitBest() {
         assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of(node(3, "A"))))
                 .map(Shard::id)
                 .contains("s2");
@@ -26,7 +26,9 @@ class ReplicaPlacementTest {
         assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of(node(3, "A"), node(4, "C"))))
                 .map(Shard::id)
                 .contains("s1");
-        assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of())).map(Shard::id).contains("s1");
+        assertThat(ReplicaPlacement.shardWithFewestReplicas(map, List.of()))
+                .map(Shard::id)
+                .contains("s1");
     }
 
     @Test

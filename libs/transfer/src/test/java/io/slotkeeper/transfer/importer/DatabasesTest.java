@@ -18,14 +18,14 @@ class DatabasesTest {
     }
 
     @Test
-    void withoutARuleOnlyTheFirstIsTakenAndOthersAreNamed() throws IOException {
+    void withoutARuleOnlyDatabaseZeroIsImportedAndOthersAreAnError() throws IOException {
         Databases databases = Databases.parse(List.of());
         assertThat(databases.includes(0)).isTrue();
         assertThatThrownBy(() -> databases.includes(2)).hasMessageContaining("database 2", "--database");
     }
 
     @Test
-    void keysOfSeveralGetPrefixesAndAreFoundAgain() throws IOException {
+    void keysOfSeveralDatabasesGetReversiblePrefixes() throws IOException {
         Databases databases = Databases.parse(List.of("0", "3=three:"));
         assertThat(databases.includes(1)).isFalse();
         assertThat(databases.clusterName(key(0, "a"))).isEqualTo(bytes("a"));
@@ -38,11 +38,12 @@ class DatabasesTest {
     void twoKeysNeverGetTheSameName() {
         assertThatThrownBy(() -> Databases.parse(List.of("0", "3"))).hasMessageContaining("3=db3:");
         Databases databases = Databases.parse(List.of("0", "3=three:"));
-        assertThatThrownBy(() -> databases.clusterName(key(0, "three:a"))).hasMessageContaining("three:a", "another prefix");
+        assertThatThrownBy(() -> databases.clusterName(key(0, "three:a")))
+                .hasMessageContaining("three:a", "another prefix");
     }
 
     @Test
-    void keysThatNoRuleMakesAreNobodys() {
+    void aKeyThatMatchesNoRuleHasNoSourceKey() {
         assertThat(Databases.parse(List.of("3=three:")).sourceKey(bytes("a"))).isEmpty();
     }
 }

@@ -40,7 +40,8 @@ public final class Comparison {
             String where = step == 0
                     ? "at the beginning"
                     : "after step " + step + ", " + schedule.steps().get(step - 1);
-            return schedule + "\nthe states differ " + where + ":\n" + IntStream.range(0, simulated.size()).mapToObj(this::line).collect(Collectors.joining("\n"));
+            return schedule + "\nthe states differ " + where + ":\n"
+                    + IntStream.range(0, simulated.size()).mapToObj(this::line).collect(Collectors.joining("\n"));
         }
 
         private String line(int index) {
@@ -81,12 +82,14 @@ public final class Comparison {
         Optional<Difference> run() {
             Optional<Difference> difference = awaitSameState(0, FORMATION_TIMEOUT_NANOS);
             for (int i = 0; i < schedule.steps().size() && difference.isEmpty(); i++) {
-                difference = take(i + 1, schedule.steps().get(i));
+                difference = performAndCompare(i + 1, schedule.steps().get(i));
                 if (difference.isPresent() && hasHung(i)) {
                     return Optional.empty();
                 }
             }
-            return difference.isPresent() ? difference : checkStable(schedule.steps().size());
+            return difference.isPresent()
+                    ? difference
+                    : checkStable(schedule.steps().size());
         }
 
         /**
@@ -104,7 +107,7 @@ public final class Comparison {
                     && real.readStates().get(step.node()).isEmpty();
         }
 
-        private Optional<Difference> take(int number, Step step) {
+        private Optional<Difference> performAndCompare(int number, Step step) {
             boolean expected = simulated.perform(step);
             long end = System.nanoTime() + STEP_TIMEOUT_NANOS;
             boolean done = real.perform(step, number);

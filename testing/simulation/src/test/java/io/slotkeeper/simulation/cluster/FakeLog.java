@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A log whose leaders a test chooses: one order of records for all coordinators, and only the leader's proposals get in. Where
- * coordinators elect each other, see {@link FakeRaft}.
+ * A consensus log whose leader the test chooses. All coordinators see the same records in the same order, and only the
+ * leader's proposals are committed. {@link FakeRaft} has real elections.
  */
 public final class FakeLog implements FakeConsensus {
     private static final long CONFIRM_MICROS = 2000;
@@ -23,7 +23,7 @@ public final class FakeLog implements FakeConsensus {
     private final FakeCodec codec;
     private final FakeCluster cluster;
     private final List<FakeCoordinator> coordinators = new ArrayList<>();
-    private final List<FakeCoordinator> unaware = new ArrayList<>();
+    private final List<FakeCoordinator> deposedUnnoticed = new ArrayList<>();
     private final List<SlotMapRecord> records = new ArrayList<>();
     private final Deque<Failure> failures = new ArrayDeque<>();
     private ClusterState state = ClusterState.initial();
@@ -31,7 +31,7 @@ public final class FakeLog implements FakeConsensus {
     private long term;
     private long commitMicros = 1000;
 
-    private record Failure(Predicate<SlotMapRecord> which, boolean committedAnyway) {}
+    private record Failure(Predicate<SlotMapRecord> matches, boolean committedAnyway) {}
 
     FakeLog(FakeCluster cluster) {
         this.cluster = cluster;
@@ -62,9 +62,13 @@ public final class FakeLog implements FakeConsensus {
         commitMicros = micros;
     }
 
-    /** The next matching proposal fails; committed anyway means that the leader only does not learn of it in time. */
-    public void failNext(Predicate<SlotMapRecord> which, boolean committedAnyway) {
-        failures.add(new Failure(which, committedAnyway));
+    /**
+     * Makes the next matching proposal fail.
+     *
+     * @param committedAnyway whether the record is committed although the leader sees a timeout
+     */
+    public void failNext(Predicate<SlotMapRecord> matches, boolean committedAnyway) {
+        failures.add(new Failure(matches, committedAnyway));
     }
 
     @Override
@@ -74,11 +78,11 @@ public final class FakeLog implements FakeConsensus {
 
     @Override
     public void onNetworkHealed() {
-        unaware.forEach(deposed -> {
+        deposedUnnoticed.forEach(deposed -> {
             deposed.step(new ControlEvent.LeadershipLost());
             deposed.step(new ControlEvent.StateReplaced(state));
         });
-        unaware.clear();
+        deposedUnnoticed.clear();
     }
 
     void elect(FakeCoordinator next) {
@@ -91,10 +95,10 @@ public final class FakeLog implements FakeConsensus {
         next.step(new ControlEvent.LeadershipGained(term, state, "cluster-1"));
     }
 
-    /** Another coordinator leads, and the one that led does not know, nor does it hear of the log any more. */
+    /** Elects another leader. The old leader does not notice, and receives no further records. */
     void electUnnoticed(FakeCoordinator next) {
         onNetworkHealed();
-        unaware.add(leader);
+        deposedUnnoticed.add(leader);
         leader = next;
         term++;
         next.step(new ControlEvent.LeadershipGained(term, state, "cluster-1"));
@@ -102,24 +106,24 @@ public final class FakeLog implements FakeConsensus {
 
     @Override
     public void propose(FakeCoordinator proposer, SlotMapRecord record) {
-        long proposedIn = term;
-        time.after(commitMicros, () -> decide(proposer, record, proposedIn));
+        long proposedTerm = term;
+        time.after(commitMicros, () -> decide(proposer, record, proposedTerm));
     }
 
     @Override
-    public void confirm(FakeCoordinator asker, long askedFor, Consumer<Boolean> answer) {
-        time.after(CONFIRM_MICROS, () -> answer.accept(askedFor == term));
+    public void confirm(FakeCoordinator requester, long requestedTerm, Consumer<Boolean> callback) {
+        time.after(CONFIRM_MICROS, () -> callback.accept(requestedTerm == term));
     }
 
-    private void decide(FakeCoordinator proposer, SlotMapRecord record, long proposedIn) {
-        if (proposedIn != term || !proposer.equals(leader)) {
-            proposer.step(new ControlEvent.ProposalFailed(record, "it is not the leader any more"));
+    private void decide(FakeCoordinator proposer, SlotMapRecord record, long proposedTerm) {
+        if (proposedTerm != term || !proposer.equals(leader)) {
+            proposer.step(new ControlEvent.ProposalFailed(record, "this coordinator is no longer the leader"));
             return;
         }
         Failure failure = failures.peek();
-        if (failure != null && failure.which().test(record)) {
+        if (failure != null && failure.matches().test(record)) {
             failures.remove();
-            proposer.step(new ControlEvent.ProposalFailed(record, "no majority in time"));
+            proposer.step(new ControlEvent.ProposalFailed(record, "no quorum within the timeout"));
             if (failure.committedAnyway()) {
                 time.after(commitMicros, () -> commit(record));
             }
@@ -128,7 +132,7 @@ public final class FakeLog implements FakeConsensus {
         commit(record);
     }
 
-    /** What is committed went through the encoding, as in a real log. */
+    /** Commits a record. The record is encoded and decoded, as in a real log. */
     private void commit(SlotMapRecord record) {
         SlotMapRecord decoded = codec.roundTrip(record);
         records.add(decoded);
@@ -138,7 +142,7 @@ public final class FakeLog implements FakeConsensus {
         cluster.invariants().onCommitted(state.map());
         cluster.dataInvariants().onCommitted(decoded, before, outcome);
         coordinators.stream()
-                .filter(c -> !unaware.contains(c))
+                .filter(c -> !deposedUnnoticed.contains(c))
                 .forEach(c -> c.step(new ControlEvent.RecordApplied(decoded, outcome)));
     }
 }

@@ -9,17 +9,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The simulator's nodes do what real ones do. {@code slotkeeper bench compare} runs more of it. */
+/** Checks that simulated nodes behave like real servers. {@code slotkeeper bench compare} runs more schedules. */
 class ComparisonIT {
     private static final long FIXED = 8;
 
-    /** The first of others than the fixed ones, and how many. */
+    /** The first seed and the number of seeds. System properties override the fixed defaults. */
     private static final long FIRST = Long.getLong("slotkeeper.seed", 0);
 
     private static final long COUNT = Long.getLong("slotkeeper.seeds", FIXED);
-    private static final int AT_ONCE = 4;
+    private static final int PARALLELISM = 4;
 
-    /** The server of this machine, or the one that is named, and the embedded one. */
+    /** Returns the server that the system property names, or else the installed server and the embedded one. */
     static Stream<RedisBinary> binaries() {
         RedisBinary found = RedisBinary.find();
         boolean named = !System.getProperty(RedisBinary.PROPERTY, "").isEmpty();
@@ -30,15 +30,15 @@ class ComparisonIT {
 
     @ParameterizedTest
     @MethodSource("binaries")
-    void simulatedNodesDoWhatServersDo(RedisBinary binary) throws InterruptedException {
-        Optional<Comparison.Difference> difference = new Comparisons(binary).run(FIRST, COUNT, AT_ONCE, done -> {});
+    void simulatedNodesBehaveLikeRealServers(RedisBinary binary) throws InterruptedException {
+        Optional<Comparison.Difference> difference = new Comparisons(binary).run(FIRST, COUNT, PARALLELISM, done -> {});
         assertThat(difference).as("difference to Redis " + binary.version()).isEmpty();
     }
 
-    /** A replica that is stopped reads what its primary has sent, also when that one has died since. */
+    /** A stopped replica reads what its primary has sent, even if the primary has died since. */
     @ParameterizedTest
     @MethodSource("binaries")
-    void soDoesAReplicaThatWasStoppedUntilItsPrimaryHadDied(RedisBinary binary) {
+    void aReplicaStoppedUntilItsPrimaryDiesBehavesLikeARealOne(RedisBinary binary) {
         List<Step> steps = List.of(
                 new Step(NodeAction.WRITE, 0, 0),
                 new Step(NodeAction.STOP, 1, 0),
@@ -50,10 +50,13 @@ class ComparisonIT {
                 .isEmpty();
     }
 
-    /** The first replica that connects would give it a new history, whatever it began with. */
+    /**
+     * No replica connects, because the first one would give the primary a new replication ID and hide the ID that it
+     * started with.
+     */
     @ParameterizedTest
     @MethodSource("binaries")
-    void soDoesAPrimaryThatStartsFromItsDumpWhileNoReplicaConnects(RedisBinary binary) {
+    void aPrimaryStartedFromRdbWithoutReplicasBehavesLikeARealOne(RedisBinary binary) {
         List<Step> steps = List.of(
                 new Step(NodeAction.WRITE, 0, 0),
                 new Step(NodeAction.SAVE, 0, 0),

@@ -15,7 +15,8 @@ class BlockedReplicaScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         cluster.delayNext(CommandType.PROMOTE, 100);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000))
                 .isTrue();
         FakeAgent blocked =
                 cluster.agent(cluster.sent(AgentCommand.Promote.class).get(0).agent());
@@ -23,7 +24,7 @@ class BlockedReplicaScenarioTest {
 
         assertThat(cluster.runUntil(cluster::isReady, 4000)).isTrue();
         assertThat(cluster.primaryOf("s1")).isNotEqualTo(blocked);
-        assertThat(blocked.node().isHung()).as("its script is left alone").isTrue();
+        assertThat(blocked.node().isHung()).as("the script is not killed").isTrue();
     }
 
     @Test
@@ -34,7 +35,7 @@ class BlockedReplicaScenarioTest {
         cluster.redis().runEndlessScript(replica.node());
         cluster.run(20_000);
         assertThat(replica.node().isHung())
-                .as("left alone while the primary serves")
+                .as("the script is not killed while the primary serves")
                 .isTrue();
 
         cluster.crash(cluster.primaryOf("s1"));
@@ -55,6 +56,6 @@ class BlockedReplicaScenarioTest {
 
         assertThat(cluster.leader().loop().overview(cluster.leader().now()).text())
                 .contains("Do not restart it")
-                .doesNotContain("Start ");
+                .doesNotContain("Start ", "Restart it", "Otherwise restart it");
     }
 }

@@ -10,40 +10,43 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Replicas that are up and receive nothing, whatever the cause: a password, a certificate, a buffer that overflows. */
+/**
+ * Tests replicas that are up but receive no replication stream, for example because of a wrong password, a bad
+ * certificate or an overflowing buffer.
+ */
 class BrokenLinkScenarioTest {
     private static final long KEYS = 1000;
 
     private final StagedCluster cluster = StagedCluster.formed(1, 2);
     private final FakeAgent primary = cluster.primaryOf("s1");
-    private final FakeAgent cutOff = cluster.replicasOf("s1").get(0);
-    private final FakeAgent linked = cluster.replicasOf("s1").get(1);
+    private final FakeAgent disconnected = cluster.replicasOf("s1").get(0);
+    private final FakeAgent connected = cluster.replicasOf("s1").get(1);
 
     @Test
-    void areReportedUntilTheyAreLinkedAgain() {
-        breakLink(cutOff);
-        assertThat(status()).contains("s1", cutOff.name(), "has received nothing");
+    void aBrokenLinkIsReportedUntilItIsUpAgain() {
+        breakLink(disconnected);
+        assertThat(status()).contains("s1", "(" + disconnected.name() + ") has received no replication data");
 
-        cutOff.node().link.authFails = false;
-        assertThat(cluster.runUntil(() -> !status().contains("has received nothing"), 5000))
+        disconnected.node().link.authFails = false;
+        assertThat(cluster.runUntil(() -> !status().contains("has received no replication data"), 5000))
                 .isTrue();
     }
 
     @Test
-    void areNotPromotedWhereAnotherReplicaIsLinked() {
-        breakLink(cutOff);
+    void aConnectedReplicaIsPreferred() {
+        breakLink(disconnected);
         write();
         cluster.crash(primary);
 
-        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == linked, 1000))
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == connected, 1000))
                 .isTrue();
-        assertThat(linked.node().keys()).isEqualTo(primary.node().keys());
+        assertThat(connected.node().keys()).isEqualTo(primary.node().keys());
     }
 
     @Test
-    void waitForAPrimaryThatIsStartedAgain() {
-        breakLink(cutOff);
-        breakLink(linked);
+    void disconnectedReplicasWaitForThePrimaryToRestart() {
+        breakLink(disconnected);
+        breakLink(connected);
         write();
         long keys = primary.node().keys();
         cluster.crash(primary);
@@ -56,24 +59,25 @@ class BrokenLinkScenarioTest {
     }
 
     @Test
-    void takeOverOnceNothingBetterCanBeExpected() {
-        breakLink(cutOff);
-        breakLink(linked);
+    void aDisconnectedReplicaIsPromotedIfThePrimaryStaysDown() {
+        breakLink(disconnected);
+        breakLink(connected);
         cluster.crash(primary);
 
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != primary && cluster.isReady(), 10_000))
                 .isTrue();
     }
 
-    /** A failover by hand says before what it costs. */
+    /** The dry run of a manual failover reports the expected data loss. */
     @Test
-    void costWhatTheyLack() {
-        breakLink(cutOff);
+    void aDryRunReportsWhatADisconnectedReplicaWouldLose() {
+        breakLink(disconnected);
         write();
 
-        assertThat(plan(linked).loss()).startsWith("Nothing is lost");
-        assertThat(plan(cutOff).loss()).contains("had received nothing for", "bytes", "are lost");
-        assertThat(cluster.primaryOf("s1")).as("a dry run does nothing").isEqualTo(primary);
+        assertThat(plan(connected).loss()).startsWith("The replica had all writes");
+        assertThat(plan(disconnected).loss())
+                .contains("had been disconnected from its primary for", "bytes", "are lost");
+        assertThat(cluster.primaryOf("s1")).as("a dry run changes nothing").isEqualTo(primary);
     }
 
     private PromotionResult.Planned plan(FakeAgent replica) {
@@ -85,7 +89,10 @@ class BrokenLinkScenarioTest {
         return (PromotionResult.Planned) cluster.answer(request).orElseThrow();
     }
 
-    /** More than what a primary says to show that it lives; and the leader hears of it. */
+    /**
+     * Writes more bytes than the primary's replication pings account for, and waits until the leader has received the
+     * new offset.
+     */
     private void write() {
         assertThat(cluster.write("s1", KEYS)).isTrue();
         cluster.run(500);

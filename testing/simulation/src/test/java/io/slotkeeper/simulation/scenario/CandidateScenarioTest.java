@@ -6,9 +6,9 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
@@ -16,7 +16,7 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A replica is promoted for what it holds at that moment, not for what it last reported. */
+/** A replica is promoted based on the data that it holds at that moment, not on its last heartbeat. */
 class CandidateScenarioTest {
 
     private final StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -24,10 +24,11 @@ class CandidateScenarioTest {
     private final FakeAgent replica = cluster.replicasOf("s1").get(0);
 
     @Test
-    void oneThatRestartsEmptyWhileTheOrderIsOnItsWayIsNotPromoted() {
+    void aCandidateThatRestartsEmptyWhilePromoteIsInFlightIsNotPromoted() {
         cluster.delayNext(CommandType.PROMOTE, 20);
         cluster.crash(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.coordinators().forEach(each -> each.process().pause(50));
         cluster.restartUnnoticed(replica, true);
@@ -36,16 +37,17 @@ class CandidateScenarioTest {
         assertThat(replica.node().role()).isEqualTo(NodeRole.REPLICA);
 
         cluster.start(old, false);
-        assertThat(cluster.runUntil(cluster::isWell, 20_000)).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 20_000)).isTrue();
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(100);
     }
 
-    /** What kept the process before it from being promoted says nothing of this one. */
+    /** A promotion that failed for the previous process does not exclude the restarted one. */
     @Test
-    void oneThatRestartsWithItsDataIsNotBarred() {
+    void aCandidateThatRestartsWithItsDataIsNotExcluded() {
         cluster.delayNext(CommandType.PROMOTE, 20);
         cluster.restartUnnoticed(old, true);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 500))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 500))
                 .isTrue();
         cluster.restartUnnoticed(replica, false);
 
@@ -55,34 +57,34 @@ class CandidateScenarioTest {
         assertThat(replica.node().keys()).isEqualTo(100);
     }
 
-    /** No election is possible while servers move slots by themselves and have not said who owns them. */
+    /** No election is possible during a server-side slot migration until the owner of the slots is known. */
     @Test
-    void replicasAreNotAskedOverAndOverWhileNobodyCanBeElected() {
-        StagedCluster moving = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 2))
+    void replicasAreNotPolledRepeatedlyWhileNoElectionIsPossible() {
+        StagedCluster migrating = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 2))
                 .withMigration(new MigrationOptions(1024, 3, 1, 16, 20, true)));
-        FakeAgent source = moving.primaryOf("s1");
+        FakeAgent source = migrating.primaryOf("s1");
         source.scheduleReaction(CommandType.MIGRATE_SLOTS, Reaction.LOST);
-        AskedOperations.accepted(moving, AskedOperations.request(OperationKind.MOVE, "s2"));
-        assertThat(moving.runUntil(
-                        () -> !moving.sent(SlotCommand.MigrateSlots.class).isEmpty(), 2000))
+        OperationHelpers.accepted(migrating, OperationHelpers.request(OperationKind.MOVE, "s2"));
+        assertThat(migrating.runUntil(
+                        () -> !migrating.sent(SlotCommand.MigrateSlots.class).isEmpty(), 2000))
                 .isTrue();
-        moving.primaryOf("s2").scheduleReaction(CommandType.SETTLE_SLOTS, Reaction.LOST);
-        int before = moving.sent(AgentCommand.Report.class).size();
+        migrating.primaryOf("s2").scheduleReaction(CommandType.SETTLE_SLOTS, Reaction.LOST);
+        int before = migrating.sent(AgentCommand.Report.class).size();
 
-        moving.crash(source);
-        moving.run(200);
+        migrating.crash(source);
+        migrating.run(200);
 
-        assertThat(moving.primaryOf("s1")).isSameAs(source);
-        assertThat(moving.sent(AgentCommand.Report.class)).hasSizeLessThan(before + 10);
-        assertThat(moving.runUntil(() -> moving.primaryOf("s1") != source, 10_000))
+        assertThat(migrating.primaryOf("s1")).isSameAs(source);
+        assertThat(migrating.sent(AgentCommand.Report.class)).hasSizeLessThan(before + 10);
+        assertThat(migrating.runUntil(() -> migrating.primaryOf("s1") != source, 10_000))
                 .isTrue();
     }
 
     @Test
-    void oneThatIsInSyncSinceItsLastReportTakesOverAtOnce() {
+    void aReplicaThatSyncedAfterItsLastHeartbeatIsPromotedAtOnce() {
         cluster.crash(replica);
         cluster.run(1000);
-        long heard = cluster.nanos();
+        long startNanos = cluster.nanos();
         cluster.redis().start(replica.node(), false);
         assertThat(cluster.redis().view(replica.node()).synced()).isTrue();
 
@@ -90,6 +92,6 @@ class CandidateScenarioTest {
 
         assertThat(cluster.runUntil(() -> replica.node().role() == NodeRole.PRIMARY, 1000))
                 .isTrue();
-        assertThat(Duration.ofNanos(cluster.nanos() - heard)).isLessThan(Duration.ofMillis(5));
+        assertThat(Duration.ofNanos(cluster.nanos() - startNanos)).isLessThan(Duration.ofMillis(5));
     }
 }

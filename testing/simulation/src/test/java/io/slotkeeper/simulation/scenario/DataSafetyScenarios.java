@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -22,7 +22,7 @@ import java.util.List;
 
 /** Scenarios of {@link FlawTest} in which acknowledged writes are at risk: restarts, broken replication and slot migrations. */
 final class DataSafetyScenarios {
-    /** The slots that {@link AskedOperations#request} migrates. */
+    /** The slots that {@link OperationHelpers#request} migrates. */
     private static final SlotSet MIGRATED_SLOTS = SlotSet.parse("0-9");
 
     private DataSafetyScenarios() {}
@@ -117,10 +117,11 @@ final class DataSafetyScenarios {
         replica.link.authFails = true;
         replica.link.disconnect();
 
-        await(
-                cluster,
-                "the status reports the broken link",
-                () -> cluster.leader().loop().overview(cluster.now()).text().contains("has received nothing"));
+        await(cluster, "the status reports the broken link", () -> cluster.leader()
+                .loop()
+                .overview(cluster.now())
+                .text()
+                .contains("has received no replication data"));
     }
 
     /** The target crashes as soon as it owns the slots. Its replica lags, and is promoted before the source deletes its leftover keys. */
@@ -133,7 +134,7 @@ final class DataSafetyScenarios {
 
         cluster.crash(target);
 
-        assertThat(AskedOperations.awaitEnd(cluster, migration)).isEqualTo(OperationState.DONE);
+        assertThat(OperationHelpers.awaitEnd(cluster, migration)).isEqualTo(OperationState.DONE);
     }
 
     /** The target has reached maxmemory, and would evict keys to make room for the migrated ones. */
@@ -150,7 +151,7 @@ final class DataSafetyScenarios {
     }
 
     private static Operation migrateSlotsTo(StagedCluster cluster, String shard) {
-        return AskedOperations.accepted(cluster, AskedOperations.request(OperationKind.MOVE, shard));
+        return OperationHelpers.accepted(cluster, OperationHelpers.request(OperationKind.MOVE, shard));
     }
 
     /** Waits until the shard has recovered, and then has the loss checker compare its data with the acknowledged writes. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
-import io.slotkeeper.simulation.cluster.FaultTriggers;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.FaultTriggers;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -81,7 +81,9 @@ class EpochCollisionScenarioTest {
         assertKeepsTheShard(successor);
     }
 
-    /** The primary of s1 takes the highest epoch. The leader and all nodes but the replicas of s2 know it. */
+    /**
+     * Gives the primary of s1 the highest epoch. The leader and all nodes except the replicas of s2 know that epoch.
+     */
     private long giveFormerAnEpochThatS2WillReuse() {
         long epoch = cluster.redis().commands().bumpEpoch(former.node());
         await(() -> cluster.redis().nodes().stream().allMatch(node -> node.currentEpoch == epoch), 1000);
@@ -99,7 +101,7 @@ class EpochCollisionScenarioTest {
         assertThat(cluster.runUntil(() -> !isPrimary(successor), 5000))
                 .as(cluster::trace)
                 .isFalse();
-        await(cluster::isWell, 20_000);
+        await(cluster::isHealthy, 20_000);
         assertThat(cluster.primaryOf("s1")).isSameAs(successor);
         assertThat(successor.node().keys()).isEqualTo(107);
         cluster.dataInvariants().checkEnd();

@@ -3,9 +3,9 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.PrimaryElected;
@@ -18,15 +18,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Failovers in which something else goes wrong: an order, a record, the candidate or the leader is lost. */
+/** Tests failovers with a second fault: a command, a record, the candidate or the leader is lost. */
 class FailoverFaultsScenarioTest {
     @Test
-    void candidateThatDiesInTheMiddleIsGivenUpAndTheNextOneElected() {
+    void candidateThatDiesDuringItsPromotionIsReplacedByTheNextOne() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent first = cluster.replicasOf("s1").get(0);
         first.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.crash(first);
@@ -37,7 +38,7 @@ class FailoverFaultsScenarioTest {
         assertThat(cluster.shard("s1").epoch()).isEqualTo(3);
     }
 
-    /** The leader that goes on with the failover does not know which process was chosen. */
+    /** The new leader that resumes the failover does not know which process was chosen. */
     @Test
     void aCandidateThatHasLostItsDataMeanwhileIsNotPromoted() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
@@ -45,7 +46,8 @@ class FailoverFaultsScenarioTest {
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         replica.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(primary);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.loseLeader();
         cluster.restartUnnoticed(replica, true);
@@ -54,7 +56,7 @@ class FailoverFaultsScenarioTest {
         assertThat(replica.node().role()).isEqualTo(NodeRole.REPLICA);
 
         cluster.start(primary, false);
-        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary) && cluster.isWell(), 10_000))
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(primary) && cluster.isHealthy(), 10_000))
                 .as(cluster::trace)
                 .isTrue();
         assertThat(replica.node().keys()).isEqualTo(100);
@@ -114,11 +116,12 @@ class FailoverFaultsScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         old.scheduleReaction(CommandType.FENCE, Reaction.LOST);
         cluster.restartUnnoticed(old, true);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 200))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 200))
                 .isTrue();
 
         cluster.run(1);
-        cluster.depart(old);
+        cluster.stopAndLeave(old);
         cluster.run(10_000);
 
         assertThat(cluster.sent(AgentCommand.Promote.class)).isEmpty();
@@ -133,7 +136,8 @@ class FailoverFaultsScenarioTest {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.UNDONE_AND_UNKNOWN);
         old.scheduleReaction(CommandType.FENCE, Reaction.FAIL);
         cluster.crash(old);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
 
         cluster.start(old, false);
@@ -149,7 +153,8 @@ class FailoverFaultsScenarioTest {
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(cluster.primaryOf("s1"));
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
 
         cluster.changeLeader();
@@ -164,7 +169,8 @@ class FailoverFaultsScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         old.scheduleReaction(CommandType.FENCE, Reaction.LOST);
         cluster.restartUnnoticed(old, true);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 200))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Fence.class).isEmpty(), 200))
                 .isTrue();
 
         cluster.changeLeader();
@@ -187,7 +193,7 @@ class FailoverFaultsScenarioTest {
     }
 
     @Test
-    void lostElectionProposalIsMadeAgain() {
+    void lostElectionProposalIsRetried() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.log().failNext(PrimaryElected.class::isInstance, false);
         cluster.crash(cluster.primaryOf("s1"));
@@ -196,7 +202,7 @@ class FailoverFaultsScenarioTest {
     }
 
     @Test
-    void electionThatIsCommittedAfterAllIsCarriedOut() {
+    void electionThatIsCommittedAfterATimeoutIsCarriedOut() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.log().failNext(PrimaryElected.class::isInstance, true);
         cluster.crash(cluster.primaryOf("s1"));

@@ -10,7 +10,7 @@ import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Fences that interrupt a healthy primary. */
+/** Tests fences that interrupt a healthy primary. */
 class FenceScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 1);
     private final FakeAgent primary = cluster.primaryOf("s1");
@@ -29,7 +29,7 @@ class FenceScenarioTest {
     }
 
     @Test
-    void theHistorySaysForHowLongWritesWereRejectedWhileThereWasNoLeader() {
+    void theHistoryReportsHowLongWritesWereRejectedWithoutALeader() {
         cluster.loseLeader();
         replica.stop();
         assertThat(cluster.runUntil(() -> !cluster.acceptsWrites(primary), 3000))

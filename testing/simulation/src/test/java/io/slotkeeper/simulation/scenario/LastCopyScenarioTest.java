@@ -1,11 +1,11 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
-import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
-import static io.slotkeeper.simulation.scenario.AskedOperations.refused;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
-import static io.slotkeeper.simulation.scenario.AskedOperations.spare;
-import static io.slotkeeper.simulation.scenario.AskedOperations.state;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.Operation;
@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A replica that leaves is emptied. Failovers of its shard are paused here, so it stays the only node with the keys. */
+/**
+ * A removed replica is emptied, so the replica with the last copy of the data must not be removed. Failovers of the
+ * shard are paused in these tests, so the replica stays the only node with the keys.
+ */
 class LastCopyScenarioTest {
     private static final long KEYS = 500;
 
@@ -37,29 +40,29 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void theReplicaOfADeadPrimaryStays() {
+    void theReplicaOfADeadPrimaryIsKept() {
         cluster.crash(primary);
         assertRemovalIsRefused();
     }
 
     @Test
-    void theReplicaOfALostHostStays() {
+    void theReplicaOfALostHostIsKept() {
         primary.stop();
         cluster.crash(primary);
         assertRemovalIsRefused();
     }
 
     @Test
-    void soDoesOneThatIsTooBusyToTellOfItsKeys() {
+    void aReplicaThatIsTooBusyToReportItsKeysIsKept() {
         cluster.crash(primary);
         cluster.hang(replica, true);
 
         assertRemovalIsRefused();
     }
 
-    /** No pause holds that failover up; a drain does. */
+    /** A pause does not block this kind of failover, so the test drains the replica. */
     @Test
-    void theReplicaOfAPrimaryThatIsBackWithoutItsKeysStays() {
+    void theReplicaOfAPrimaryThatRestartedEmptyIsKept() {
         cluster.request(new MaintenanceRequest.Drain(replica.name(), 5000, false));
         cluster.run(1000);
         cluster.restartUnnoticed(primary, true);
@@ -67,7 +70,7 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void soDoesOneThatCannotBeComparedWithIt() {
+    void aReplicaThatCannotBeComparedWithTheRestartedPrimaryIsKept() {
         cluster.hang(replica, true);
         cluster.run(2000);
         cluster.restartUnnoticed(primary, true);
@@ -76,7 +79,7 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void theReplicaOfAPrimaryThatHasRestartedWithoutItsAgentStays() {
+    void theReplicaOfAPrimaryThatRestartedWithoutItsAgentIsKept() {
         primary.stop();
         cluster.run(2000);
         cluster.restartUnnoticed(primary, true);
@@ -86,7 +89,7 @@ class LastCopyScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"REMOVE_REPLICA, false", "REMOVE_REPLICA, true", "FORGET_NODE, false", "FORGET_NODE, true"})
-    void oneWithoutAnAgentStaysAsLongAsItRuns(OperationKind kind, boolean primaryIsBack) {
+    void aReplicaWithoutAnAgentIsKeptWhileItRuns(OperationKind kind, boolean primaryIsBack) {
         replica.stop();
         cluster.run(2000);
         cluster.crash(primary);
@@ -104,7 +107,7 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void aReplicaLeavesWhileOnlyThePrimarysAgentIsAway() {
+    void aReplicaIsRemovedWhileOnlyThePrimarysAgentIsDown() {
         primary.stop();
         cluster.run(3000);
         accepted(cluster, removal());
@@ -112,7 +115,7 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void oneThatSomebodyHasStoppedLeaves() {
+    void aStoppedReplicaIsRemoved() {
         cluster.crash(primary);
         cluster.crash(replica);
         cluster.run(3000);
@@ -120,9 +123,9 @@ class LastCopyScenarioTest {
         assertThat(cluster.shard("s1").replicas()).isEmpty();
     }
 
-    /** The operator for Kubernetes goes by that, since it deletes the disk too. */
+    /** The Kubernetes operator relies on this finding, because it also deletes the volume. */
     @Test
-    void theStatusTellsOfOneThatIsDownAndMayHoldMore() {
+    void theStatusReportsAReplicaThatIsDownAndMayHoldMoreData() {
         cluster.crash(replica);
         cluster.run(3000);
         assertThat(findings()).doesNotContain("COPY_POSTPONED");
@@ -130,7 +133,7 @@ class LastCopyScenarioTest {
         cluster.restartUnnoticed(primary, true);
         cluster.run(3000);
 
-        assertThat(findings()).contains("COPY_POSTPONED", "(" + replica.name() + ") may hold what it lacks");
+        assertThat(findings()).contains("COPY_POSTPONED", "(" + replica.name() + ") may hold newer data");
     }
 
     private String findings() {
@@ -144,14 +147,15 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void aRemovalThatHasWaitedLooksAgain() {
+    void aQueuedRemovalIsCheckedAgainWhenItStarts() {
         Operation before = accepted(
-                cluster, request(OperationKind.ADD_REPLICA, "s2", spare(cluster).name()));
-        accepted(cluster, steer(before, OperationRequest.Action.PAUSE));
+                cluster,
+                request(OperationKind.ADD_REPLICA, "s2", addSpare(cluster).name()));
+        accepted(cluster, control(before, OperationRequest.Action.PAUSE));
         Operation queued = accepted(cluster, removal());
         cluster.crash(primary);
         cluster.run(3000);
-        accepted(cluster, steer(before, OperationRequest.Action.ABORT));
+        accepted(cluster, control(before, OperationRequest.Action.ABORT));
 
         assertThat(awaitEnd(cluster, queued)).isEqualTo(OperationState.ABORTED);
         assertThat(state(cluster, queued).status().text()).contains("last copy");
@@ -159,16 +163,16 @@ class LastCopyScenarioTest {
     }
 
     @Test
-    void theAdditionOfAReplicaThatHasItsCopyIsNotTakenBack() {
-        FakeAgent added = spare(cluster);
+    void anAdditionIsNotRolledBackIfTheNewReplicaHasTheLastCopy() {
+        FakeAgent added = addSpare(cluster);
         Operation addition = accepted(cluster, request(OperationKind.ADD_REPLICA, "s1", added.name()));
-        accepted(cluster, steer(addition, OperationRequest.Action.PAUSE));
+        accepted(cluster, control(addition, OperationRequest.Action.PAUSE));
         assertThat(cluster.runUntil(() -> added.node().keys() >= KEYS, 20_000)).isTrue();
         cluster.crash(replica);
         cluster.crash(primary);
         cluster.run(3000);
 
-        assertThat(refused(cluster, steer(addition, OperationRequest.Action.ABORT)))
+        assertThat(refused(cluster, control(addition, OperationRequest.Action.ABORT)))
                 .isEqualTo(RefusalCode.PRIMARY_DOWN);
         assertKeeps(added);
     }
@@ -189,7 +193,7 @@ class LastCopyScenarioTest {
         return request(OperationKind.REMOVE_REPLICA, "", replica.name());
     }
 
-    private static OperationRequest steer(Operation operation, OperationRequest.Action action) {
+    private static OperationRequest control(Operation operation, OperationRequest.Action action) {
         return new OperationRequest.Control(operation.id(), action, 0);
     }
 }

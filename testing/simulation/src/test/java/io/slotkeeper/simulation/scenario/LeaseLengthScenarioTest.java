@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Leases that are renewed late get longer, and whoever leads waits for them. */
+/** Late renewals make leases longer, and every leader waits for the longer lease before a failover. */
 class LeaseLengthScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(1, 1);
     private final FakeAgent primary = cluster.primaryOf("s1");
@@ -30,9 +30,9 @@ class LeaseLengthScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"300, 0", "4000, 2000"})
-    void aLeaderThatIsLateMakesTheLeaseLongerUnlessItIsNew(long ledMillis, long expected) {
+    void aLeaderThatIsLateMakesTheLeaseLongerUnlessItIsNew(long leaderAgeMillis, long expected) {
         cluster.changeLeader();
-        cluster.run(ledMillis);
+        cluster.run(leaderAgeMillis);
 
         cluster.leader().process().pause(700);
         cluster.run(1500);
@@ -56,16 +56,16 @@ class LeaseLengthScenarioTest {
         delayRenewals();
         cluster.isolate(primary);
         cluster.run(1300);
-        assertThat(cluster.write(primary, 1)).as("its lease is valid").isTrue();
+        assertThat(cluster.write(primary, 1)).as("the lease is still valid").isTrue();
         cluster.run(1100);
         assertThat(cluster.primaryOf("s1")).isEqualTo(primary);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != primary, 1000))
                 .isTrue();
     }
 
-    /** The invariants would find two writable primaries. */
+    /** Otherwise the invariant checks would detect a split-brain. */
     @Test
-    void aNewLeaderWaitsForTheLongerLeasesOfTheOld() {
+    void aNewLeaderWaitsForTheLongerLeasesOfItsPredecessor() {
         delayRenewals();
         cluster.isolate(primary);
         cluster.changeLeader();
@@ -87,7 +87,7 @@ class LeaseLengthScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"500, 0", "200, 0", "100, 2000", "50, 4000", "1, 8000"})
-    void aProcessorLimitKeepsTheLeaseLongForAsLongAsItLasts(long limitMillis, long expected) {
+    void aCpuLimitKeepsTheLeaseLongWhileItApplies(long limitMillis, long expected) {
         primary.process().limitCpu(limitMillis);
         cluster.run(1500);
         assertThat(leaseMillis()).isEqualTo(expected);
@@ -99,15 +99,15 @@ class LeaseLengthScenarioTest {
     }
 
     @Test
-    void anAgentWithALimitFromItsStartNeverGetsAShortLease() {
-        StagedCluster young = StagedCluster.gathered(1, 1);
-        young.agents().forEach(agent -> agent.process().limitCpu(50));
-        young.loseLeader();
-        young.run(1500);
-        young.changeLeader();
-        young.run(3000);
+    void anAgentThatStartsWithACpuLimitNeverGetsAShortLease() {
+        StagedCluster fresh = StagedCluster.unformed(1, 1);
+        fresh.agents().forEach(agent -> agent.process().limitCpu(50));
+        fresh.loseLeader();
+        fresh.run(1500);
+        fresh.changeLeader();
+        fresh.run(3000);
 
-        assertThat(young.effects(Effect.Grant.class)
+        assertThat(fresh.effects(Effect.Grant.class)
                         .map(sent -> sent.grant().timing().leaseMillis()))
                 .containsOnly(4000L);
     }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -18,10 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Leases in the simulation: who serves, who is fenced, who is promoted, and when. Invariants hold after every step. */
+/**
+ * Tests which node serves, is fenced or is promoted as leases expire, and when. The invariants are checked after every
+ * step.
+ */
 class LeaseScenarioTest {
     @Test
-    void quietClusterKeepsItsLeases() {
+    void idleClusterKeepsItsLeases() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         cluster.run(30_000);
 
@@ -39,7 +42,7 @@ class LeaseScenarioTest {
         assertThat(cluster.runUntil(() -> old.node().isFenced(), 1100)).isTrue();
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, 1500)).isTrue();
         assertThat((cluster.nanos() - start) / 1_000_000)
-                .as("silence to writable")
+                .as("milliseconds from the partition to a writable shard")
                 .isBetween(1100L, 1600L);
         cluster.run(3000);
         cluster.healNetwork();
@@ -48,7 +51,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void primaryCutOffFromTheCoordinatorsOnlyGoesOnAndIsNotReplaced() {
+    void primaryCutOffOnlyFromTheCoordinatorsKeepsServing() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolateFromCoordinators(old);
@@ -56,11 +59,12 @@ class LeaseScenarioTest {
 
         assertThat(cluster.write(old, 1)).isTrue();
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
-        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code)).contains("PARTITION_POLICY");
+        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code))
+                .contains("PARTITION_POLICY");
     }
 
     @Test
-    void policyReplacesAPartitionedPrimaryOnceItsPromisesRunOut() {
+    void policyReplacesAPartitionedPrimaryWhenItsPeerLeasesExpire() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolateFromCoordinators(old);
@@ -71,7 +75,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void deathOfAllCoordinatorsStopsNobody() {
+    void losingAllCoordinatorsStopsNoShard() {
         StagedCluster cluster = StagedCluster.formed(3, 2);
         cluster.stopCoordinators();
         for (int i = 0; i < 120; i++) {
@@ -86,7 +90,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void withoutTheCoordinatorsOneSilentReplicaIsOneTooFew() {
+    void withoutCoordinatorsOneSilentReplicaStopsWrites() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         cluster.stopCoordinators();
         cluster.replicasOf("s1").get(0).stop();
@@ -96,7 +100,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void promiseToACrashedPrimaryDelaysNothing() {
+    void peerLeaseForACrashedPrimaryDoesNotDelayFailover() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolateFromCoordinators(old);
@@ -132,7 +136,7 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void newLeaderWaitsForTheLeasesOfTheOld() {
+    void newLeaderWaitsForTheLeasesOfItsPredecessor() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolate(old);
@@ -157,22 +161,23 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void anOrderOfADeposedLeaderDoesNoHarm() {
-        FakeAgent elected = orderOfADeposedLeader();
+    void aCommandFromADeposedLeaderIsRejected() {
+        FakeAgent elected = deliverPromoteFromDeposedLeader();
 
         assertThat(elected.node().role()).isEqualTo(NodeRole.REPLICA);
     }
 
     @Test
-    void whoObeysADeposedLeaderIsFound() {
-        assertThatThrownBy(() -> orderOfADeposedLeader(Flaw.STALE_TERM_OBEYED)).hasMessageContaining("accept");
+    void executingACommandFromADeposedLeaderViolatesAnInvariant() {
+        assertThatThrownBy(() -> deliverPromoteFromDeposedLeader(Flaw.STALE_TERM_OBEYED))
+                .hasMessageContaining("accept");
     }
 
     /**
-     * A leader orders a promotion, and is deposed without noticing. The next leader ends the election and moves the shard
-     * on; only then the order of the first arrives.
+     * A leader sends Promote and is deposed without noticing. The next leader completes the election and then switches
+     * the shard over. The old command arrives only after that.
      */
-    private static FakeAgent orderOfADeposedLeader(Flaw... flaws) {
+    private static FakeAgent deliverPromoteFromDeposedLeader(Flaw... flaws) {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         for (Flaw flaw : flaws) {
             cluster.add(flaw);
@@ -181,7 +186,8 @@ class LeaseScenarioTest {
         List<FakeAgent> replicas = cluster.replicasOf("s1");
         cluster.delayNext(CommandType.PROMOTE, 1900);
         cluster.crash(crashed);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 1000))
                 .isTrue();
         cluster.changeLeaderUnnoticed();
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != crashed && cluster.allActive(), 500))

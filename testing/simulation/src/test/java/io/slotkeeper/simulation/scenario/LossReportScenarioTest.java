@@ -3,8 +3,8 @@ package io.slotkeeper.simulation.scenario;
 import static io.slotkeeper.simulation.scenario.FlawFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.DecisionRecorded;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.HistoryEntry;
@@ -19,13 +19,16 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A primary restarts with old data. What can be saved is saved, and every other loss is in the history. */
+/**
+ * A primary restarts with old data. The leader saves the writes that can be saved, and reports every other loss in the
+ * history.
+ */
 class LossReportScenarioTest {
     private static final String RESTARTED = "PRIMARY_RESTARTED";
 
     @Test
     void restartIsReportedWhileThePrimaryStillWaitsForAReplica() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.crash(cluster.replicasOf("s1").get(0));
 
@@ -40,7 +43,7 @@ class LossReportScenarioTest {
 
     @Test
     void restartIsReportedOnceAlthoughTheLeaderChanges() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         cluster.crash(cluster.replicasOf("s1").get(0));
         cluster.restartUnnoticed(cluster.primaryOf("s1"), true);
         await(cluster, "the restart is reported", () -> !entries(cluster, RESTARTED)
@@ -54,7 +57,7 @@ class LossReportScenarioTest {
 
     @Test
     void restartIsReportedByALeaderThatNeverSawThePreviousProcess() {
-        StagedCluster cluster = checked(0);
+        StagedCluster cluster = withLossChecker(0);
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.crash(primary);
         cluster.start(primary, true);
@@ -67,12 +70,12 @@ class LossReportScenarioTest {
 
     @Test
     void fullSyncsWaitForTheReportWhenItsProposalFails() {
-        StagedCluster cluster = checked(0);
+        StagedCluster cluster = withLossChecker(0);
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.log()
                 .failNext(
-                        record -> record instanceof DecisionRecorded note
-                                && note.code().equals(RESTARTED),
+                        record -> record instanceof DecisionRecorded decision
+                                && decision.code().equals(RESTARTED),
                         false);
 
         cluster.restartUnnoticed(primary, true);
@@ -83,7 +86,7 @@ class LossReportScenarioTest {
 
     @Test
     void failoverFromAnUnverifiedPrimaryReportsAnUnknownLoss() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         FakeAgent primary = restartFromOldRdbWithReplica(cluster, replica);
 
@@ -97,7 +100,7 @@ class LossReportScenarioTest {
 
     @Test
     void switchoverFromAnUnverifiedPrimaryIsRefused() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         restartFromOldRdbWithReplica(cluster, cluster.replicasOf("s1").get(0));
 
         long request = cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 1000));
@@ -109,25 +112,25 @@ class LossReportScenarioTest {
 
     @Test
     void replicaThatSyncedFromTheRestartedPrimaryIsNotPreferred() {
-        StagedCluster cluster = checked(2);
-        FakeAgent keeper = cluster.replicasOf("s1").get(1);
+        StagedCluster cluster = withLossChecker(2);
+        FakeAgent upToDate = cluster.replicasOf("s1").get(1);
         cluster.loseLeader();
         restartFromOldRdbWithReplica(cluster, cluster.replicasOf("s1").get(0));
-        Write newest = keeper.node().data;
-        saveRdbs(keeper);
-        cluster.restartUnnoticed(keeper, false);
+        Write newest = upToDate.node().data;
+        saveRdbs(upToDate);
+        cluster.restartUnnoticed(upToDate, false);
         cluster.run(200);
 
         cluster.changeLeader();
-        await(cluster, "the shard is healthy", () -> cluster.shard("s1").epoch() > 1 && cluster.isWell());
+        await(cluster, "the shard is healthy", () -> cluster.shard("s1").epoch() > 1 && cluster.isHealthy());
 
-        assertThat(cluster.primaryOf("s1")).isSameAs(keeper);
-        assertThat(Write.holds(keeper.node().data, newest)).isTrue();
+        assertThat(cluster.primaryOf("s1")).isSameAs(upToDate);
+        assertThat(Write.holds(upToDate.node().data, newest)).isTrue();
     }
 
     @Test
     void operatorIsAskedWhenPrimaryAndReplicaEachHaveWritesAfterTheRdb() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         saveRdbs(primary);
@@ -148,7 +151,7 @@ class LossReportScenarioTest {
 
     @Test
     void newLeaderDoesNotFinishAnElectionWhoseEstimateIsOutdated() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         saveRdbs(primary, replica);
@@ -166,13 +169,13 @@ class LossReportScenarioTest {
         cluster.changeLeader();
         cluster.run(10_000);
 
-        assertThat(cluster.isWell()).isTrue();
+        assertThat(cluster.isHealthy()).isTrue();
         cluster.dataInvariants().checkEnd();
     }
 
     @Test
     void replicaIsNotOverwrittenWhileTheReportsOfItsHistoryGetLost() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         primary.node().disk.backUp(primary.node());
@@ -192,11 +195,11 @@ class LossReportScenarioTest {
 
     @Test
     void fullSyncsWaitForADataReportOfTheReplicaThatIsNewerThanTheRestart() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         primary.node().disk.backUp(primary.node());
-        // The last report that arrives says that the link is down, as it is after the restart.
+        // The last heartbeat that arrives reports the link as down, which it also is after the restart.
         replica.node().link.authFails = true;
         replica.node().link.disconnect();
         cluster.run(1500);
@@ -218,7 +221,7 @@ class LossReportScenarioTest {
 
     @Test
     void operatorIsAskedWhenTheDemotedPrimaryFollowsNoNode() {
-        StagedCluster cluster = checked(1);
+        StagedCluster cluster = withLossChecker(1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         primary.node().follow(replica.node().id());
@@ -232,7 +235,7 @@ class LossReportScenarioTest {
         await(cluster, "the replica accepts writes", () -> cluster.acceptsWrites(replica));
     }
 
-    /** From now on these nodes restart with the data that they have now. */
+    /** Saves an RDB on these nodes and disables AOF, so that they later restart with their current data. */
     private static void saveRdbs(FakeAgent... agents) {
         for (FakeAgent agent : agents) {
             agent.node().disk.appendOnly(false);
@@ -254,8 +257,11 @@ class LossReportScenarioTest {
         return primary;
     }
 
-    /** One shard whose data has been stable for long enough to be noted. */
-    private static StagedCluster checked(int replicas) {
+    /**
+     * Returns one shard with the loss checker active. Its data has been stable long enough for the replication history
+     * to be stored.
+     */
+    private static StagedCluster withLossChecker(int replicas) {
         StagedCluster cluster = StagedCluster.formed(1, replicas);
         cluster.run(2000);
         cluster.dataInvariants().begin();

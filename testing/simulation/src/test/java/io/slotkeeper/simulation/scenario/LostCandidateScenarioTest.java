@@ -4,9 +4,9 @@ import static io.slotkeeper.simulation.scenario.FoundBySeedsScenarioTest.request
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -16,11 +16,17 @@ import io.slotkeeper.simulation.redis.Write;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The replica that is being promoted dies or is cut off. Found by seeds of the simulator; invariants hold after every step. */
+/**
+ * The replica that is being promoted dies or is cut off. Simulator seeds found these cases. The invariants are checked
+ * after every step.
+ */
 class LostCandidateScenarioTest {
-    /** It was promoted after the old primary, so by the elections alone its data would count, which lacks everything since. */
+    /**
+     * The candidate was promoted after the old primary, so the order of elections alone would favour its data. That
+     * data lacks all later writes.
+     */
     @Test
-    void aCandidateThatDiedWhenPromotedDoesNotBringItsDataBack() {
+    void theDataOfACandidateThatDiedWhenPromotedDoesNotWin() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
@@ -43,9 +49,12 @@ class LostCandidateScenarioTest {
         assertThat(candidate.node().data).isEqualTo(newest);
     }
 
-    /** The old primary has restarted meanwhile and cannot note in its data that it went on: the log knows. */
+    /**
+     * The old primary has restarted and cannot record in its data that it continued as the primary. Only the log shows
+     * that.
+     */
     @Test
-    void aCandidateThatIsBackAtOnceDoesNotBringItsDataBackEither() {
+    void theDataOfACandidateThatReturnsAtOnceDoesNotWin() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
@@ -70,7 +79,7 @@ class LostCandidateScenarioTest {
     }
 
     @Test
-    void whatACandidateAcknowledgedBeforeItDiedIsKept() {
+    void writesThatACandidateAcknowledgedBeforeItDiedAreKept() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         FakeAgent candidate = cluster.replicasOf("s1").get(0);
@@ -99,7 +108,8 @@ class LostCandidateScenarioTest {
         FakeAgent third = cluster.replicasOf("s1").get(1);
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(cluster, ElectionKind.SWITCHOVER, 1000);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 100))
                 .isTrue();
         cluster.changeLeader();
         cluster.crashTogether(List.of(old, candidate));
@@ -108,7 +118,10 @@ class LostCandidateScenarioTest {
                 .isTrue();
     }
 
-    /** What the new primary accepted until its lease was over is lost, and said to be; the old one keeps what it accepts. */
+    /**
+     * The writes that the candidate accepted until its lease expired are lost, and the loss is reported. The old
+     * primary keeps the writes that it accepts.
+     */
     @Test
     void aCandidateThatIsCutOffWhenPromotedDoesNotWinItsSlotsBack() {
         StagedCluster cluster = StagedCluster.formed(1, 1);

@@ -2,9 +2,9 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -20,17 +20,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Several nodes of a shard were its primary, and come back with data of different age: whoever gives his up must have no more than the other. */
+/**
+ * Several nodes of a shard have been its primary, and return with data of different ages. A node may only be
+ * overwritten by one that has all of its writes.
+ */
 class LostSuccessorScenarioTest {
-    private static final long MORE_THAN_A_NOTE_MILLIS = 1200;
+    private static final long HISTORY_STORED_MILLIS = 1200;
 
     /**
-     * A new primary dies before the former one has heard of it, and comes back with an older copy of the data: the former one holds the rest.
-     * Where they do not know each other any more, no gossip makes the former one a replica, and both refuse writes.
+     * A new primary dies before the former primary has learned of it, and returns with older data. The former primary
+     * has the missing writes. If the two have forgotten each other, gossip does not demote the former primary, and both
+     * reject writes.
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theFormerPrimaryServesAgain(boolean acquainted) {
+    void theFormerPrimaryServesAgain(boolean knowEachOther) {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent successor = cluster.replicasOf("s1").get(0);
@@ -41,8 +45,8 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == successor, 8000))
                 .isTrue();
         cluster.restoreUnnoticed(successor);
-        if (!acquainted) {
-            part(former, successor);
+        if (!knowEachOther) {
+            forgetEachOther(former, successor);
         }
         cluster.healNetwork();
 
@@ -52,13 +56,16 @@ class LostSuccessorScenarioTest {
         assertThat(former.node().keys()).isGreaterThanOrEqualTo(500);
     }
 
-    /** The first of two successors had heard of higher config epochs, and died before anybody heard of its own. The second was elected later. */
+    /**
+     * The first of two successors knew higher config epochs, and died before gossip had spread its own. The second
+     * successor was elected later.
+     */
     @Test
     void theLastToBeElectedKeepsItsWritesWhateverItsConfigEpochIs() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent first = cluster.replicasOf("s1").get(0);
         FakeAgent second = cluster.replicasOf("s1").get(1);
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         cluster.crash(cluster.primaryOf("s1"));
         first.node().currentEpoch += 5;
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == first, 100))
@@ -67,25 +74,28 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(second), 8000)).isTrue();
         assertThat(second.node().configEpoch).isLessThan(first.node().configEpoch);
         assertThat(cluster.write(second, 7)).isTrue();
-        long promised = second.node().keys();
+        long acknowledgedKeys = second.node().keys();
         cluster.crash(second);
-        part(first, second);
+        forgetEachOther(first, second);
         List.of(first, second).forEach(agent -> cluster.start(agent, false));
 
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(cluster.primaryOf("s1")), 20_000))
                 .as(cluster::trace)
                 .isTrue();
         cluster.run(5000);
-        assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(promised);
+        assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(acknowledgedKeys);
     }
 
-    /** No leader is there to compare the two, and the notes in the data are of the same second: but the primary's agent knows how far it was. */
+    /**
+     * No leader is reachable to compare the nodes, and their stored replication histories are from the same second. But
+     * the primary's agent remembers the previous offset.
+     */
     @Test
-    void aPrimaryThatBeganWithAnOlderDumpAsksNobodyToEndorseIt() {
+    void aPrimaryRestartedFromAnOlderRdbRequestsNoPeerLease() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         primary.node().disk.appendOnly(false);
         primary.node().disk.save(primary.node());
         assertThat(cluster.write(primary, 10)).isTrue();
@@ -103,19 +113,19 @@ class LostSuccessorScenarioTest {
         assertThat(replica.node().keys()).isGreaterThanOrEqualTo(10);
     }
 
-    /** After a flush it has far more keys than there are. */
+    /** The data was flushed after the RDB was saved, so the RDB has far more keys than the current data. */
     @ParameterizedTest
     @EnumSource
-    void anOldDumpOfTheFormerPrimaryReplacesNothing(Release release) {
+    void anOldRdbOfTheFormerPrimaryOverwritesNothing(Release release) {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.redis().release(release);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent successor = cluster.replicasOf("s1").get(0);
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         former.node().disk.appendOnly(false);
         former.node().disk.save(former.node());
         assertThat(cluster.redis().flush(former.node())).isTrue();
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         cluster.crash(former);
         assertThat(cluster.runUntil(() -> successor.node().role() == NodeRole.PRIMARY, 1000))
                 .isTrue();
@@ -126,14 +136,16 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.primaryOf("s1")).as(cluster::trace).isEqualTo(successor);
         assertThat(cluster.acceptsWrites(successor)).isTrue();
         assertThat(successor.node().keys()).isEqualTo(2);
-        // Without notes in the data, people are asked before it gives up so many.
+        // Without a stored replication history, the operator must confirm before a node discards so many keys.
         assertThat(former.node().keys()).isEqualTo(release == Release.REDIS_6_2 ? 100 : 2);
-        assertThat(status(cluster).contains("To keep what")).isEqualTo(release == Release.REDIS_6_2);
+        assertThat(status(cluster).contains("To keep the data of")).isEqualTo(release == Release.REDIS_6_2);
     }
 
-    /** Redis 6.2 keeps no notes: nobody can tell whether a successor that has restarted has everything. */
+    /**
+     * Redis 6.2 cannot store the replication history, so it is unknown whether a restarted successor has all writes.
+     */
     @Test
-    void whereNobodyCanTellBothKeepTheirDataAndPeopleAreAsked() {
+    void ifTheDataCannotBeComparedBothKeepItAndTheOperatorIsAsked() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         cluster.redis().release(Release.REDIS_6_2);
         FakeAgent former = cluster.primaryOf("s1");
@@ -145,19 +157,22 @@ class LostSuccessorScenarioTest {
                 .isTrue();
         assertThat(cluster.write(successor, 5)).isTrue();
         cluster.restartUnnoticed(successor, false);
-        part(former, successor);
+        forgetEachOther(former, successor);
         cluster.healNetwork();
 
-        assertThat(cluster.runUntil(() -> status(cluster).contains("To keep what"), 20_000))
+        assertThat(cluster.runUntil(() -> status(cluster).contains("To keep the data of"), 20_000))
                 .as(cluster::trace)
                 .isTrue();
         assertThat(former.node().keys()).isEqualTo(before);
         assertThat(successor.node().keys()).isEqualTo(before + 5);
     }
 
-    /** An agent that has started together with its node fences nothing before its first lease, which it does not get. */
+    /**
+     * An agent that starts together with its node does not fence it before the first lease, and this agent gets no
+     * lease.
+     */
     @Test
-    void aFormerPrimaryWithTheNewerClaimReplacesASuccessorThatNobodyHasFenced() {
+    void aFormerPrimaryWithTheNewerClaimReplacesAnUnfencedSuccessor() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent successor = cluster.replicasOf("s1").get(0);
@@ -169,7 +184,7 @@ class LostSuccessorScenarioTest {
                 .isTrue();
         cluster.restoreUnnoticed(successor);
         successor.restart();
-        outrankUnheard(former, successor);
+        giveUnseenHigherEpoch(former, successor);
         cluster.healNetwork();
 
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == former && cluster.acceptsWrites(former), 20_000))
@@ -178,9 +193,9 @@ class LostSuccessorScenarioTest {
         assertThat(former.node().keys()).isGreaterThanOrEqualTo(500);
     }
 
-    /** Gossip would demote the successor, so the two stay apart. */
+    /** Gossip would demote the successor, so the leader does not introduce the two nodes to each other. */
     @Test
-    void aFormerPrimaryWithTheNewerClaimKeepsItsKeysUntilPeopleChoose() {
+    void aFormerPrimaryWithTheNewerClaimKeepsItsKeysUntilTheOperatorChooses() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         cluster.redis().release(Release.REDIS_6_2);
         FakeAgent former = cluster.primaryOf("s1");
@@ -192,7 +207,7 @@ class LostSuccessorScenarioTest {
                 .isTrue();
         assertThat(cluster.write(successor, 5)).isTrue();
         cluster.restartUnnoticed(successor, false);
-        outrankUnheard(former, successor);
+        giveUnseenHigherEpoch(former, successor);
         cluster.healNetwork();
 
         cluster.run(20_000);
@@ -205,7 +220,9 @@ class LostSuccessorScenarioTest {
         assertThat(cluster.acceptsWrites(successor)).isTrue();
 
         cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.of(successor.name()), 1000));
-        assertThat(cluster.runUntil(cluster::isWell, 20_000)).as(cluster::trace).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 20_000))
+                .as(cluster::trace)
+                .isTrue();
         assertThat(former.node().keys()).isEqualTo(before + 5);
     }
 
@@ -214,17 +231,17 @@ class LostSuccessorScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent other = cluster.replicasOf("s1").get(0);
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         primary.node().disk.backUp(primary.node());
         assertThat(cluster.write(primary, 20)).isTrue();
-        cluster.run(2 * MORE_THAN_A_NOTE_MILLIS);
-        long promised = other.node().keys();
+        cluster.run(2 * HISTORY_STORED_MILLIS);
+        long acknowledgedKeys = other.node().keys();
         other.node().role = NodeRole.PRIMARY;
         other.node().primary = Optional.empty();
         cluster.restoreUnnoticed(primary);
 
         cluster.run(10_000);
-        assertThat(other.node().keys()).as(cluster::trace).isEqualTo(promised);
+        assertThat(other.node().keys()).as(cluster::trace).isEqualTo(acknowledgedKeys);
         assertThat(status(cluster)).contains("may hold writes that the primary lacks", "remove-replica");
     }
 
@@ -235,8 +252,8 @@ class LostSuccessorScenarioTest {
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.request(new MaintenanceRequest.Pause("", 60_000, ""));
         cluster.run(100);
-        cluster.makeClaimant(replica, 100, -1);
-        part(primary, replica);
+        cluster.makeStalePrimary(replica, 100, -1);
+        forgetEachOther(primary, replica);
         replica.scheduleReaction(CommandType.MEET, Reaction.LOST);
         cluster.restartUnnoticed(primary, true);
         primary.restart();
@@ -247,36 +264,36 @@ class LostSuccessorScenarioTest {
         assertThat(primary.node().isFenced()).isTrue();
     }
 
-    /** Its own fence would end with the first endorsement, whatever the log says. */
+    /** The fence that the agent set itself would be lifted by the first peer lease, regardless of the log. */
     @Test
-    void aFormerPrimaryIsFencedByOrderBeforeItMeetsItsSuccessor() {
+    void aFormerPrimaryIsFencedByCommandBeforeItMeetsItsSuccessor() {
         StagedCluster cluster = StagedCluster.formed(1, 1, true);
         FakeAgent former = cluster.primaryOf("s1");
         FakeAgent successor = cluster.replicasOf("s1").get(0);
-        cluster.run(MORE_THAN_A_NOTE_MILLIS);
+        cluster.run(HISTORY_STORED_MILLIS);
         cluster.isolate(former);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == successor, 8000))
                 .isTrue();
         cluster.restoreUnnoticed(successor);
-        part(former, successor);
-        int meetings = cluster.sent(AgentCommand.Meet.class).size();
+        forgetEachOther(former, successor);
+        int meetCommands = cluster.sent(AgentCommand.Meet.class).size();
         cluster.healNetwork();
 
-        assertThat(cluster.runUntil(() -> cluster.sent(AgentCommand.Meet.class).size() > meetings, 5000))
+        assertThat(cluster.runUntil(() -> cluster.sent(AgentCommand.Meet.class).size() > meetCommands, 5000))
                 .isTrue();
         assertThat(cluster.sent(AgentCommand.Fence.class)).hasSize(1);
     }
 
-    /** Slots have come to the shard since, so the former primary would delete its keys rather than follow. */
+    /** The shard has gained slots since, so the former primary would delete its keys instead of becoming a replica. */
     @Test
     void aReplicaDoesNotWaitForAFormerPrimaryThatCannotFollow() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent former = cluster.replicasOf("s1").get(0);
         FakeAgent replica = cluster.replicasOf("s1").get(1);
-        cluster.makeClaimant(former, 100, -1);
+        cluster.makeStalePrimary(former, 100, -1);
         former.node().own(SlotSet.parse("0-999"));
-        part(former, primary);
+        forgetEachOther(former, primary);
         cluster.bus().report(former);
         cluster.restartUnnoticed(primary, true);
         former.scheduleReaction(CommandType.YIELD, Reaction.FAIL);
@@ -287,7 +304,7 @@ class LostSuccessorScenarioTest {
         assertThat(replica.node().keys()).isEqualTo(100);
     }
 
-    /** It may take a higher config epoch in the moment in which it is back. */
+    /** The former primary may take a higher config epoch as soon as it is reachable again. */
     @Test
     void theSecondSuccessorForgetsAFormerPrimaryThatIsStillCutOff() {
         StagedCluster cluster = StagedCluster.formed(1, 2, true);
@@ -306,14 +323,14 @@ class LostSuccessorScenarioTest {
                 .isTrue();
     }
 
-    private static void outrankUnheard(FakeAgent former, FakeAgent successor) {
-        part(former, successor);
+    private static void giveUnseenHigherEpoch(FakeAgent former, FakeAgent successor) {
+        forgetEachOther(former, successor);
         former.node().configEpoch = successor.node().configEpoch + 1;
         former.node().currentEpoch = former.node().configEpoch;
     }
 
-    /** They do not know each other any more. */
-    private static void part(FakeAgent one, FakeAgent other) {
+    /** Makes two nodes forget each other. */
+    private static void forgetEachOther(FakeAgent one, FakeAgent other) {
         one.node().known.remove(other.node().id());
         other.node().known.remove(one.node().id());
     }

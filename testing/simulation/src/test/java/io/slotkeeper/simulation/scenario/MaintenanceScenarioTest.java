@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Maintenance pauses, and nodes that are drained for a restart. */
+/** Tests maintenance pauses, and draining nodes for a restart. */
 class MaintenanceScenarioTest {
     private static final long TIMEOUT = PromotionRequest.DEFAULT_TIMEOUT_MILLIS;
 
-    private static MaintenanceResult ask(StagedCluster cluster, MaintenanceRequest request) {
+    private static MaintenanceResult submit(StagedCluster cluster, MaintenanceRequest request) {
         long id = cluster.request(request);
         assertThat(cluster.runUntil(() -> cluster.maintenanceAnswer(id).isPresent(), 5000))
                 .isTrue();
@@ -34,13 +34,13 @@ class MaintenanceScenarioTest {
     }
 
     private static MaintenanceResult.Done done(StagedCluster cluster, MaintenanceRequest request) {
-        MaintenanceResult result = ask(cluster, request);
+        MaintenanceResult result = submit(cluster, request);
         assertThat(result).isInstanceOf(MaintenanceResult.Done.class);
         return (MaintenanceResult.Done) result;
     }
 
     private static RefusalCode refusal(StagedCluster cluster, MaintenanceRequest request) {
-        MaintenanceResult result = ask(cluster, request);
+        MaintenanceResult result = submit(cluster, request);
         assertThat(result).isInstanceOf(Result.Refused.class);
         return ((Result.Refused) result).code();
     }
@@ -60,7 +60,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void nothingIsFailedOverDuringAPauseAndAtOnceAfterIt() {
+    void failoverWaitsDuringAPauseAndRunsRightAfterIt() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent old = cluster.primaryOf("s1");
         assertThat(done(cluster, pause(Maintenance.CLUSTER, 600_000)).leftMillis())
@@ -69,7 +69,8 @@ class MaintenanceScenarioTest {
         cluster.run(20_000);
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
         assertThat(codes(cluster)).contains("MAINTENANCE_PAUSE");
-        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code)).contains("MAINTENANCE_PAUSE");
+        assertThat(cluster.effects(Effect.ReportEvent.class).map(Effect.ReportEvent::code))
+                .contains("MAINTENANCE_PAUSE");
         assertThat(cluster.leader().loop().overview(cluster.now()).pauses())
                 .singleElement()
                 .satisfies(pause -> assertThat(pause.remainingMillis()).isBetween(570_000L, 590_000L));
@@ -78,7 +79,7 @@ class MaintenanceScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.write("s1", 1), 300)).isTrue();
     }
 
-    /** What the history advises during a pause has to work, however the primary was lost. */
+    /** The manual failover that the history suggests during a pause must work, however the primary was lost. */
     @ParameterizedTest
     @ValueSource(strings = {"process", "host", "hangs", "busy"})
     void aLostPrimaryIsReplacedOnRequestDuringAPause(String lost) {
@@ -102,14 +103,14 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void aPrimaryWhoseAgentAloneIsLostIsReplacedByNobody() {
+    void failoverIsRefusedIfOnlyThePrimarysAgentIsDown() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.primaryOf("s1").stop();
         cluster.run(5000);
 
         assertThat(failover(cluster)).isInstanceOfSatisfying(Result.Refused.class, refused -> {
             assertThat(refused.code()).isEqualTo(RefusalCode.PRIMARY_NOT_FENCED);
-            assertThat(refused.text()).contains("start the agent again");
+            assertThat(refused.text()).contains("restart the agent");
         });
         assertThat(cluster.write("s1", 1)).isTrue();
     }
@@ -151,7 +152,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void leasesAndWhatIsRequestedGoOnDuringAPause() {
+    void leasesAndRequestedPromotionsContinueDuringAPause() {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         done(cluster, pause(Maintenance.CLUSTER, 600_000));
         cluster.run(10_000);
@@ -175,17 +176,18 @@ class MaintenanceScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         done(cluster, pause("s1", 60_000));
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        cluster.makeStray(replica);
+        cluster.resetReplica(replica);
         int before = cluster.sent(AgentCommand.Follow.class).size();
         cluster.run(50_000);
         assertThat(cluster.sent(AgentCommand.Follow.class)).hasSize(before);
 
-        assertThat(cluster.runUntil(() -> cluster.sent(AgentCommand.Follow.class).size() > before, 12_000))
+        assertThat(cluster.runUntil(
+                        () -> cluster.sent(AgentCommand.Follow.class).size() > before, 12_000))
                 .isTrue();
     }
 
     @Test
-    void forgottenPauseEndsEvenIfLeadersChange() {
+    void pauseExpiresEvenIfLeadersChange() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         long start = cluster.nanos();
         done(cluster, pause(Maintenance.CLUSTER, 60_000));
@@ -202,13 +204,14 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void pausesAreChecked() {
+    void pauseAndResumeRequestsAreValidated() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         assertThat(refusal(cluster, pause("s9", 60_000))).isEqualTo(RefusalCode.UNKNOWN_SHARD);
         assertThat(refusal(cluster, new MaintenanceRequest.Resume("s9"))).isEqualTo(RefusalCode.UNKNOWN_SHARD);
         assertThat(done(cluster, new MaintenanceRequest.Resume("s1")).text()).contains("no pause");
         done(cluster, pause(Maintenance.CLUSTER, 60_000));
-        assertThat(done(cluster, new MaintenanceRequest.Resume("s1")).text()).contains("all shards goes on");
+        assertThat(done(cluster, new MaintenanceRequest.Resume("s1")).text())
+                .contains("the cluster-wide pause is still in effect");
     }
 
     @Test
@@ -218,9 +221,9 @@ class MaintenanceScenarioTest {
         cluster.write(old, 7);
         long keys = old.node().keys();
         assertThat(done(cluster, drain(old)).text()).contains("safe to stop");
-        FakeAgent heir = cluster.primaryOf("s1");
-        assertThat(heir).isNotEqualTo(old);
-        assertThat(heir.node().keys()).isEqualTo(keys);
+        FakeAgent successor = cluster.primaryOf("s1");
+        assertThat(successor).isNotEqualTo(old);
+        assertThat(successor.node().keys()).isEqualTo(keys);
 
         cluster.run(2000);
         long back =
@@ -228,10 +231,10 @@ class MaintenanceScenarioTest {
         assertThat(cluster.answer(back)).get().isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(
                         refused.code())
                 .isEqualTo(RefusalCode.NODE_DRAINED));
-        cluster.crash(heir);
+        cluster.crash(successor);
         cluster.run(3000);
-        assertThat(cluster.primaryOf("s1")).as("nobody is promoted").isEqualTo(heir);
-        cluster.start(heir, false);
+        assertThat(cluster.primaryOf("s1")).as("no replica is promoted").isEqualTo(successor);
+        cluster.start(successor, false);
         assertThat(cluster.runUntil(() -> cluster.write("s1", 1), 5000)).isTrue();
 
         cluster.restartUnnoticed(old, false);
@@ -240,21 +243,22 @@ class MaintenanceScenarioTest {
                 .isTrue();
         assertThat(codes(cluster)).contains("NODE_DRAINED", "DRAIN_RESTARTED");
         cluster.run(1000);
-        cluster.crash(heir);
+        cluster.crash(successor);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == old, 1000)).isTrue();
     }
 
     @Test
-    void drainIsRefusedWhenNobodyCouldTakeOver() {
-        StagedCluster lonely = StagedCluster.formed(1, 0);
-        assertThat(refusal(lonely, drain(lonely.primaryOf("s1")))).isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
+    void drainIsRefusedWhenNoReplicaCouldTakeOver() {
+        StagedCluster withoutReplicas = StagedCluster.formed(1, 0);
+        assertThat(refusal(withoutReplicas, drain(withoutReplicas.primaryOf("s1"))))
+                .isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
 
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         assertThat(done(cluster, drain(replica)).text())
                 .contains("safe to stop")
-                .contains("would stop the shard");
+                .contains("no replica to fail over to");
         assertThat(refusal(cluster, drain(primary))).isEqualTo(RefusalCode.NO_ELIGIBLE_REPLICA);
         assertThat(refusal(cluster, new MaintenanceRequest.Drain("zz", TIMEOUT, false)))
                 .isEqualTo(RefusalCode.UNKNOWN_NODE);
@@ -300,7 +304,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void ofTwoDrainsAtOnceOnlyOneIsSafe() {
+    void onlyOneOfTwoConcurrentDrainsSucceeds() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         FakeAgent replica = cluster.replicasOf("s1").get(0);
@@ -317,7 +321,7 @@ class MaintenanceScenarioTest {
     }
 
     @Test
-    void leaderThatIsLostInTheMiddleSaysThatItDoesNotKnow() {
+    void leaderDeposedDuringADrainReportsAnUnknownOutcome() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent primary = cluster.primaryOf("s1");
         long id = cluster.request(drain(primary));

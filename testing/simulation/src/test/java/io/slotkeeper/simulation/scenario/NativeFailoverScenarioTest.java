@@ -15,81 +15,89 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Somebody promotes a replica by {@code CLUSTER FAILOVER}, and the leader hears of it before the old primary does. */
+/**
+ * The operator promotes a replica with {@code CLUSTER FAILOVER}, and the leader learns of it before the old primary
+ * does.
+ */
 class NativeFailoverScenarioTest {
     private static final long KEYS = 100;
-    /** So long a primary has its writes wait for a replica that takes over. */
+    /** How long a primary pauses writes for a replica that takes over. */
     private static final long PAUSE_NANOS = 10_000_000_000L;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 30, 200, 1500})
-    void theMapFollowsAndNothingIsRepaired(long unheardMillis) {
+    void theMapFollowsAndNothingIsRepaired(long gossipDelayMillis) {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent winner = cluster.replicasOf("s1").get(0);
 
-        promoteUnheard(cluster, winner, unheardMillis, () -> {});
+        promoteWithDelayedGossip(cluster, winner, gossipDelayMillis, () -> {});
 
-        assertWhole(cluster);
+        assertHealthyWithAllKeys(cluster);
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
         assertThat(cluster.sent(AgentCommand.Yield.class)).isEmpty();
         assertThat(cluster.sent(SlotCommand.DisownSlots.class)).isEmpty();
     }
 
-    /** Then it is undone. The old primary may give way all the same, and go on from its offset with whatever the winner has done since. */
+    /**
+     * The leader then reverts the promotion. The old primary may still step down, and resume replication from its
+     * offset, which applies whatever the winner has done since.
+     */
     @ParameterizedTest
     @CsvSource({"1, 2100", "1, 4000", "3, 2050", "3, 2300", "3, 4000", "3, 9000"})
-    void noKeyIsLostIfItTakesLonger(int shards, long unheardMillis) {
+    void noKeyIsLostIfGossipTakesLonger(int shards, long gossipDelayMillis) {
         StagedCluster cluster = StagedCluster.formed(shards, 1);
 
-        promoteUnheard(cluster, cluster.replicasOf("s1").get(0), unheardMillis, () -> {});
+        promoteWithDelayedGossip(cluster, cluster.replicasOf("s1").get(0), gossipDelayMillis, () -> {});
 
-        assertWhole(cluster);
+        assertHealthyWithAllKeys(cluster);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {30, 200, 1500})
-    void norUnderALeaderThatHasNotSeenItBegin(long unheardMillis) {
+    void noKeyIsLostIfTheLeaderChangesMeanwhile(long gossipDelayMillis) {
         StagedCluster cluster = StagedCluster.formed(3, 1);
 
-        promoteUnheard(cluster, cluster.replicasOf("s1").get(0), unheardMillis, cluster::changeLeader);
+        promoteWithDelayedGossip(cluster, cluster.replicasOf("s1").get(0), gossipDelayMillis, cluster::changeLeader);
 
-        assertWhole(cluster);
+        assertHealthyWithAllKeys(cluster);
     }
 
-    /** Then the old primary does not become its replica. */
+    /** In that case the old primary does not become the winner's replica. */
     @Test
     void theMapFollowsAWinnerThatKnowsOfOtherSlots() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent winner = cluster.replicasOf("s1").get(0);
         FakeAgent former = cluster.primaryOf("s1");
 
-        promoteUnheard(cluster, winner, 1, () -> former.node()
+        promoteWithDelayedGossip(cluster, winner, 1, () -> former.node()
                 .own(former.node().slots().minus(SlotSet.parse("7"))));
 
-        assertWhole(cluster);
+        assertHealthyWithAllKeys(cluster);
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
     }
 
-    /** As Valkey does with {@code shutdown-on-sigterm failover}. */
+    /** Valkey does this with {@code shutdown-on-sigterm failover}. */
     @ParameterizedTest
     @CsvSource({"1, false", "2, false", "1, true", "2, true"})
-    void theMapFollowsAWinnerWhosePrimaryIsGone(int replicas, boolean newLeader) {
+    void theMapFollowsAWinnerWhosePrimaryIsDown(int replicas, boolean newLeader) {
         StagedCluster cluster = StagedCluster.formed(3, replicas);
         FakeAgent winner = cluster.replicasOf("s1").get(0);
         FakeAgent former = cluster.primaryOf("s1");
 
-        takeOverAsItEnds(cluster, winner, newLeader ? cluster::changeLeader : () -> {});
+        takeOverAsThePrimaryExits(cluster, winner, newLeader ? cluster::changeLeader : () -> {});
 
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
         assertThat(cluster.acceptsWrites(winner)).isTrue();
-        assertThat(winner.node().syncHeld).as("its data count").isFalse();
+        assertThat(winner.node().syncHeld)
+                .as("full syncs from the winner are blocked")
+                .isFalse();
         cluster.start(former, false);
         cluster.run(15_000);
-        assertWhole(cluster);
+        assertHealthyWithAllKeys(cluster);
     }
 
     @Test
-    void butNotOneThatLacksWrites() {
+    void theMapDoesNotFollowAWinnerThatLacksWrites() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent winner = cluster.replicasOf("s1").get(0);
         FakeAgent former = cluster.primaryOf("s1");
@@ -97,16 +105,16 @@ class NativeFailoverScenarioTest {
         cluster.network().cutBothWays(former.name(), winner.name());
         assertThat(cluster.redis().write(former.node(), 1000)).isTrue();
 
-        takeOverAsItEnds(cluster, winner, () -> IntStream.range(0, 1000)
+        takeOverAsThePrimaryExits(cluster, winner, () -> IntStream.range(0, 1000)
                 .forEach(own -> cluster.redis().write(winner.node(), 10)));
 
         assertThat(cluster.primaryOf("s1")).isEqualTo(former);
         assertThat(cluster.acceptsWrites(winner)).isFalse();
     }
 
-    private static void takeOverAsItEnds(StagedCluster cluster, FakeAgent winner, Runnable meanwhile) {
+    private static void takeOverAsThePrimaryExits(StagedCluster cluster, FakeAgent winner, Runnable meanwhile) {
         cluster.run(5000);
-        // As its redis.conf says.
+        // The node's redis.conf blocks full syncs.
         winner.node().syncHeld = true;
         cluster.redis().crash(cluster.primaryOf("s1").node());
         cluster.failOverNatively(winner);
@@ -115,12 +123,13 @@ class NativeFailoverScenarioTest {
         cluster.run(5000);
     }
 
-    private static void promoteUnheard(StagedCluster cluster, FakeAgent winner, long millis, Runnable meanwhile) {
+    private static void promoteWithDelayedGossip(
+            StagedCluster cluster, FakeAgent winner, long millis, Runnable meanwhile) {
         cluster.run(5000);
         FakeAgent former = cluster.primaryOf("s1");
         cluster.agents().stream().filter(other -> !other.equals(former)).forEach(other -> cluster.network()
                 .cutBothWays(former.name(), other.name()));
-        // Either would end the race.
+        // Either command would end the race.
         winner.scheduleReaction(CommandType.FOLLOW, Reaction.LOST);
         IntStream.range(0, 10).forEach(attempt -> former.scheduleReaction(CommandType.BUMP_EPOCH, Reaction.LOST));
         former.node().pausedUntilNanos = cluster.time().nanos() + PAUSE_NANOS;
@@ -128,7 +137,7 @@ class NativeFailoverScenarioTest {
         cluster.bus().report(winner);
         meanwhile.run();
         cluster.run(millis);
-        // The others tell it first.
+        // The old primary learns of the promotion from the other nodes first.
         cluster.healNetwork();
         cluster.network().cutBothWays(former.name(), winner.name());
         cluster.redis().gossipSoon();
@@ -138,10 +147,10 @@ class NativeFailoverScenarioTest {
         cluster.run(15_000);
     }
 
-    private static void assertWhole(StagedCluster cluster) {
+    private static void assertHealthyWithAllKeys(StagedCluster cluster) {
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(KEYS);
         assertThat(cluster.replicasOf("s1")).allMatch(replica -> replica.node().keys() == KEYS);
         assertThat(cluster.acceptsWrites(cluster.primaryOf("s1"))).isTrue();
-        assertThat(cluster.isWell()).isTrue();
+        assertThat(cluster.isHealthy()).isTrue();
     }
 }

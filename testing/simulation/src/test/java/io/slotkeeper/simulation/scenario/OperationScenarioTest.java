@@ -1,28 +1,28 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
-import static io.slotkeeper.simulation.scenario.AskedOperations.answer;
-import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
-import static io.slotkeeper.simulation.scenario.AskedOperations.refused;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
-import static io.slotkeeper.simulation.scenario.AskedOperations.spare;
-import static io.slotkeeper.simulation.scenario.AskedOperations.state;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.addSpare;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.answer;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.plan.Placement;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Operations that move slots and shards, and requests that are refused. */
+/** Tests operations that migrate slots or change shards, and requests that are refused. */
 class OperationScenarioTest {
     @ParameterizedTest
     @CsvSource({
@@ -50,7 +50,7 @@ class OperationScenarioTest {
         "ADD_SHARD, '', NOT_ENOUGH_NODES",
         "REBALANCE, '', NOTHING_TO_DO"
     })
-    void whatCannotBeDoneIsRefusedAndNothingChanges(OperationKind kind, String shard, RefusalCode code) {
+    void anImpossibleOperationIsRefusedAndChangesNothing(OperationKind kind, String shard, RefusalCode code) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         SlotMap before = cluster.map();
         assertThat(refused(cluster, request(kind, shard))).isEqualTo(code);
@@ -81,41 +81,47 @@ class OperationScenarioTest {
         assertThat(cluster.primaryOf("s2").node().role).isEqualTo(NodeRole.PRIMARY);
     }
 
-    /** With a mark it would send clients to the target, and the keys would have to follow one by one. */
+    /**
+     * In the MIGRATING state the successor would redirect clients to the target, and the keys would have to be moved
+     * one by one.
+     */
     @ParameterizedTest
     @CsvSource({"false, false, 0", "true, false, 1", "false, true, 0", "true, true, 1"})
-    void theSuccessorOfASourceGetsMarksOnlyIfKeysMayHaveLeft(boolean byHand, boolean anotherLeader, int marks) {
+    void theSuccessorOfASourceGetsSlotStatesOnlyIfKeysMayHaveLeft(
+            boolean manual, boolean anotherLeader, int slotStates) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent source = cluster.primaryOf("s1");
-        if (byHand) {
+        if (manual) {
             cluster.openSlot(7, source, cluster.primaryOf("s2"), 1);
         } else {
             accepted(cluster, request(OperationKind.MOVE, "s2"));
         }
-        awaitWindow(cluster);
+        awaitBatch(cluster);
 
         if (anotherLeader) {
             cluster.changeLeader();
         }
         cluster.crash(source);
 
-        assertThat(marksOfSuccessor(cluster, "s1")).hasSize(marks);
+        assertThat(slotStatesOfSuccessor(cluster, "s1")).hasSize(slotStates);
     }
 
     @Test
-    void aNewLeaderThatHearsNeitherEndOfAWindowAssumesThatKeysHaveLeft() {
+    void aNewLeaderThatReachesNeitherSourceNorTargetAssumesThatKeysHaveLeft() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         accepted(cluster, request(OperationKind.MOVE, "s2"));
-        awaitWindow(cluster);
+        awaitBatch(cluster);
 
         cluster.isolate(cluster.primaryOf("s1"));
         cluster.isolate(cluster.primaryOf("s2"));
         cluster.changeLeader();
 
-        assertThat(marksOfSuccessor(cluster, "s1")).extracting(SlotStateChange::kind).containsExactly(SlotStateChange.Kind.MIGRATING);
+        assertThat(slotStatesOfSuccessor(cluster, "s1"))
+                .extracting(SlotStateChange::kind)
+                .containsExactly(SlotStateChange.Kind.MIGRATING);
     }
 
-    private static void awaitWindow(StagedCluster cluster) {
+    private static void awaitBatch(StagedCluster cluster) {
         assertThat(cluster.runUntil(() -> batches(cluster).findAny().isPresent(), 120_000))
                 .isTrue();
     }
@@ -124,8 +130,8 @@ class OperationScenarioTest {
         return cluster.log().state().operations().batches();
     }
 
-    /** Of a promotion that is ordered while the only window is open. */
-    private static List<SlotStateChange> marksOfSuccessor(StagedCluster cluster, String shard) {
+    /** Returns the slot states in a Promote command that is sent while the only slot batch is open. */
+    private static List<SlotStateChange> slotStatesOfSuccessor(StagedCluster cluster, String shard) {
         Supplier<Optional<AgentCommand.Promote>> promotion = () -> cluster.sent(AgentCommand.Promote.class).stream()
                 .filter(sent -> sent.command().guard().shard().equals(shard))
                 .map(sent -> (AgentCommand.Promote) sent.command().command())
@@ -136,7 +142,7 @@ class OperationScenarioTest {
     }
 
     @Test
-    void slotsThatAnOperationMovesArePromisedToNobodyElse() {
+    void slotsOfARunningMigrationCannotBeMovedElsewhere() {
         StagedCluster cluster = StagedCluster.formed(3, 0);
         Operation first = accepted(cluster, request(OperationKind.MOVE, "s2"));
         assertThat(refused(cluster, request(OperationKind.MOVE, "s3"))).isEqualTo(RefusalCode.OPERATION_IN_PROGRESS);
@@ -147,7 +153,7 @@ class OperationScenarioTest {
     }
 
     @Test
-    void nothingMovesFromOrToAShardOfWhichNoNodeAnswers() {
+    void noSlotsMoveFromOrToALostShard() {
         StagedCluster cluster = StagedCluster.formed(3, 0);
         cluster.crash(cluster.primaryOf("s2"));
         cluster.run(3000);
@@ -158,10 +164,10 @@ class OperationScenarioTest {
     }
 
     @Test
-    void aShardThatIsNeverFormedIsGoneWithItsOperation() {
+    void abortingAnAdditionRemovesTheUnformedShard() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent first = spare(cluster);
-        FakeAgent second = spare(cluster);
+        FakeAgent first = addSpare(cluster);
+        FakeAgent second = addSpare(cluster);
         Operation adding = accepted(cluster, request(OperationKind.ADD_SHARD, "", second.name(), first.name()));
         assertThat(cluster.primaryOf("s3")).isEqualTo(second);
         cluster.crash(second);
@@ -177,27 +183,28 @@ class OperationScenarioTest {
         cluster.run(200);
         accepted(cluster, request(OperationKind.ADD_REPLICA, ""));
         assertThat(cluster.map().shardOf(first.node().id()))
-                .as("it has served nobody, so it need not be named")
+                .as("the node has never served, so it is reused without being named")
                 .isPresent();
     }
 
     @Test
-    void aClusterIsNotHandedBackBeforeItsOperationsHaveEnded() {
+    void aClusterIsNotReleasedWhileAnOperationRuns() {
         StagedCluster cluster = StagedCluster.formed(2, 0);
-        FakeAgent spare = spare(cluster);
+        FakeAgent spare = addSpare(cluster);
         Operation joining = accepted(cluster, request(OperationKind.ADD_REPLICA, "s1", spare.name()));
         cluster.crash(spare);
         cluster.run(1000);
         assertThat(state(cluster, joining).isLive()).isTrue();
-        long wish = cluster.wish(ManagementAction.RELEASE, false);
-        assertThat(cluster.runUntil(() -> cluster.told(wish).isPresent(), 1000)).isTrue();
-        assertThat(cluster.told(wish).orElseThrow())
+        long release = cluster.requestManagement(ManagementAction.RELEASE, false);
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(release).isPresent(), 1000))
+                .isTrue();
+        assertThat(cluster.managementAnswer(release).orElseThrow())
                 .isInstanceOfSatisfying(Result.Refused.class, refusal -> assertThat(refusal.code())
                         .isEqualTo(RefusalCode.OPERATION_IN_PROGRESS));
     }
 
     @Test
-    void whatWasDecidedAboutAShardLeavesWithIt() {
+    void removingAShardRemovesItsPause() {
         StagedCluster cluster = StagedCluster.formed(3, 0);
         cluster.request(new MaintenanceRequest.Pause("s3", 600_000, ""));
         cluster.run(100);
@@ -208,15 +215,18 @@ class OperationScenarioTest {
         assertThat(cluster.log().state().maintenance().isPaused("s3")).isFalse();
     }
 
-    /** As {@code remove-shard s6 s5 s4} asks for it: none of them gets slots while it waits for its turn. */
+    /**
+     * These are the requests of {@code remove-shard s6 s5 s4}. No leaving shard receives slots while it waits for its
+     * turn.
+     */
     @Test
-    void ofSeveralShardsThatLeaveEachSlotMovesOnce() {
+    void eachSlotMovesOnceWhenSeveralShardsAreRemoved() {
         StagedCluster cluster = StagedCluster.formed(6, 0);
         SlotMap before = cluster.map();
         int leaving = 0;
         for (String id : List.of("s4", "s5", "s6")) {
             leaving += before.shard(id).orElseThrow().slots().size();
-            // Keys do not move with their slots here, and nobody empties a node that has some.
+            // Simulated keys do not move with their slots, and a node that still has keys is never reset.
             cluster.primaryOf(id).node().empty();
         }
         accepted(cluster, removal("s6", Map.of("s5", 0.0, "s4", 0.0)));
@@ -265,14 +275,14 @@ class OperationScenarioTest {
     @Test
     void theSecondOperationQueuesWithItsReasonAndKeepsItsNodes() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
-        FakeAgent spare = spare(cluster);
+        FakeAgent spare = addSpare(cluster);
         Operation first = accepted(cluster, request(OperationKind.ADD_REPLICA, "s1", spare.name()));
-        FakeAgent other = spare(cluster);
+        FakeAgent other = addSpare(cluster);
         Operation second = accepted(cluster, request(OperationKind.ADD_REPLICA, "s2", other.name()));
         assertThat(second.state()).isEqualTo(OperationState.QUEUED);
-        assertThat(second.status().text()).contains("waits until operation " + first.id());
+        assertThat(second.status().text()).contains("queued behind operation " + first.id());
         assertThat(cluster.log().state().operations().waitReason(second))
-                .isEqualTo("operation " + first.id() + " has to end");
+                .isEqualTo("operation " + first.id() + " must finish first");
         assertThat(refused(cluster, request(OperationKind.ADD_REPLICA, "s1", other.name())))
                 .isEqualTo(RefusalCode.NODE_IN_USE);
 

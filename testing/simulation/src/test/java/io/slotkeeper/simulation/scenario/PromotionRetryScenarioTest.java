@@ -3,9 +3,9 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the leader does after a promotion has failed or its outcome is unknown. */
+/** Tests what the leader does after a promotion has failed or its outcome is unknown. */
 class PromotionRetryScenarioTest {
     /** Shorter than the 3 s for which a replica is excluded after a failed promotion. */
     private static final long BEFORE_EXCLUSION_EXPIRES_MILLIS = 2000;

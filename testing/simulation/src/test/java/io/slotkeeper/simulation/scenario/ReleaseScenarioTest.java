@@ -3,25 +3,25 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.core.request.ManagementResult;
-import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import org.junit.jupiter.api.Test;
 
-/** A cluster is handed back while something is wrong with it. */
+/** Tests releasing a cluster that has a problem. */
 class ReleaseScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(2, 1);
     private final FakeAgent primary = cluster.primaryOf("s1");
     private final FakeAgent replica = cluster.replicasOf("s1").get(0);
 
-    /** The whole shard was down, and the primary is back first, with less than the replica has on its disk. */
+    /** The whole shard was down. The primary restarts first, with less data than the replica has on disk. */
     @Test
-    void notWhileARestartedPrimaryWaitsForItsReplica() {
+    void releaseIsRefusedWhileARestartedPrimaryWaitsForItsReplica() {
         long keys = replica.node().keys();
         replica.node().disk.save(replica.node());
         cluster.crash(replica);
@@ -37,35 +37,37 @@ class ReleaseScenarioTest {
     }
 
     @Test
-    void notWhileAPrimaryCannotBeAsked() {
+    void releaseIsRefusedWhileAPrimaryCannotBeQueried() {
         cluster.crash(replica);
         cluster.restartUnnoticed(primary, true);
         primary.problem(NodeProblem.WRONG_PASSWORD);
         cluster.run(3000);
 
-        assertThat(refusal()).contains("does not tell what it holds");
+        assertThat(refusal()).contains("(" + primary.name() + ") is unknown");
     }
 
     @Test
-    void notBeforeANewLeaderHasHeardEveryAgent() {
+    void releaseIsRefusedUntilANewLeaderHasHeartbeatsFromAllAgents() {
         primary.stop();
         cluster.restartUnnoticed(primary, true);
         cluster.restartCoordinators();
         cluster.run(2000);
 
-        assertThat(refusal()).contains("(" + primary.name() + ") are silent");
+        assertThat(refusal())
+                .contains("no agent is sending heartbeats for "
+                        + cluster.nodeOf(primary).label());
     }
 
     @Test
-    void notWhileAFormerPrimaryKeepsKeysThatItsSuccessorLacks() {
-        cluster.makeHoarder(replica, 100 * primary.node().keys());
+    void releaseIsRefusedWhileAFormerPrimaryHasKeysThatItsSuccessorLacks() {
+        cluster.makePrimaryWithoutSlots(replica, 100 * primary.node().keys());
         cluster.run(3000);
 
-        assertThat(refusal()).contains("takes itself for a primary");
+        assertThat(refusal()).contains("both act as the primary");
     }
 
     @Test
-    void aReplicaThatIsDownHoldsNothingUp() {
+    void aReplicaThatIsDownDoesNotBlockARelease() {
         cluster.crash(replica);
         cluster.run(3000);
 
@@ -73,7 +75,7 @@ class ReleaseScenarioTest {
     }
 
     @Test
-    void aPrimaryThatWasDownThenIsNotFencedWhenItIsBack() {
+    void aPrimaryThatWasDownDuringTheReleaseIsNotFencedWhenItReturns() {
         cluster.request(new MaintenanceRequest.Pause(Maintenance.CLUSTER, 600_000, ""));
         cluster.run(500);
         primary.node().disk.save(primary.node());
@@ -91,7 +93,8 @@ class ReleaseScenarioTest {
 
     private void release() {
         assertThat(answer()).isInstanceOf(ManagementResult.Accepted.class);
-        assertThat(cluster.runUntil(() -> mode() == ManagementMode.OBSERVING, 3000)).isTrue();
+        assertThat(cluster.runUntil(() -> mode() == ManagementMode.OBSERVING, 3000))
+                .isTrue();
         cluster.run(10_000);
     }
 
@@ -103,9 +106,10 @@ class ReleaseScenarioTest {
     }
 
     private ManagementResult answer() {
-        long id = cluster.wish(ManagementAction.RELEASE, false);
-        assertThat(cluster.runUntil(() -> cluster.told(id).isPresent(), 1000)).isTrue();
-        return cluster.told(id).orElseThrow();
+        long id = cluster.requestManagement(ManagementAction.RELEASE, false);
+        assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000))
+                .isTrue();
+        return cluster.managementAnswer(id).orElseThrow();
     }
 
     private ManagementMode mode() {

@@ -2,9 +2,9 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The host of the replica that is to take over is lost in the middle of its election, and may never come back. */
+/** The candidate's host is lost during its election, and may never return. */
 class SilentCandidateScenarioTest {
     private static final long SOON_MILLIS = 8000;
 
@@ -32,7 +32,7 @@ class SilentCandidateScenarioTest {
     void anotherReplicaTakesOver(boolean leaderChanges) {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(old);
-        awaitOrder();
+        awaitPromoteCommand();
         loseHost(candidate);
         if (leaderChanges) {
             cluster.changeLeader();
@@ -44,7 +44,7 @@ class SilentCandidateScenarioTest {
     }
 
     @Test
-    void theOldPrimaryGoesOnAndKeepsItsWritesWhenTheCandidateWasPromotedUnheard() {
+    void theOldPrimaryResumesAndKeepsItsWritesIfThePromotionWentUnnoticed() {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
         List.of(old, other).forEach(node -> cluster.network().cutBothWays(candidate.name(), node.name()));
         cluster.coordinators().forEach(each -> cluster.network().cut(candidate.name(), each.name()));
@@ -58,7 +58,9 @@ class SilentCandidateScenarioTest {
         assertThat(cluster.write(old, 7)).isTrue();
 
         cluster.healNetwork();
-        assertThat(cluster.runUntil(cluster::isWell, 20_000)).as(cluster::trace).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 20_000))
+                .as(cluster::trace)
+                .isTrue();
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(107);
     }
 
@@ -67,7 +69,7 @@ class SilentCandidateScenarioTest {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.DONE_BUT_REPLY_LOST);
         cluster.coordinators().forEach(each -> cluster.network().cut(candidate.name(), each.name()));
         cluster.crash(old);
-        awaitOrder();
+        awaitPromoteCommand();
         cluster.run(100);
         assertThat(cluster.write(candidate, 7)).isTrue();
         loseHost(candidate);
@@ -87,7 +89,7 @@ class SilentCandidateScenarioTest {
         cluster.run(20);
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(old);
-        awaitOrder();
+        awaitPromoteCommand();
         cluster.coordinators().forEach(each -> cluster.network().cutBothWays(candidate.name(), each.name()));
 
         cluster.run(SOON_MILLIS);
@@ -97,10 +99,10 @@ class SilentCandidateScenarioTest {
     }
 
     @Test
-    void oneWhoseNodeAnswersIsNotGivenUp() {
+    void aCandidateWhoseNodeAnswersIsNotAbandoned() {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.crash(old);
-        awaitOrder();
+        awaitPromoteCommand();
         candidate.stop();
 
         cluster.run(2 * SOON_MILLIS);
@@ -111,11 +113,11 @@ class SilentCandidateScenarioTest {
     }
 
     @Test
-    void theOnlyDataIsWaitedFor() {
+    void aCandidateWithTheOnlyCopyOfTheDataIsWaitedFor() {
         cluster.crash(other);
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         cluster.restartUnnoticed(old, true);
-        awaitOrder();
+        awaitPromoteCommand();
         cluster.isolate(candidate);
 
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(old), 30_000)).isFalse();
@@ -126,10 +128,10 @@ class SilentCandidateScenarioTest {
     }
 
     @Test
-    void aSwitchoverOfWhichBothNodesAreLostEndsInAFailover() {
+    void aSwitchoverThatLosesBothNodesEndsInAFailover() {
         candidate.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
         request(ElectionKind.SWITCHOVER);
-        awaitOrder();
+        awaitPromoteCommand();
         loseHost(candidate);
         loseHost(old);
 
@@ -141,8 +143,9 @@ class SilentCandidateScenarioTest {
         cluster.request(new PromotionRequest(kind, "s1", Optional.of(candidate.name()), 1000));
     }
 
-    private void awaitOrder() {
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
+    private void awaitPromoteCommand() {
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 4000))
                 .isTrue();
         assertThat(cluster.sent(AgentCommand.Promote.class).get(0).agent()).isEqualTo(candidate.name());
         cluster.run(1);

@@ -3,9 +3,9 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
@@ -22,13 +22,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The log has given slots to another shard, and nodes die before they know. */
+/** The log has assigned slots to another shard, and nodes die before they learn of it. */
 class SlotsGivenAwayScenarioTest {
     private static final SlotSet SLOTS = SlotSet.parse("0-999");
 
     /**
-     * The target dies, and the source has its config epoch. Were the source's raised for that, its claim would be newer than that of the
-     * target's successor, which would delete the keys; and then the source would give the slots away, and delete its own.
+     * The target dies while the source has the same config epoch. If the source's epoch were raised to resolve that,
+     * its claim would outrank that of the target's successor, which would delete the keys. The source would then give
+     * the slots away and delete its own copy.
      */
     @Test
     void aPrimaryTakesNoNewerClaimBeforeItHasGivenSlotsAway() {
@@ -53,7 +54,7 @@ class SlotsGivenAwayScenarioTest {
                 List.of(),
                 MoveSettings.DEFAULTS,
                 false));
-        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isTrue();
+        assertThat(cluster.runUntil(() -> hasCutOver(cluster), 20_000)).isTrue();
 
         source.node().configEpoch = target.node().configEpoch;
         cluster.crash(target);
@@ -66,20 +67,21 @@ class SlotsGivenAwayScenarioTest {
         assertThat(cluster.primaryOf("s2").node().slots().containsAll(SLOTS)).isTrue();
     }
 
-    /** The source comes back with its claim; the successor has to pass that before it takes the slots. */
+    /** The source returns with its claim, so the successor must exceed that epoch before it takes the slots. */
     @Test
     void theTargetsSuccessorTakesNoSlotsThatASilentSourceStillClaims() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent source = cluster.primaryOf("s1");
-        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
-        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isTrue();
+        cluster.request(OperationHelpers.request(OperationKind.MOVE, "s2"));
+        assertThat(cluster.runUntil(() -> hasCutOver(cluster), 20_000)).isTrue();
         source.scheduleReaction(CommandType.SWITCH_SLOTS, Reaction.LOST);
         cluster.isolate(source);
         cluster.run(700);
 
         cluster.crash(cluster.primaryOf("s2"));
 
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         assertThat(((AgentCommand.Promote) cluster.sent(AgentCommand.Promote.class)
                                 .get(0)
@@ -93,14 +95,17 @@ class SlotsGivenAwayScenarioTest {
         assertThat(cluster.primaryOf("s2").node().slots().contains(0)).isTrue();
     }
 
-    /** Neither of the two knows that writes were to wait, and the order to give the slots away gets lost. */
+    /**
+     * After the restart, neither the source nor its agent knows that writes were paused, and the cutover command is
+     * lost.
+     */
     @Test
-    void aSourceThatHasRestartedWithItsAgentTakesNoWritesBesideTheTarget() {
+    void aSourceThatRestartedWithItsAgentAcceptsNoWritesForMigratedSlots() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent source = cluster.primaryOf("s1");
-        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
+        cluster.request(OperationHelpers.request(OperationKind.MOVE, "s2"));
         source.scheduleReaction(CommandType.SWITCH_SLOTS, Reaction.LOST);
-        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isTrue();
+        assertThat(cluster.runUntil(() -> hasCutOver(cluster), 20_000)).isTrue();
         cluster.run(10);
         cluster.loseLeader();
         source.stop();
@@ -119,32 +124,35 @@ class SlotsGivenAwayScenarioTest {
                 .isTrue();
     }
 
-    /** One of the two takes the highest epoch when they are back, and with it what it once owned. */
+    /** When the two return, one of them takes the highest epoch, and with it the slots that it used to own. */
     @Test
     void noSlotLeavesWhileTwoFormerPrimariesAreDownWithOneEpoch() {
         StagedCluster cluster = StagedCluster.formed(2, 2);
-        List<FakeAgent> formers = List.of(cluster.primaryOf("s1"), cluster.primaryOf("s2"));
-        formers.get(0).node().configEpoch = formers.get(1).node().configEpoch;
-        cluster.bus().report(formers.get(0));
-        cluster.crashTogether(formers);
+        List<FakeAgent> formerPrimaries = List.of(cluster.primaryOf("s1"), cluster.primaryOf("s2"));
+        formerPrimaries.get(0).node().configEpoch = formerPrimaries.get(1).node().configEpoch;
+        cluster.bus().report(formerPrimaries.get(0));
+        cluster.crashTogether(formerPrimaries);
         cluster.run(8000);
-        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
+        cluster.request(OperationHelpers.request(OperationKind.MOVE, "s2"));
 
-        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 20_000)).isFalse();
-        formers.forEach(former -> cluster.start(former, false));
+        assertThat(cluster.runUntil(() -> hasCutOver(cluster), 20_000)).isFalse();
+        formerPrimaries.forEach(former -> cluster.start(former, false));
         assertThat(cluster.runUntil(() -> !cluster.log().state().operations().hasLive(), 30_000))
                 .isTrue();
         assertThat(cluster.primaryOf("s2").node().slots().contains(0)).isTrue();
     }
 
-    /** Its claim is the older one now; a collision with an epoch of which the leader has not heard would make it the newer. */
+    /**
+     * The former primary has the older claim now. A collision with an epoch that the leader has not seen would make it
+     * the newer one.
+     */
     @Test
     void noSlotLeavesWhileAFormerPrimaryRunsAndClaimsIt() {
         StagedCluster cluster = StagedCluster.formed(2, 2);
         FakeAgent former = cluster.replicasOf("s1").get(0);
         cluster.request(new MaintenanceRequest.Pause("s1", 60_000, ""));
         cluster.run(100);
-        cluster.makeClaimant(former, 100, -1);
+        cluster.makeStalePrimary(former, 100, -1);
         cluster.redis()
                 .commands()
                 .forget(former.node(), cluster.primaryOf("s1").node().id());
@@ -152,15 +160,15 @@ class SlotsGivenAwayScenarioTest {
                 .commands()
                 .forget(node, former.node().id()));
         cluster.run(200);
-        cluster.request(AskedOperations.request(OperationKind.MOVE, "s2"));
+        cluster.request(OperationHelpers.request(OperationKind.MOVE, "s2"));
 
-        assertThat(cluster.runUntil(() -> hasSwitched(cluster), 3000))
+        assertThat(cluster.runUntil(() -> hasCutOver(cluster), 3000))
                 .as(cluster::trace)
                 .isFalse();
         assertThat(former.node().slots().isEmpty()).isFalse();
     }
 
-    private static boolean hasSwitched(StagedCluster cluster) {
+    private static boolean hasCutOver(StagedCluster cluster) {
         return cluster.log().state().operations().batches().anyMatch(w -> w.state() == SlotBatch.State.SWITCHED);
     }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryElected;
@@ -74,17 +74,20 @@ class SwitchoverScenarioTest {
         assertThat(cluster.write("s1", 1)).isTrue();
     }
 
-    /** A replica that has restarted has its primary's config epoch, from its file, and would keep it when it is promoted. */
+    /**
+     * A restarted replica loads its primary's config epoch from {@code nodes.conf}, and would keep it when it is
+     * promoted.
+     */
     @Test
-    void blocksWritesNoLongerWhenTheCandidateHasTheHighestEpochThereIs() {
+    void writesAreBlockedOnlyBrieflyWhenTheCandidateHasTheHighestEpoch() {
         cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == replica && cluster.isWell(), 5000))
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == replica && cluster.isHealthy(), 5000))
                 .isTrue();
         cluster.crash(old);
         cluster.start(old, true);
-        assertThat(cluster.runUntil(cluster::isWell, 20_000)).isTrue();
+        assertThat(cluster.runUntil(cluster::isHealthy, 20_000)).isTrue();
         cluster.changeLeader();
-        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(replica) && cluster.isWell(), 5000))
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(replica) && cluster.isHealthy(), 5000))
                 .isTrue();
         cluster.run(500);
         long request = cluster.request(SWITCHOVER);
@@ -95,9 +98,12 @@ class SwitchoverScenarioTest {
                         .isBetween(1L, 50_000L));
     }
 
-    /** Its disk may hold an old dump, or nothing: the old primary, which has heard of no other, has everything. */
+    /**
+     * The new primary's disk may hold an old RDB or nothing. The old primary has not learned of the promotion, and has
+     * all the data.
+     */
     @Test
-    void theOldPrimaryGoesOnWhenTheNewOneDiesUnheardOf() {
+    void theOldPrimaryResumesWhenTheNewOneDiesBeforeGossipSpreads() {
         cluster.redis().gossipEvery(100_000);
         cluster.request(SWITCHOVER);
         assertThat(cluster.runUntil(() -> replica.node().role() == NodeRole.PRIMARY, 1000))
@@ -111,12 +117,13 @@ class SwitchoverScenarioTest {
         assertThat(cluster.runUntil(() -> replica.node().keys() == 100, 20_000)).isTrue();
     }
 
-    /** Its offsets begin anew, and a link that is cut looks as if it was up for long. */
+    /** The restarted primary's offsets start again, and a cut link still looks as if it had been up for a long time. */
     @Test
     void aPrimaryThatRestartedMeanwhileKeepsWhatItsReplicaDoesNotHave() {
         cluster.delayNext(CommandType.PAUSE_WRITES, 100);
         long request = cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
                 .isTrue();
         cluster.network().cutBothWays(old.name(), replica.name());
         assertThat(cluster.write("s1", 7)).isTrue();
@@ -126,7 +133,7 @@ class SwitchoverScenarioTest {
                 .isTrue();
         Result.Refused refused = (Result.Refused) cluster.answer(request).orElseThrow();
         assertThat(refused.code()).isEqualTo(RefusalCode.REPLICA_NOT_IN_SYNC);
-        assertThat(refused.text()).contains("process that the primary is now", "try again");
+        assertThat(refused.text()).contains("not in sync with the primary's current process", "try again");
         cluster.run(3000);
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
         assertThat(old.node().keys()).isEqualTo(107);
@@ -142,7 +149,11 @@ class SwitchoverScenarioTest {
 
         long clockAhead = replica.clockNanos() - cluster.nanos();
         long pauseEndsOnAgentsClock = pausedAt + clockAhead + 1_000_000_000L;
-        assertThat(cluster.sent(AgentCommand.Promote.class).get(0).command().guard().notAfterNanos())
+        assertThat(cluster.sent(AgentCommand.Promote.class)
+                        .get(0)
+                        .command()
+                        .guard()
+                        .notAfterNanos())
                 .isBetween(pauseEndsOnAgentsClock - 55_000_000L, pauseEndsOnAgentsClock - 50_000_000L);
     }
 
@@ -233,10 +244,11 @@ class SwitchoverScenarioTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LOST", "DONE_BUT_REPLY_LOST", "OBEY"})
-    void newLeaderEndsASwitchoverInItsPause(Reaction reaction) {
+    void newLeaderAbortsASwitchoverDuringThePause(Reaction reaction) {
         old.scheduleReaction(CommandType.PAUSE_WRITES, reaction);
         cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.PauseWrites.class).isEmpty(), 50))
                 .isTrue();
 
         cluster.changeLeader();
@@ -249,10 +261,11 @@ class SwitchoverScenarioTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LOST", "DONE_BUT_REPLY_LOST", "OBEY"})
-    void newLeaderEndsASwitchoverInItsPromotion(Reaction reaction) {
+    void newLeaderResolvesASwitchoverDuringThePromotion(Reaction reaction) {
         replica.scheduleReaction(CommandType.PROMOTE, reaction);
         cluster.request(SWITCHOVER);
-        assertThat(cluster.runUntil(() -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
+        assertThat(cluster.runUntil(
+                        () -> !cluster.sent(AgentCommand.Promote.class).isEmpty(), 50))
                 .isTrue();
         cluster.run(1);
 
@@ -264,7 +277,7 @@ class SwitchoverScenarioTest {
     }
 
     @Test
-    void newLeaderEndsASwitchoverInItsResumption() {
+    void newLeaderCompletesASwitchoverWhileWritesResume() {
         old.scheduleReaction(CommandType.RESUME_WRITES, Reaction.LOST);
         cluster.request(SWITCHOVER);
         assertThat(cluster.runUntil(
@@ -279,7 +292,10 @@ class SwitchoverScenarioTest {
         assertThat(old.node().isPaused(cluster.nanos())).isFalse();
     }
 
-    /** Nobody is there to fence the old primary when its pause ends; that no two nodes accept writes is checked after every step. */
+    /**
+     * No agent can fence the old primary when its write pause expires. The invariants check for a split-brain after
+     * every step.
+     */
     @ParameterizedTest
     @EnumSource(names = {"OBEY", "DONE_BUT_REPLY_LOST", "FAIL", "LOST"})
     void agentThatDiesWhileItsPrimaryIsPausedLeavesOneWriter(Reaction promotion) {
@@ -318,7 +334,7 @@ class SwitchoverScenarioTest {
     }
 
     @Test
-    void everyOrderIsSentOnce() {
+    void everyCommandIsSentOnce() {
         cluster.request(SWITCHOVER);
         cluster.run(5000);
 
@@ -334,9 +350,9 @@ class SwitchoverScenarioTest {
                         .filter(ElectionAborted.class::isInstance)
                         .map(record -> ((ElectionAborted) record).code()))
                 .containsExactly(abort);
-        assertThat(cluster.sent(AgentCommand.ResumeWrites.class))
-                .last()
-                .satisfies(sent -> assertThat(sent.command().command()).isEqualTo(new AgentCommand.ResumeWrites(false)));
+        assertThat(cluster.sent(AgentCommand.ResumeWrites.class)).last().satisfies(sent -> assertThat(
+                        sent.command().command())
+                .isEqualTo(new AgentCommand.ResumeWrites(false)));
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
         assertThat(cluster.allActive()).isTrue();
         assertThat(cluster.write("s1", 1)).as("writable again").isTrue();
@@ -345,8 +361,9 @@ class SwitchoverScenarioTest {
     private List<AgentCommand> commands() {
         return cluster.effects(Effect.Send.class)
                 .map(send -> send.command().command())
-                .filter(o ->
-                        o instanceof AgentCommand.PauseWrites || o instanceof AgentCommand.Promote || o instanceof AgentCommand.ResumeWrites)
+                .filter(o -> o instanceof AgentCommand.PauseWrites
+                        || o instanceof AgentCommand.Promote
+                        || o instanceof AgentCommand.ResumeWrites)
                 .toList();
     }
 }

@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.scenario;
 
-import static io.slotkeeper.simulation.scenario.AskedOperations.accepted;
-import static io.slotkeeper.simulation.scenario.AskedOperations.awaitEnd;
-import static io.slotkeeper.simulation.scenario.AskedOperations.request;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.accepted;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.awaitEnd;
+import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
@@ -10,9 +10,9 @@ import io.slotkeeper.core.context.ForgetBlacklist;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -32,12 +32,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Marks of slots that nodes of Valkey keep for too long. Slots 0-9 move from s1 to s2. */
+/** Tests IMPORTING and MIGRATING states that Valkey nodes keep for too long. Slots 0-9 migrate from s1 to s2. */
 class ValkeyScenarioTest {
     private final StagedCluster cluster = StagedCluster.formed(3, 2);
 
     @BeforeEach
-    void beValkey() {
+    void useValkey() {
         cluster.redis().release(Release.VALKEY);
     }
 
@@ -51,11 +51,11 @@ class ValkeyScenarioTest {
         "VALKEY,    s3, 10,   DONE",
         "REDIS_7_2, s2, 5,    DONE"
     })
-    void aMoveWaitsForWhoeverCouldTakeSlotsByItself(
+    void aMigrationWaitsForANodeThatCouldTakeSlotsByItself(
             Release release, String shard, String imported, OperationState meanwhile) {
         cluster.redis().release(release);
         FakeAgent former = cluster.primaryOf(shard);
-        mark(former, imported);
+        setImporting(former, imported);
         crash(former);
 
         Operation move = move();
@@ -77,7 +77,7 @@ class ValkeyScenarioTest {
     }
 
     @Test
-    void aNodeOfWhichItsNewAgentKnowsNothingIsWaitedFor() {
+    void aNodeWithAnUnknownStateIsWaitedFor() {
         FakeAgent former = cluster.primaryOf("s2");
         crash(former);
         former.stop();
@@ -89,7 +89,7 @@ class ValkeyScenarioTest {
     }
 
     @Test
-    void slotsMoveOnceItIsTakenOut() {
+    void slotsMigrateOnceTheNodeIsRemoved() {
         FakeAgent former = cluster.primaryOf("s2");
         crash(former);
         Operation move = move();
@@ -104,7 +104,10 @@ class ValkeyScenarioTest {
         assertThat(awaitEnd(cluster, move())).isEqualTo(OperationState.DONE);
     }
 
-    /** As after it has taken the slots that it had marked; nobody hears of that before it introduces itself. */
+    /**
+     * The node has the epoch that it would get by taking the slots that it was importing. No other node learns of that
+     * until the node introduces itself.
+     */
     @Test
     void aRemovedNodeThatComesBackWithTheHighestEpochGivesUpItsSlots() {
         FakeAgent former = cluster.primaryOf("s2");
@@ -123,7 +126,7 @@ class ValkeyScenarioTest {
         assertThat(successor.slots()).isEqualTo(slots);
     }
 
-    /** They may have been moved to it by hand, with their keys. */
+    /** The slots may have been moved to the node manually, with their keys. */
     @Test
     void aRemovedNodeKeepsSlotsThatTheirShardHasLostAlready() {
         FakeAgent former = cluster.primaryOf("s2");
@@ -140,14 +143,16 @@ class ValkeyScenarioTest {
         cluster.start(former, false);
         cluster.run(1000);
 
-        assertThat(cluster.sent(AgentCommand.Retire.class)).as("it was attended to").isNotEmpty();
+        assertThat(cluster.sent(AgentCommand.Retire.class))
+                .as("the leader has tried to reset the node")
+                .isNotEmpty();
         assertThat(cluster.sent(AgentCommand.DropSlotClaims.class)).isEmpty();
         assertThat(former.node().slots()).isEqualTo(moved);
     }
 
-    /** The simulator's nodes keep their marks through a purge, so the test says when they are gone. */
+    /** Simulated nodes keep their IMPORTING state through a purge, so the test clears it. */
     @Test
-    void aFormerSourceKeepsItsClaimUntilNobodyImportsFromIt() {
+    void aFormerSourceKeepsItsClaimUntilNoNodeImportsFromIt() {
         FakeAgent former = cluster.replicasOf("s1").get(0);
         FakeAgent target = cluster.primaryOf("s2");
         target.scheduleReaction(CommandType.PURGE_SLOTS, Reaction.LOST);
@@ -156,7 +161,7 @@ class ValkeyScenarioTest {
         target.node().openSlots = List.of(new OpenSlotGroup(
                 OpenSlotGroup.Direction.IMPORTING, former.node().id(), SlotSet.parse("0-9")));
         cluster.run(500);
-        cluster.makeClaimant(former, 0, -1);
+        cluster.makeStalePrimary(former, 0, -1);
         cluster.redis().nodes().stream().filter(node -> node != former.node()).forEach(node -> {
             cluster.redis().commands().forget(node, former.node().id());
             cluster.redis().commands().forget(former.node(), node.id());
@@ -167,7 +172,7 @@ class ValkeyScenarioTest {
         assertThat(former.node().isFenced()).isTrue();
         assertThat(cluster.sent(AgentCommand.Yield.class)).isEmpty();
         assertThat(cluster.sent(SlotCommand.PurgeSlots.class))
-                .as("the marks are taken away meanwhile")
+                .as("the purge is repeated to clear the IMPORTING state")
                 .hasSize(2);
 
         target.node().openSlots = List.of();
@@ -187,7 +192,8 @@ class ValkeyScenarioTest {
             cluster.run(2000);
         }
 
-        assertThat(cluster.effects(Effect.ReportEvent.class).filter(note -> note.code().equals("NODE_MISSING")))
+        assertThat(cluster.effects(Effect.ReportEvent.class)
+                        .filter(event -> event.code().equals("NODE_MISSING")))
                 .hasSize(1);
     }
 
@@ -200,17 +206,17 @@ class ValkeyScenarioTest {
         cluster.start(former, false);
         assertThat(awaitEnd(cluster, move)).isEqualTo(OperationState.DONE);
         cluster.run(3000);
-        // As right after an introduction.
+        // The primary knows the node again, as right after CLUSTER MEET.
         cluster.primaryOf("s2").node().known.add(former.node().id());
         cluster.bus().report(cluster.primaryOf("s2"));
         cluster.run(1);
-        long asked = cluster.request(new PromotionRequest(
+        long switchover = cluster.request(new PromotionRequest(
                 ElectionKind.SWITCHOVER,
                 "s2",
                 Optional.of(cluster.nodeOf(former).agent()),
                 2000));
         cluster.run(100);
-        assertThat(cluster.answer(asked)).containsInstanceOf(Result.Refused.class);
+        assertThat(cluster.answer(switchover)).containsInstanceOf(Result.Refused.class);
 
         cluster.crashTogether(List.of(
                 cluster.primaryOf("s2"),
@@ -228,7 +234,7 @@ class ValkeyScenarioTest {
     }
 
     @Test
-    void aRemovedNodeHasJoinedAgainOnlyWhenNobodyForgetsItAnyMore() {
+    void aRemovedNodeRejoinsOnlyAfterItsBanHasExpired() {
         String name = cluster.nodeOf(cluster.replicasOf("s2").get(0)).agent();
         awaitEnd(cluster, accepted(cluster, request(OperationKind.REMOVE_REPLICA, "", name)));
 
@@ -240,9 +246,9 @@ class ValkeyScenarioTest {
     }
 
     @Test
-    void marksThatOnlyAReplicaHasAreClosedByItsPrimary() {
+    void slotsOpenOnlyOnAReplicaAreClosedByItsPrimary() {
         FakeAgent replica = cluster.replicasOf("s2").get(0);
-        mark(replica, "100-199");
+        setImporting(replica, "100-199");
 
         assertThat(cluster.runUntil(() -> replica.node().openSlots().isEmpty(), 5000))
                 .isTrue();
@@ -250,18 +256,18 @@ class ValkeyScenarioTest {
     }
 
     @Test
-    void marksThatThePrimaryNeedsStay() {
+    void slotsThatThePrimaryIsImportingStayOpen() {
         cluster.openSlot(7, cluster.primaryOf("s1"), cluster.primaryOf("s2"), 12);
-        mark(cluster.replicasOf("s2").get(0), "7");
+        setImporting(cluster.replicasOf("s2").get(0), "7");
         cluster.run(4000);
 
         assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
     }
 
     @Test
-    void marksStayInAPause() {
+    void slotsStayOpenDuringAPause() {
         cluster.request(new MaintenanceRequest.Pause("s2", 60_000, ""));
-        mark(cluster.replicasOf("s2").get(0), "7");
+        setImporting(cluster.replicasOf("s2").get(0), "7");
         cluster.run(10_000);
 
         assertThat(cluster.sent(SlotCommand.CloseSlots.class)).isEmpty();
@@ -271,7 +277,7 @@ class ValkeyScenarioTest {
         return accepted(cluster, request(OperationKind.MOVE, "s2"));
     }
 
-    private void mark(FakeAgent agent, String imported) {
+    private void setImporting(FakeAgent agent, String imported) {
         if (!imported.isEmpty()) {
             SlotSet slots = SlotSet.parse(imported);
             agent.node().openSlots = List.of(new OpenSlotGroup(
@@ -287,7 +293,7 @@ class ValkeyScenarioTest {
         }
     }
 
-    /** When it has told what it is. */
+    /** Crashes a node after its agent has reported its state. */
     private void crash(FakeAgent agent) {
         cluster.run(500);
         cluster.crash(agent);

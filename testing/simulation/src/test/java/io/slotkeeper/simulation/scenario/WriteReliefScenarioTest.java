@@ -2,8 +2,8 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.Maintenance;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Primaries that live and refuse their clients. */
+/** Tests primaries that are up but reject their clients. */
 class WriteReliefScenarioTest {
     @ParameterizedTest
     @EnumSource(
@@ -24,46 +24,50 @@ class WriteReliefScenarioTest {
     void aReplicaTakesOverWithoutLossAndKeepsTheShard(WriteObstacle obstacle) {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         FakeAgent old = cluster.primaryOf("s1");
-        tell(old, Optional.of(obstacle));
+        reportObstacle(old, Optional.of(obstacle));
         assertThat(cluster.isReady()).isFalse();
         assertThat(cluster.runUntil(() -> !cluster.primaryOf("s1").equals(old), 4000))
                 .isTrue();
-        assertThat(cluster.sent(AgentCommand.PauseWrites.class)).as("a switchover").isNotEmpty();
+        assertThat(cluster.sent(AgentCommand.PauseWrites.class))
+                .as("a switchover")
+                .isNotEmpty();
         cluster.run(1000);
         assertThat(cluster.isReady()).isTrue();
         assertThat(cluster.log().state().history())
                 .extracting(HistoryEntry::code)
                 .containsSubsequence("PRIMARY_REFUSES_WRITES", "PRIMARY_REFUSES_WRITES", "RECOVERED");
 
-        tell(cluster.primaryOf("s1"), Optional.of(obstacle));
+        reportObstacle(cluster.primaryOf("s1"), Optional.of(obstacle));
         cluster.run(60_000);
-        assertThat(cluster.primaryOf("s1")).as("the other one is no better").isNotEqualTo(old);
+        assertThat(cluster.primaryOf("s1"))
+                .as("the old primary has the same problem")
+                .isNotEqualTo(old);
         assertThat(cluster.leader().loop().overview(cluster.now()).text()).contains(obstacle.text(), obstacle.remedy());
 
-        tell(old, Optional.empty());
+        reportObstacle(old, Optional.empty());
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1").equals(old), 60_000))
                 .isTrue();
     }
 
     @Test
-    void nobodyTakesOverWhoseMemoryIsAsFull() {
+    void fullMemoryCausesNoSwitchover() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        tell(cluster.primaryOf("s1"), Optional.of(WriteObstacle.MEMORY_FULL));
+        reportObstacle(cluster.primaryOf("s1"), Optional.of(WriteObstacle.MEMORY_FULL));
         cluster.run(30_000);
         assertThat(cluster.sent(AgentCommand.PauseWrites.class)).isEmpty();
         assertThat(cluster.isReady()).isFalse();
     }
 
     @Test
-    void aPauseIsKept() {
+    void aPausePreventsTheSwitchover() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         cluster.request(new MaintenanceRequest.Pause(Maintenance.CLUSTER, 600_000, ""));
-        tell(cluster.primaryOf("s1"), Optional.of(WriteObstacle.LOG_FAILS));
+        reportObstacle(cluster.primaryOf("s1"), Optional.of(WriteObstacle.LOG_FAILS));
         cluster.run(30_000);
         assertThat(cluster.sent(AgentCommand.PauseWrites.class)).isEmpty();
     }
 
-    private static void tell(FakeAgent agent, Optional<WriteObstacle> obstacle) {
+    private static void reportObstacle(FakeAgent agent, Optional<WriteObstacle> obstacle) {
         NodeCondition condition = NodeCondition.of(
                 agent.name(), agent.identity().instance(), obstacle, Optional.empty(), Optional.empty());
         agent.reportCondition(condition);
