@@ -1,9 +1,7 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.NodeCommands;
-import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.core.migrate.CopyFlowControl;
 import io.slotkeeper.core.protocol.MoveProblem;
@@ -12,14 +10,9 @@ import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetSocket;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -39,25 +32,16 @@ public final class SlotCopy {
     /** The prefix of the client name of the connection to the target. The slots are appended to it. */
     public static final String CONNECTION_NAME = "slotkeeper-copy:";
 
-    private static final String SOURCE_CONNECTION_NAME = "slotkeeper-source";
     private static final long REPLICA_WAIT_MILLIS = 500;
 
-    private static final Buffer PING = RawCommands.bufferOf(new RespWriter().command("PING"));
-
     private final Vertx vertx;
-    private final AgentOptions options;
     private final NodeCommands node;
     private final SlotCommand.CopySlots command;
-    private final NodeSockets sockets;
+    private final CopyConnections connections;
     private final ChangeFollower follower;
     private final ChangeListener changes = new ChangeListener();
     private final CopyFlowControl pace;
-    private boolean backingOff;
-    private Optional<SideEffectTracker> sideEffects = Optional.empty();
-    private Optional<TargetMemoryMonitor> memory = Optional.empty();
-    private Optional<TargetKeyLossCheck> keyLossCheck = Optional.empty();
-    /** Connections that may stay idle for a long time and need a keepalive. */
-    private final List<NetSocket> idleConnections = new ArrayList<>();
+    private final CopyBackoff backoff;
 
     private Optional<KeyPump> pump = Optional.empty();
     private long lastProgressNanos = System.nanoTime();
@@ -84,15 +68,16 @@ public final class SlotCopy {
      */
     public SlotCopy(Vertx vertx, AgentOptions options, NodeCommands node, SlotCommand.CopySlots command) {
         this.vertx = vertx;
-        this.options = options;
         this.node = node;
         this.command = command;
         this.pace = new CopyFlowControl(
                 command.target().host().equals(options.announced().host()),
                 Runtime.getRuntime().availableProcessors());
-        this.sockets = new NodeSockets(vertx, options.tls());
+        this.backoff = new CopyBackoff(vertx, pace, this::advance);
+        this.connections =
+                new CopyConnections(vertx, options, node, command, changes::changed, this::advance, this::fail);
         this.follower = new ChangeFollower(
-                vertx, node, () -> sockets.connect(options.redis()), options.credentials(), changes, this::fail);
+                vertx, node, connections::connectToSource, options.credentials(), changes, this::fail);
     }
 
     /** Returns why the copy has ended, or an empty string while it is active. */
@@ -114,53 +99,19 @@ public final class SlotCopy {
     /** Opens all connections. Once the future completes, no later change is missed. */
     public Future<Void> begin() {
         follower.onProgress(this::advance);
-        RedisAddress to =
-                RedisAddress.tcp(command.target().host(), command.target().port());
         return follower.open()
-                .compose(following -> SideEffectTracker.isNeeded(node))
-                .compose(possible -> possible ? trackSideEffects() : Future.succeededFuture())
-                .compose(tracker -> sockets.connect(to))
-                .compose(watch -> {
-                    idleConnections.add(watch);
-                    return FlushDetector.start(watch, options.credentials(), this::fail);
-                })
-                .compose(watching -> sockets.connect(to))
-                .compose(socket -> TargetMemoryMonitor.start(socket, options.credentials(), this::advance, this::fail))
-                .onSuccess(watching -> memory = Optional.of(watching))
-                .compose(watching -> Future.all(
-                        sockets.connect(options.redis()), sockets.connect(options.redis()), sockets.connect(to)))
-                .compose(all -> logIn(all.resultAt(0), all.resultAt(1), all.resultAt(2)))
+                .compose(following -> connections.open())
+                .onSuccess(this::startStreams)
+                .<Void>mapEmpty()
                 .recover(e -> {
                     close();
                     return Future.failedFuture(e);
                 });
     }
 
-    private Future<Void> trackSideEffects() {
-        return sockets.connect(options.redis())
-                .compose(socket -> SideEffectTracker.start(socket, options.credentials(), changes::changed, this::fail))
-                .onSuccess(tracker -> sideEffects = Optional.of(tracker))
-                .mapEmpty();
-    }
-
-    /**
-     * Logs in and names the connections. The target's agent uses the name to close the connection of an abandoned copy.
-     */
-    private Future<Void> logIn(NetSocket lists, NetSocket source, NetSocket target) {
-        return RawCommands.logInToSource(lists, options.credentials(), "CLIENT", "SETNAME", SOURCE_CONNECTION_NAME)
-                .compose(in -> RawCommands.logInToSource(
-                        source, options.credentials(), "CLIENT", "SETNAME", SOURCE_CONNECTION_NAME))
-                .compose(in ->
-                        RawCommands.logInToTarget(target, options.credentials(), CONNECTION_NAME + command.slots()))
-                .compose(in -> FunctionLibraries.copyToTarget(node, target))
-                .compose(in -> TargetKeyLossCheck.start(vertx, target))
-                .onSuccess(opened -> {
-                    keyLossCheck = Optional.of(opened);
-                    idleConnections.add(lists);
-                    names = Optional.of(new KeyNameStream(lists, command.slots(), this::advance, this::fail));
-                    pump = Optional.of(new KeyPump(source, target, pace, this::nextKey, new PumpListener()));
-                })
-                .mapEmpty();
+    private void startStreams(CopyConnections.Streams opened) {
+        names = Optional.of(new KeyNameStream(opened.lists(), command.slots(), this::advance, this::fail));
+        pump = Optional.of(new KeyPump(opened.source(), opened.target(), pace, this::nextKey, new PumpListener()));
     }
 
     /**
@@ -188,7 +139,8 @@ public final class SlotCopy {
         untilOffset = offset;
         pace.runAtFullSpeed();
         replicated = false;
-        return sideEffects
+        return connections
+                .sideEffects()
                 // If the copy has already ended, the tracking connection is closed and would never reply.
                 .filter(tracker -> failureReason.isEmpty())
                 .map(SideEffectTracker::awaitDelivery)
@@ -213,10 +165,7 @@ public final class SlotCopy {
             fail("the target has not acknowledged any key for a minute");
             return Future.failedFuture(failureReason);
         }
-        // The servers close idle connections after their `timeout` setting.
-        idleConnections.forEach(socket -> socket.write(PING));
-        memory.ifPresent(TargetMemoryMonitor::poll);
-        sideEffects.ifPresent(SideEffectTracker::awaitDelivery);
+        connections.keepAlive();
         Promise<Boolean> result = Promise.promise();
         currentRun = Optional.of(result);
         vertx.cancelTimer(timer);
@@ -247,9 +196,9 @@ public final class SlotCopy {
      *     copied keys
      */
     public Future<Optional<ReplicationPosition>> verifyTarget() {
-        return keyLossCheck
-                .orElseThrow()
-                .verify(pump.orElseThrow(), memory.orElseThrow().isLimited())
+        return connections
+                .keyLossCheck()
+                .verify(pump.orElseThrow(), connections.memory().isLimited())
                 .onFailure(e -> fail(e.getMessage()));
     }
 
@@ -259,7 +208,7 @@ public final class SlotCopy {
         failureReason = failureReason.isEmpty() ? "the copy was abandoned" : failureReason;
         follower.close();
         pump.ifPresent(KeyPump::close);
-        sockets.close();
+        connections.close();
         currentRun.ifPresent(promise -> promise.tryFail(failureReason));
         currentRun = Optional.empty();
         changed.clear();
@@ -275,13 +224,13 @@ public final class SlotCopy {
     private Optional<byte[]> nextKey() {
         KeyNameStream listed = names.orElseThrow();
         if (currentRun.isEmpty()
-                || !memory.orElseThrow().checkMaySend(pump.orElseThrow().bytes())) {
+                || !connections.memory().checkMaySend(pump.orElseThrow().bytes())) {
             return Optional.empty();
         }
         boolean many = changed.isAboveHighWater();
         if (many || listed.isExhausted()) {
             pace.runAtFullSpeed();
-        } else if (checkBackoff()) {
+        } else if (backoff.check()) {
             return Optional.empty();
         }
         if (!many && !listed.isEmpty() && keyBudget > 0) {
@@ -295,22 +244,6 @@ public final class SlotCopy {
             return Optional.empty();
         }
         return Optional.of(changed.removeOldest());
-    }
-
-    /**
-     * Returns whether the copy is backing off in favour of the nodes' clients. Starts a backoff if one is due; a timer
-     * then resumes the copy.
-     */
-    private boolean checkBackoff() {
-        long millis = pace.backoffNanos(System.nanoTime()) / 1_000_000;
-        if (millis > 0 && !backingOff) {
-            backingOff = true;
-            vertx.setTimer(millis, over -> {
-                backingOff = false;
-                advance();
-            });
-        }
-        return backingOff;
     }
 
     private boolean isFinishing() {
@@ -395,7 +328,7 @@ public final class SlotCopy {
 
         @Override
         public void scriptRan() {
-            if (names.isPresent() && sideEffects.isEmpty()) {
+            if (names.isPresent() && connections.sideEffects().isEmpty()) {
                 fail("the source has started to replicate scripts instead of their writes (lua-replicate-commands)");
             }
         }
@@ -419,7 +352,7 @@ public final class SlotCopy {
     private final class PumpListener implements KeyPump.Listener {
         @Override
         public Optional<String> rejectionReason(long length) {
-            return memory.orElseThrow().rejectionReason(pump.orElseThrow().bytes(), length);
+            return connections.memory().rejectionReason(pump.orElseThrow().bytes(), length);
         }
 
         @Override

@@ -36,7 +36,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
-    private static final long FULL_PROBE_INTERVAL_NANOS = 1_000_000_000;
     /**
      * A connection that is silent for this many times {@code hang-after} is replaced, because the network may have
      * dropped it.
@@ -60,11 +59,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         void onProbeAnswered(long nanos);
     }
 
-    private final Vertx vertx;
     private final AgentOptions options;
     private final AgentTiming timing;
     private final NodeConnection connection;
     private final NodeProbe probe;
+    private final ProbeSchedule schedule;
     private final SyncGuardKeeper syncGuard;
     private final ShutdownFence shutdown;
     private final NodeProcess osProcess;
@@ -81,14 +80,6 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     /** The time at which the most recently completed probe was sent. */
     private long lastProbeSentAt;
 
-    private long fullProbeAt;
-    /**
-     * The time at which an empty node's view of the cluster last changed. Such a node is joining, and a light probe
-     * would miss the changes that follow.
-     */
-    private long viewChangedAt = System.nanoTime();
-
-    private long earlyProbeTimer = -1;
     private long silenceAllowedUntil = System.nanoTime();
     /** Whether the node has answered any probe on this connection. */
     private boolean answered;
@@ -104,13 +95,13 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             TopologyProbe topology,
             Supplier<List<Request>> fence,
             Listener listener) {
-        this.vertx = vertx;
         this.options = options;
         this.timing = options.timing();
         this.listener = listener;
         this.silence = new SilenceTracker(STALL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
         this.problems = new ProblemLog(vertx, options.redis());
         this.probe = new NodeProbe(settings, topology);
+        this.schedule = new ProbeSchedule(vertx, timing, this::tick);
         this.syncGuard = new SyncGuardKeeper(this, options.redis());
         this.osProcess = new NodeProcess(vertx, options.timing(), this::onExitAlarm);
         this.shutdown = new ShutdownFence(this, settings, fence, osProcess, probe::process);
@@ -195,13 +186,12 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             watchProcess(now);
             return Future.succeededFuture();
         }
-        if (!connection.isOpen()
-                || (problems.problem() != NodeProblem.NONE
-                        && now - fullProbeAt < timing.retry().toNanos())) {
+        if (!connection.isOpen() || (problems.problem() != NodeProblem.NONE && !schedule.isRetryDue(now))) {
             return Future.succeededFuture();
         }
-        Future<Void> done =
-                identified && problems.problem() == NodeProblem.NONE ? sendProbe(depth(now)) : sendInitialProbe();
+        Future<Void> done = identified && problems.problem() == NodeProblem.NONE
+                ? sendProbe(schedule.depth(now))
+                : sendInitialProbe();
         exitWatch.checkUnlessAnswered(done);
         // Ignore the failure: onDisconnected() handles a lost connection, and the next heartbeat reports it.
         return done.otherwiseEmpty();
@@ -225,7 +215,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         ProbeOutcome outcome = probe.read(probeReplies);
         process = outcome.process();
         if (process == ProcessState.LOADING) {
-            scheduleEarlyProbe();
+            schedule.scheduleEarlyProbe();
         }
         viewFresh = outcome.complete();
         brokenAt = Optional.empty();
@@ -241,12 +231,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             if (probe.tryBeginSyncBlock()) {
                 syncGuard.markUnverified().onComplete(answered -> probe.onSyncBlockEnded());
             }
-            Optional<Long> digest = view.map(ReportedNodeState::viewDigest);
+            schedule.onView(view, probe.view());
             view = probe.view();
-            if (view.filter(now -> now.keys() == 0 && !digest.equals(Optional.of(now.viewDigest())))
-                    .isPresent()) {
-                viewChangedAt = System.nanoTime();
-            }
         }
         problems.onProblem(outcome.problem());
         listener.onStateRead();
@@ -255,12 +241,6 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             view.ifPresent(fresh -> syncGuard.onView(fresh, probe.isSyncRequested()));
         }
         return outcome;
-    }
-
-    /** Schedules an early probe, so that the end of loading is detected without waiting for the next heartbeat. */
-    private void scheduleEarlyProbe() {
-        vertx.cancelTimer(earlyProbeTimer);
-        earlyProbeTimer = vertx.setTimer(timing.reconnect().toMillis(), due -> tick());
     }
 
     @Override
@@ -346,7 +326,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private Future<List<NodeReply>> runTimed(List<Request> requests) {
         long start = System.nanoTime();
         if (requests.size() > probe.requests(NodeProbe.Depth.LIGHT).size()) {
-            fullProbeAt = start;
+            schedule.onFullProbe(start);
         }
         if (!connection.isOpen()) {
             return connection.run(requests);
@@ -358,12 +338,6 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
                 listener.onProbeAnswered(System.nanoTime() - start);
             }
         });
-    }
-
-    private NodeProbe.Depth depth(long now) {
-        boolean full =
-                now - fullProbeAt >= FULL_PROBE_INTERVAL_NANOS || now - viewChangedAt < FULL_PROBE_INTERVAL_NANOS;
-        return full ? NodeProbe.Depth.FULL : NodeProbe.Depth.LIGHT;
     }
 
     private void watchProcess(long now) {
