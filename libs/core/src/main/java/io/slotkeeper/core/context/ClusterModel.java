@@ -12,11 +12,9 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.Presence;
-import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ManagementMode;
@@ -48,6 +46,7 @@ public abstract sealed class ClusterModel permits LoopContext {
     private final ForgetBlacklist forgetBlacklist = new ForgetBlacklist();
     private final BrokenLinks brokenLinks = new BrokenLinks();
     private final ProbeResults probeResults = new ProbeResults();
+    private final NodeObserver observer = new NodeObserver(this, probeResults, brokenLinks);
     private final UnreportedRestarts restarts = new UnreportedRestarts();
     /**
      * Caches the view of each shard, so that all components see the same view. Cleared at the start of each step and
@@ -153,6 +152,10 @@ public abstract sealed class ClusterModel permits LoopContext {
         return now.millisSince(leaderSinceNanos);
     }
 
+    long leaderSinceNanos() {
+        return leaderSinceNanos;
+    }
+
     public long term() {
         return term;
     }
@@ -254,74 +257,12 @@ public abstract sealed class ClusterModel permits LoopContext {
 
     /** Returns the session of the node's agent, unless the agent's latest report is about a different node. */
     public Optional<AgentSession> sessionOf(Node node) {
-        Optional<AgentSession> session = detector.session(node.agent());
-        return session.isPresent() && isAboutAnother(session.get().report(), node) ? Optional.empty() : session;
-    }
-
-    /**
-     * Returns whether the report describes a different node. A closed port at a different address proves nothing about
-     * this node. An unidentified process at that address may be this node after an address change.
-     */
-    private static boolean isAboutAnother(AgentReport report, Node node) {
-        return report.nodeState().isPresent()
-                ? !report.nodeState().get().id().equals(node.id())
-                : report.process() == ProcessState.GONE && !report.identity().isAtAddressOf(node);
-    }
-
-    /** Returns the session of the node's agent if that agent reports a different node at this node's address. */
-    private Optional<AgentSession> sessionOfReplacement(Node node) {
-        return detector.session(node.agent())
-                .filter(session -> session.report().process() == ProcessState.UP)
-                .filter(session -> session.report().identity().isAtAddressOf(node));
+        return observer.sessionOf(node);
     }
 
     /** Returns everything that is currently known about a node. */
     public ObservedNode observed(Node node) {
-        return observed(node, Optional.empty());
-    }
-
-    private ObservedNode observed(Node node, Optional<NodeId> primary) {
-        Optional<AgentSession> session = sessionOf(node).or(() -> sessionOfReplacement(node));
-        boolean alive = session.isPresent() && detector.isAlive(node.agent(), now);
-        boolean abandoned = session.isEmpty() && detector.session(node.agent()).isPresent();
-        boolean lost = abandoned || (!alive && detector.isLost(node.agent(), leaderSinceNanos, now));
-        Optional<DataReport> data = heartbeats.dataOf(node, session).map(report -> withOutlivedElection(node, report));
-        return new ObservedNode(
-                node,
-                session.map(AgentSession::report),
-                alive,
-                lost,
-                probeResults.isReachable(node.id(), state.map(), now),
-                primary.flatMap(p -> probeResults.isReachableFrom(node.id(), p, now)),
-                brokenLinks.outageMillis(node.id()),
-                data,
-                data.isEmpty() && alive && isDataAwaited(session.get()),
-                session.flatMap(heartbeats::conditionOf),
-                heartbeats.killReason(node, session),
-                probeResults.isAddressTakenOver(node.id(), now),
-                abandoned);
-    }
-
-    /**
-     * Returns whether a data report is still expected. A report can be lost, for example in a network partition, but an
-     * agent that has sent one before sends the next within a second.
-     */
-    private boolean isDataAwaited(AgentSession session) {
-        return now.millisSince(session.processSinceNanos()) < DATA_REPORT_TIMEOUT_MILLIS
-                || heartbeats.isDataAwaited(session);
-    }
-
-    /**
-     * Completes a primary's data report from the Raft log. The primary's replication history may not show yet that the
-     * primary kept serving after an aborted election.
-     */
-    private DataReport withOutlivedElection(Node node, DataReport data) {
-        long outlived = state.map()
-                .shardOf(node.id())
-                .filter(shard -> shard.primary().id().equals(node.id()))
-                .map(state::survivedElection)
-                .orElse(0L);
-        return outlived == 0 ? data : data.withSurvivedElection(outlived);
+        return observer.observed(node, Optional.empty());
     }
 
     /** Returns everything that is currently known about a shard. */
@@ -339,8 +280,8 @@ public abstract sealed class ClusterModel permits LoopContext {
                 shard,
                 observed(shard.primary()),
                 shard.replicas().stream()
-                        .map(replica ->
-                                observed(replica, Optional.of(shard.primary().id())))
+                        .map(replica -> observer.observed(
+                                replica, Optional.of(shard.primary().id())))
                         .toList(),
                 moving,
                 state.maintenance().unclaimedSlots(shard.id()),

@@ -1,19 +1,12 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
 import java.util.Optional;
 
@@ -57,23 +50,15 @@ final class FailoverRun extends PromotionRun {
     private static final long COMMAND_TIMEOUT_MILLIS = 2000;
     private static final long RETRY_AFTER_MILLIS = 100;
     private static final long FENCE_WITHIN_MILLIS = 3000;
-    /**
-     * How long a report that the old primary is down or fenced remains valid. A new process may have started since the
-     * report. That process rejects writes only for its first two seconds, and after that only a live agent fences it.
-     */
-    private static final long EVIDENCE_TTL_MILLIS = 1500;
 
     private final Leases leases;
     private final long beganNanos;
     private final CandidateWatch watch;
+    private final FenceEvidence evidence;
 
     private boolean commandPending;
     private boolean abortCheckPending;
     private boolean waitsForConfirmation;
-    /** The run ID of the old primary's process that a command has fenced or killed; empty if there is none. */
-    private String fencedRunId = "";
-    /** The run ID of the old primary's process that certainly accepts no writes; empty if there is none. */
-    private String harmlessRunId = "";
 
     /** Whether a Promote from this leader or the previous one may be in flight. */
     private boolean promoteMayBeInFlight;
@@ -92,8 +77,8 @@ final class FailoverRun extends PromotionRun {
         beganNanos = context.now().nanos();
         promoteDeadlineNanos = beganNanos;
         watch = new CandidateWatch(context, election, shard, times.candidateRunId());
-        harmlessRunId = times.downRunId();
-        recordIfDown(context.observed(oldPrimary));
+        evidence = new FenceEvidence(context, leases, election, shard, times.downRunId());
+        evidence.recordIfDown(context.observed(oldPrimary));
     }
 
     @Override
@@ -154,31 +139,25 @@ final class FailoverRun extends PromotionRun {
         commandPending = true;
         lastAttemptNanos = context.now().nanos();
         ObservedNode old = context.observed(oldPrimary);
-        recordIfDown(old);
-        if (RequestChecks.canBeFenced(old) && !isFenced(old)) {
+        evidence.recordIfDown(old);
+        if (RequestChecks.canBeFenced(old) && !evidence.isFenced(old)) {
             sendCommand(oldPrimary, driver.fence(), Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, this::onFenceOutcome);
-        } else if (mustBeKilled(old) && !isFenced(old)) {
+        } else if (evidence.mustBeKilled(old) && !evidence.isFenced(old)) {
             sendCommand(
                     oldPrimary,
                     new AgentCommand.KillNode(old.runId()),
                     Long.MAX_VALUE,
                     COMMAND_TIMEOUT_MILLIS,
                     this::onFenceOutcome);
-        } else if (acceptsNoWrites(old)) {
+        } else if (evidence.acceptsNoWrites(old)) {
             writableClaimant().ifPresentOrElse(this::fence, this::promote);
-        } else if (old.agentLost() && !(mayRelyOnLeaseExpiry() && isUnreachable())) {
-            giveUpAfter(mayRelyOnLeaseExpiry() ? FENCE_WITHIN_MILLIS : -1, "its agent has stopped sending heartbeats");
+        } else if (old.agentLost() && !(evidence.mayRelyOnLeaseExpiry() && evidence.isUnreachable())) {
+            giveUpAfter(
+                    evidence.mayRelyOnLeaseExpiry() ? FENCE_WITHIN_MILLIS : -1,
+                    "its agent has stopped sending heartbeats");
         } else {
             giveUpAfter(old.agentLost() ? Long.MAX_VALUE : FENCE_WITHIN_MILLIS, "it does not answer");
         }
-    }
-
-    /**
-     * Returns whether the old primary must be killed because it cannot be fenced. A manual failover does not wait for a
-     * busy primary to finish, or for its agent to reconnect to it.
-     */
-    private boolean mustBeKilled(ObservedNode old) {
-        return old.isIn(ProcessState.HUNG) || (isRequested() && RequestChecks.mustBeKilled(old));
     }
 
     /** Returns another node of the shard that accepts writes for the shard's keys, if there is one. */
@@ -211,81 +190,13 @@ final class FailoverRun extends PromotionRun {
         }
     }
 
-    /**
-     * Returns whether the old primary certainly accepts no writes. This is checked again before every Promote,
-     * regardless of earlier commands. A process that was recently seen down qualifies, because a restarted server
-     * rejects writes for long enough after its start.
-     */
-    private boolean acceptsNoWrites(ObservedNode old) {
-        if (!old.agentAlive()
-                && context.lagMillis() > context.options().failover().maxLeaderLagMillis()) {
-            // The leader was stalled, and may not have processed the agent's latest heartbeats yet.
-            return false;
-        }
-        boolean seenDown = old.isDown() || (!harmlessRunId.isEmpty() && harmlessRunId.equals(old.runId()));
-        return (seenDown && context.now().nanos() - evidenceExpiresNanos() < 0) || isLeaseExpired(old);
-    }
-
-    private boolean isLeaseExpired(ObservedNode old) {
-        return mayRelyOnLeaseExpiry() && old.agentLost() && leases.isExpired(oldPrimary) && isUnreachable();
-    }
-
-    private long evidenceExpiresNanos() {
-        long receivedNanos =
-                context.sessionOf(oldPrimary).map(AgentSession::receivedNanos).orElse(beganNanos);
-        return receivedNanos + EVIDENCE_TTL_MILLIS * 1_000_000;
-    }
-
-    /**
-     * Returns whether the old primary is still unreachable. A node is never replaced only because its agent is silent.
-     */
-    private boolean isUnreachable() {
-        return ShardAnalyzer.analyze(context.view(shard)).stream()
-                .map(Finding::code)
-                .anyMatch(code -> code == AnalysisCode.PRIMARY_UNREACHABLE
-                        || (code == AnalysisCode.PRIMARY_PARTITIONED
-                                && (isRequested()
-                                        || context.options().failover().promotePartitioned())));
-    }
-
-    /**
-     * Returns whether the old primary's current process is fenced. A fence ends with its process, so a restarted node
-     * must be fenced again.
-     */
-    private boolean isFenced(ObservedNode old) {
-        return !fencedRunId.isEmpty() && fencedRunId.equals(old.runId());
-    }
-
-    /** Records the run ID of a process that is seen down. A process that starts later does not count as harmless. */
-    private void recordIfDown(ObservedNode old) {
-        if (old.isDown()) {
-            harmlessRunId = old.runId();
-        }
-    }
-
-    private boolean mayRelyOnLeaseExpiry() {
-        return isRequested() || isCause(AnalysisCode.PRIMARY_UNREACHABLE) || isCause(AnalysisCode.PRIMARY_PARTITIONED);
-    }
-
-    private boolean isRequested() {
-        return election.cause().equals(Promotions.FAILOVER_REQUESTED);
-    }
-
-    private boolean isCause(AnalysisCode code) {
-        return election.cause().equals(code.name());
-    }
-
     private void onFenceOutcome(CommandOutcome outcome) {
         commandPending = false;
         if (isEnding()) {
             return;
         }
         if (outcome.done()) {
-            fencedRunId = outcome.report()
-                    .flatMap(AgentReport::nodeState)
-                    .map(ReportedNodeState::runId)
-                    .orElse("");
-            harmlessRunId = fencedRunId;
+            evidence.onFenced(outcome);
             advance();
         } else if (outcome.kind() == CommandOutcome.Kind.STALE) {
             // A retry cannot succeed: the agent has seen a newer term or shard epoch.
@@ -340,13 +251,13 @@ final class FailoverRun extends PromotionRun {
         promoteSent = Optional.of(context.now());
         promoteMayBeInFlight = true;
         long commandDeadline = context.now().nanosAfter(COMMAND_TIMEOUT_MILLIS);
-        long notAfter = isLeaseExpired(context.observed(oldPrimary))
+        long notAfter = evidence.isLeaseExpired(context.observed(oldPrimary))
                 ? commandDeadline
-                : Math.min(commandDeadline, evidenceExpiresNanos());
+                : Math.min(commandDeadline, evidence.evidenceExpiresNanos());
         promoteDeadlineNanos = promoteDeadlineNanos - commandDeadline > 0 ? promoteDeadlineNanos : commandDeadline;
         sendCommand(
                 candidate,
-                promoteCommand(0, candidateRunId, harmlessRunId),
+                promoteCommand(0, candidateRunId, evidence.harmlessRunId()),
                 notAfter,
                 COMMAND_TIMEOUT_MILLIS,
                 outcome -> {
@@ -392,23 +303,12 @@ final class FailoverRun extends PromotionRun {
     /** Handles a failed Promote. {@link #reconcile} handles a candidate that is down. */
     private void onPromoteFailed(String reason) {
         ObservedNode observed = context.observed(candidate);
-        if (watch.hasRestarted() || isOldPrimaryBackWithoutData()) {
+        if (watch.hasRestarted() || evidence.isOldPrimaryBackWithoutData()) {
             reconcile();
         } else if (mayBePromoted && observed.isUp()) {
             giveUp(AbortCode.PROMOTION_FAILED, reason);
         } else if (!mayBePromoted && !observed.isDown()) {
             abort(AbortCode.PROMOTION_FAILED, reason);
         }
-    }
-
-    /**
-     * Returns whether the old primary has restarted without its data and is not fenced yet. It must be fenced before
-     * the candidate's last attempt. If the election were aborted instead, the old primary would accept writes that the
-     * next failover loses.
-     */
-    private boolean isOldPrimaryBackWithoutData() {
-        return !isFenced(context.observed(oldPrimary))
-                && ShardAnalyzer.analyze(context.view(shard)).stream()
-                        .anyMatch(finding -> finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY);
     }
 }

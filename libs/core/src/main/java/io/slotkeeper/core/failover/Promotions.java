@@ -2,8 +2,6 @@ package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardConditions;
-import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.Effect.ReportEvent.Level;
@@ -14,7 +12,6 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionAborted;
@@ -42,7 +39,6 @@ public final class Promotions {
     static final String FAILOVER_REQUESTED = "FAILOVER_REQUESTED";
 
     private static final long FAILED_RECENTLY_MILLIS = 3000;
-    private static final long YIELD_TIMEOUT_MILLIS = 1000;
     /** How long a promotion may exceed its timeout before its request is answered with {@code OUTCOME_UNKNOWN}. */
     private static final long ANSWER_MARGIN_MILLIS = 4000;
     /**
@@ -54,6 +50,7 @@ public final class Promotions {
     private final Leases leases;
     private final ShardDrivers drivers;
     private final RequestChecks checks;
+    private final DataConflictResolver conflicts;
     private final Map<String, PromotionRun> runs = new HashMap<>();
     /** Completed promotions whose request is not answered yet, because the new primary does not serve clients yet. */
     private final Map<String, PromotionRun> rejoining = new HashMap<>();
@@ -85,6 +82,7 @@ public final class Promotions {
         this.leases = leases;
         this.drivers = new ShardDrivers(context);
         this.checks = new RequestChecks(context, drivers);
+        this.conflicts = new DataConflictResolver(context);
     }
 
     /**
@@ -111,7 +109,7 @@ public final class Promotions {
     public void onRequest(PromotionRequest request, Consumer<PromotionResult> answer) {
         Optional<Shard> decided = checks.shardKeepingPrimary(request);
         if (decided.isPresent()) {
-            keepPrimary(decided.get(), request, answer);
+            conflicts.keepPrimary(decided.get(), request, answer);
             return;
         }
         String cause = request.kind() == ElectionKind.SWITCHOVER ? "SWITCHOVER_REQUESTED" : FAILOVER_REQUESTED;
@@ -154,62 +152,6 @@ public final class Promotions {
                         Optional.of(answer),
                         request.timeoutMillis(),
                         lossText));
-    }
-
-    /** Makes the current primary's data authoritative. Its replicas do a full sync from it, whatever data they hold. */
-    private void keepPrimary(Shard shard, PromotionRequest request, Consumer<PromotionResult> answer) {
-        Node primary = shard.primary();
-        String lossText =
-                "The replicas do a full sync from " + primary.label() + ", so writes that only they hold are lost.";
-        long version = context.state().map().version();
-        if (request.dryRun()) {
-            answer.accept(new PromotionResult.Planned(version, primary, lossText));
-            return;
-        }
-        long began = context.now().nanos();
-        long epoch = context.state().nextElectionEpoch(shard);
-        context.send(
-                primary,
-                shard.id(),
-                epoch,
-                new AgentCommand.AllowSync(),
-                context.allowSyncDeadline(primary),
-                request.timeoutMillis(),
-                outcome -> {
-                    if (outcome.done()) {
-                        flushFormerPrimaries(shard, epoch);
-                        context.recordEvent(
-                                Level.INFO,
-                                shard.id(),
-                                "PRIMARY_KEPT",
-                                "The data on " + primary.label() + " is kept, as requested. " + lossText);
-                        answer.accept(new PromotionResult.Promoted(
-                                version, primary, context.now().microsSince(began), 0, lossText));
-                    } else {
-                        answer.accept(new Result.Refused(
-                                RefusalCode.PRIMARY_DOWN,
-                                "full syncs could not be enabled on " + primary.label() + ": " + outcome.text()));
-                    }
-                });
-    }
-
-    /**
-     * Makes former primaries delete their keys if gossip will not demote them. Such a node cannot become a replica
-     * while it holds keys.
-     */
-    private void flushFormerPrimaries(Shard shard, long epoch) {
-        ShardView view = context.view(shard);
-        view.replicas().stream()
-                .filter(replica -> ShardConditions.wouldLoseKeysAsReplica(view, replica))
-                .map(ObservedNode::node)
-                .forEach(node -> context.send(
-                        node,
-                        shard.id(),
-                        epoch,
-                        new AgentCommand.Yield(),
-                        context.onAgentClock(node, context.now().nanosAfter(YIELD_TIMEOUT_MILLIS)),
-                        YIELD_TIMEOUT_MILLIS,
-                        outcome -> {}));
     }
 
     PrimaryElected record(

@@ -3,12 +3,10 @@ package io.slotkeeper.core.lease;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The agent's side of leases: decides whether the agent's node may accept writes. This is a state machine,
@@ -37,27 +35,16 @@ import java.util.Optional;
  * ended it                                                    have changed owner
  * </pre>
  *
- * <p>The fence timeout is half of fence-within; see {@link Fencing}. It is one second if speed gains nothing, because
- * the agent was stalled, or because the process has just started and rejects writes anyway. A restarted process has
- * lost its write pause, or the fence that replaced it, so its pause counts as expired at once.
+ * <p>{@link FenceEscalation} describes the fence timeout. A restarted process has lost its write pause, or the fence
+ * that replaced it, so its pause counts as expired at once.
  *
- * <p>A lease belongs to one server process (run ID). It expires one {@code lease} after the latest of these times:
- *
- * <ul>
- *   <li>the agent sent a heartbeat that the leader acknowledged;
- *   <li>the agent sent a peer lease request that all replicas' agents granted;
- *   <li>the agent read the newest command to promote the node.
- * </ul>
- *
- * <p>The keeper starts to enforce leases with the first lease, promote command or fence command. Until then it cannot
- * know whether Slotkeeper manages the node.
+ * <p>{@link HeldLease} describes when a lease expires. The keeper starts to enforce leases with the first lease,
+ * promote command or fence command. Until then it cannot know whether Slotkeeper manages the node.
  */
 public final class LeaseKeeper {
-    /** The timeout of a fence that is not urgent. A busy machine may need this long. */
-    private static final long RELAXED_FENCE_TIMEOUT_NANOS = 1_000_000_000;
 
     private final List<LeaseEffect> effects = new ArrayList<>();
-    private LeaseTiming timing;
+    private final HeldLease lease;
     private NodeId node;
     private String runId = "";
     private boolean primary;
@@ -68,17 +55,9 @@ public final class LeaseKeeper {
     /** Whether the shard has no replicas. */
     private boolean hasNoReplicas;
 
-    private long term;
-    /** The send time of the heartbeat that the latest grant acknowledges. */
-    private long grantedSentNanos;
-
-    private boolean hasLease;
-    private long expiryNanos;
-    private final PeerLeaseRequester peerLeases = new PeerLeaseRequester();
     private final Fencing fencing = new Fencing();
     private final StallTracker stalls = new StallTracker();
 
-    private Optional<Guard> promotion = Optional.empty();
     private boolean fencedByLeader;
     /** Whether the node has not confirmed a leader's fence yet, and may still be using its lease. */
     private boolean leaderFencePending;
@@ -89,6 +68,7 @@ public final class LeaseKeeper {
     private boolean fencedByPause;
 
     private final LateExpiry lateExpiry = new LateExpiry(stalls);
+    private final FenceEscalation escalation = new FenceEscalation(fencing, stalls, lateExpiry, restarts, pause);
     private final LiftedFence lifted = new LiftedFence();
 
     /**
@@ -97,7 +77,7 @@ public final class LeaseKeeper {
      * @param timing the lease timing to use until a leader sends another
      */
     public LeaseKeeper(LeaseTiming timing) {
-        this.timing = timing;
+        this.lease = new HeldLease(timing);
     }
 
     /** Processes one event and returns the effects to perform, in order. */
@@ -117,14 +97,16 @@ public final class LeaseKeeper {
         } else if (event instanceof LeaseEvent.UnfenceCommanded) {
             forgetFence();
         } else if (event instanceof LeaseEvent.PeerReplied answer) {
-            peerLeases.onReply(answer).ifPresent(this::extendLease);
+            lease.onPeerReply(answer);
         } else if (event instanceof LeaseEvent.FenceCompleted ended) {
             if (ended.done()) {
                 fencing.onConfirmed();
                 leaderFencePending = false;
             }
         } else if (event instanceof LeaseEvent.CpuWaitMeasured measurement) {
-            onCpuWaitMeasured(measurement, now);
+            escalation
+                    .onCpuWaitMeasured(measurement, runId, lease.timing(), now)
+                    .ifPresent(effects::add);
         } else {
             onPauseEvent(event);
         }
@@ -135,7 +117,7 @@ public final class LeaseKeeper {
     private void onFenceCommand(long epoch) {
         // A leader manages this node, so the node's next process must not serve without a lease.
         enforcesLease = true;
-        leaderFencePending |= hasLease && !fencedByLeader && !fencing.isConfirmed();
+        leaderFencePending |= lease.exists() && !fencedByLeader && !fencing.isConfirmed();
         fencedByLeader = true;
         fencedByPause = false;
         fenceEpoch = Math.max(fenceEpoch, epoch);
@@ -178,7 +160,7 @@ public final class LeaseKeeper {
      * @param epoch the shard epoch of the command
      */
     public boolean mayUnfence(long epoch, long now) {
-        return !primary || (epoch > fenceEpoch && enforcesLease && (hasNoReplicas || isValid(now)));
+        return !primary || (epoch > fenceEpoch && enforcesLease && (hasNoReplicas || lease.isValid(now)));
     }
 
     /**
@@ -205,12 +187,12 @@ public final class LeaseKeeper {
 
     /** Returns the lease timing that the keeper currently uses. */
     public LeaseTiming timing() {
-        return timing;
+        return lease.timing();
     }
 
     /** Returns the lease length that the keeper currently uses. */
     public long leaseMillis() {
-        return timing.leaseMillis();
+        return lease.timing().leaseMillis();
     }
 
     /** Returns whether the node is fenced or is being fenced, by this keeper or by a leader's command. */
@@ -225,7 +207,7 @@ public final class LeaseKeeper {
 
     /** Returns whether the node, in its last known state, may accept writes. */
     public boolean mayServe(long now) {
-        return !pause.isExpired(now) && (!needsLease() || isValid(now));
+        return !pause.isExpired(now) && (!needsLease() || lease.isValid(now));
     }
 
     /**
@@ -233,22 +215,15 @@ public final class LeaseKeeper {
      * not included.
      */
     public List<NodeId> peerReplicas() {
-        return peerLeases.replicas();
+        return lease.peerReplicas();
     }
 
     private void onGranted(LeaseGrant grant) {
-        boolean outdated = grant.term() == term && grant.sentNanos() - grantedSentNanos < 0;
-        if (grant.term() < term || outdated || !grant.runId().equals(runId)) {
-            return;
+        if (grant.runId().equals(runId) && lease.tryAccept(grant)) {
+            enforcesLease = true;
+            restarts.onLeaderApproval();
+            hasNoReplicas = grant.peers().isEmpty();
         }
-        term = grant.term();
-        grantedSentNanos = grant.sentNanos();
-        timing = grant.timing();
-        peerLeases.replicas(grant.peers());
-        enforcesLease = true;
-        restarts.onLeaderApproval();
-        hasNoReplicas = grant.peers().isEmpty();
-        extendLease(grant.sentNanos() + timing.leaseNanos());
     }
 
     private void onNodeProbed(LeaseEvent.NodeProbed probe, long now) {
@@ -302,50 +277,28 @@ public final class LeaseKeeper {
     }
 
     private void onNodeDown() {
-        hasLease = false;
+        lease.drop();
         leaderFencePending = false;
         lateExpiry.reset();
-        peerLeases.reset();
         fencing.end();
         primary = false;
         pause.onProcessDown();
     }
 
-    /**
-     * Starts the lease that a promote command grants. Only the newest command counts. The leader considers this lease
-     * expired one lease after that command was answered, even if the network still delivers earlier commands.
-     */
     private void onPromoted(LeaseEvent.Promoted promote, long now) {
-        Guard guard = promote.guard();
-        boolean outdated = promotion
-                .filter(last -> last.term() == guard.term() && last.notAfterNanos() - guard.notAfterNanos() >= 0)
-                .isPresent();
-        if (promote.runId().equals(runId) && !outdated) {
-            promotion = Optional.of(guard);
-            timing = promote.timing();
+        if (promote.runId().equals(runId) && lease.tryAccept(promote)) {
             enforcesLease = true;
             restarts.onLeaderApproval();
             hasNoReplicas = false;
-            peerLeases.replicas(List.of());
-            extendLease(promote.readNanos() + timing.leaseNanos());
-            if (!primary && !fencedByLeader && !pause.isActive() && isValid(now)) {
+            if (!primary && !fencedByLeader && !pause.isActive() && lease.isValid(now)) {
                 // This is a former primary that has just come back. Lift its fence before the takeover, not after it.
                 unfence();
             }
         }
     }
 
-    private void extendLease(long nanos) {
-        expiryNanos = hasLease && expiryNanos - nanos > 0 ? expiryNanos : nanos;
-        hasLease = true;
-    }
-
     private boolean needsLease() {
         return primary && enforcesLease && !hasNoReplicas;
-    }
-
-    private boolean isValid(long now) {
-        return hasLease && now - expiryNanos < 0;
     }
 
     private void enforce(long now) {
@@ -354,8 +307,8 @@ public final class LeaseKeeper {
             return;
         }
         if (needsLease() && leaderFencePending) {
-            if (isValid(now)) {
-                wakeAt(expiryNanos);
+            if (lease.isValid(now)) {
+                wakeAt(lease.expiryNanos());
             } else {
                 fence(now);
             }
@@ -365,14 +318,16 @@ public final class LeaseKeeper {
             pause.endNanos().ifPresent(this::wakeExactlyAt);
             return;
         }
-        requestPeerLeaseIfDue(now);
-        if (isValid(now)) {
+        if (!restarts.mayLackData()) {
+            lease.requestPeerLeaseIfDue(node, runId, now).ifPresent(effects::add);
+        }
+        if (lease.isValid(now)) {
             lateExpiry.onValid();
             unfence();
-            wakeAt(nextCheckNanos(now));
+            wakeAt(lease.nextCheckNanos(now));
             return;
         }
-        long waitNanos = lateExpiry.onExpired(expiryNanos, timing, now);
+        long waitNanos = lateExpiry.onExpired(lease.expiryNanos(), lease.timing(), now);
         if (waitNanos > 0) {
             wakeAt(now + waitNanos);
         } else {
@@ -416,51 +371,15 @@ public final class LeaseKeeper {
         effects.add(new LeaseEffect.WakeAt(nanos));
     }
 
-    private void requestPeerLeaseIfDue(long now) {
-        boolean due = !hasLease || now - (expiryNanos - timing.askBeforeNanos()) >= 0;
-        if (due && !restarts.mayLackData()) {
-            peerLeases.requestIfDue(node, runId, timing, now).ifPresent(effects::add);
-        }
-    }
-
-    private long nextCheckNanos(long now) {
-        long askNanos = expiryNanos - timing.askBeforeNanos();
-        if (now - askNanos < 0) {
-            return askNanos;
-        }
-        long nextRequestNanos = peerLeases.nextRequestNanos(timing).orElse(expiryNanos);
-        return nextRequestNanos - expiryNanos < 0 ? nextRequestNanos : expiryNanos;
+    private void fence(long now) {
+        effects.addAll(escalation.advance(runId, lease.timing(), now));
+        wakeExactlyAt(now + lease.timing().fenceWithinNanos() / 2);
     }
 
     private void unfence() {
         if (!fencing.isNone()) {
             fencing.end();
             effects.add(new LeaseEffect.Unfence());
-        }
-    }
-
-    /** Returns how long the node may take to confirm its fence, in nanoseconds. */
-    private long fenceTimeoutNanos() {
-        boolean justStarted = restarts.hasRestartedAfter(fencing.sinceNanos() - RELAXED_FENCE_TIMEOUT_NANOS / 2);
-        return lateExpiry.isLate() || justStarted ? RELAXED_FENCE_TIMEOUT_NANOS : timing.fenceWithinNanos() / 2;
-    }
-
-    private void fence(long now) {
-        if (fencing.isNone()) {
-            effects.addAll(fencing.begin(runId, stalls.stalledNanos(), now));
-        } else if (!pause.hasGrace(now)
-                && fencing.pollMeasurementDue(fenceTimeoutNanos(), stalls.stalledNanos(), now)) {
-            effects.add(new LeaseEffect.MeasureCpuWait(runId));
-        }
-        wakeExactlyAt(now + timing.fenceWithinNanos() / 2);
-    }
-
-    private void onCpuWaitMeasured(LeaseEvent.CpuWaitMeasured measurement, long now) {
-        if (measurement.runId().equals(runId)
-                && fencing.isPending()
-                && fencing.onCpuWaitMeasured(
-                        measurement.waitedNanos(), fenceTimeoutNanos(), stalls.stalledNanos(), now)) {
-            effects.add(new LeaseEffect.Kill(runId, pause.isActive() ? KillReason.PAUSE_OVER : KillReason.LEASE_OVER));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -18,14 +17,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The base of all engines: sends one command at a time, retries, and checks the preconditions that they share. A new state of the batch or a new
- * primary of either shard restarts the engine at its first step.
+ * The base of all engines: runs their steps, and checks the preconditions that they share. A new state of the batch or
+ * a new primary of either shard restarts the engine at its first step.
  *
  * @param <S> the steps of the engine
  */
-abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEngine {
-    static final long COMMAND_TIMEOUT_MILLIS = 3000;
-    private static final long RETRY_MILLIS = 100;
+abstract class AbstractMigrationEngine<S extends Enum<S>> extends MigrationCommandSender {
     /** The retry interval for problems that the operator has to fix. */
     static final long PROBLEM_RETRY_MILLIS = 1000;
 
@@ -35,20 +32,13 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
      */
     static final long EPOCH_BUMP_TIMEOUT_MILLIS = 1000;
 
-    final MigrationPort port;
     final MigrationLimiter limiter;
     final MigrationRates rates;
     private final long operation;
     private SlotBatch batch;
     S step;
-    boolean commandPending;
-    long retryAtNanos;
-    NodeId source;
-    NodeId target;
     long movedKeys;
     long movedBytes;
-    String waitReason = "";
-    Optional<MigrationFailure> failure = Optional.empty();
     private final OwnerAnnouncement announcement = new OwnerAnnouncement(this);
 
     AbstractMigrationEngine(
@@ -58,18 +48,12 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
             long operation,
             SlotBatch batch,
             S firstStep) {
-        this.port = port;
+        super(port);
         this.limiter = limiter;
         this.rates = rates;
         this.operation = operation;
         this.batch = batch;
         this.step = firstStep;
-        this.retryAtNanos = port.now().nanos();
-    }
-
-    /** Returns whether a command is pending, or the retry delay has not passed yet. */
-    boolean isWaiting() {
-        return commandPending || port.now().nanos() < retryAtNanos;
     }
 
     /** Returns the step at which the engine restarts. */
@@ -234,11 +218,6 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
     }
 
     @Override
-    public final boolean hasPendingCommand() {
-        return commandPending;
-    }
-
-    @Override
     public final long movedKeys() {
         return movedKeys;
     }
@@ -246,18 +225,6 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
     @Override
     public final long movedBytes() {
         return movedBytes;
-    }
-
-    @Override
-    public final String waitReason() {
-        return waitReason;
-    }
-
-    @Override
-    public final Optional<MigrationFailure> takeFailure() {
-        Optional<MigrationFailure> last = failure;
-        failure = Optional.empty();
-        return last;
     }
 
     @Override
@@ -341,79 +308,8 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> implements MigrationEn
         }
     }
 
-    /**
-     * Sends a command, and schedules a retry if it fails.
-     *
-     * @param callback receives the result, unless the batch's state or a primary has changed meanwhile
-     */
-    final void sendCommand(
-            Node node, String shard, AgentCommand command, long millis, Consumer<MigrationPort.Result> callback) {
-        commandPending = true;
-        NodeId from = source;
-        NodeId to = target;
-        SlotBatch.State state = batch.state();
-        port.sendCommand(node, shard, command, millis, result -> {
-            commandPending = false;
-            if (!result.done()) {
-                retrySoon(node.address() + ": " + result.text());
-                failure = MigrationFailure.of(node, node.id().equals(from), result.text());
-            } else {
-                waitReason = "";
-            }
-            if (state == batch.state() && from.equals(source) && to.equals(target)) {
-                callback.accept(result);
-            }
-        });
-    }
-
-    /**
-     * Requests a fresh report of the primary's slots and slot states. The request is repeated if the primary is too
-     * busy.
-     */
-    final void refreshReport(Shard shard, Runnable callback) {
-        sendCommand(shard.primary(), shard.id(), new AgentCommand.Report(), COMMAND_TIMEOUT_MILLIS, result -> {
-            if (result.stats().containsKey(AgentCommand.Report.OUTDATED)) {
-                awaitPrimary(shard);
-            } else if (result.done()) {
-                callback.run();
-            }
-        });
-    }
-
-    /** Returns whether the shard's primary is serving, and schedules a retry if not. */
-    final boolean checkServing(Shard shard) {
-        boolean serving = port.servesAsPrimary(shard.primary());
-        if (!serving) {
-            awaitPrimary(shard);
-        }
-        return serving;
-    }
-
-    /** Returns whether both primaries can receive commands, and schedules a retry if one is not serving. */
-    final boolean checkBothServing(Shard from, Shard to) {
-        return !port.isChangingPrimary(from.id())
-                && !port.isChangingPrimary(to.id())
-                && checkServing(from)
-                && checkServing(to);
-    }
-
     /** Returns the next election epochs of both shards. The result changes with an election in either shard. */
     final List<Long> epochs(Shard from, Shard to) {
         return List.of(port.state().nextElectionEpoch(from), port.state().nextElectionEpoch(to));
-    }
-
-    /** Schedules a retry, because the shard's primary does not respond. */
-    final void awaitPrimary(Shard shard) {
-        retrySoon("primary " + shard.primary().address() + " of shard " + shard.id() + " does not respond");
-    }
-
-    final void retrySoon(String reason) {
-        waitReason = reason;
-        retryAfter(RETRY_MILLIS);
-    }
-
-    final void retryAfter(long millis) {
-        retryAtNanos = port.now().nanosAfter(millis);
-        port.wakeUp(millis);
     }
 }

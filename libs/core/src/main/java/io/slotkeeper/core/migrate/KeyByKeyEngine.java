@@ -5,8 +5,6 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.KeysLeft;
-import io.slotkeeper.core.protocol.MoveLimits;
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
@@ -15,7 +13,6 @@ import io.slotkeeper.core.record.BatchCopyStarted;
 import io.slotkeeper.core.record.BatchDirectionChanged;
 import io.slotkeeper.core.record.BatchHandedOver;
 import io.slotkeeper.core.slot.SlotSet;
-import java.util.Optional;
 
 /**
  * Opens every slot batch, and migrates it key by key if the target already holds keys of its slots.
@@ -64,7 +61,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
     private final Preflight preflight = new Preflight(this);
     private final ServerSideBackoff backoff;
     private final boolean inherited;
-    private final long bigKeyBytes;
+    private final KeyMover mover;
     private final long expectedBytes;
     /**
      * Whether the target may hold the only copy of some keys: clients were redirected to it, or keys were found there.
@@ -96,7 +93,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             boolean inherited) {
         super(port, budget, pace, operation, batch, firstStep(batch));
         this.backoff = backoff;
-        this.bigKeyBytes = bigKeyBytes;
+        this.mover = new KeyMover(this, bigKeyBytes, this::onSourceDrained, this::onMoveInterrupted);
         this.expectedBytes = expectedBytes;
         this.inherited = inherited;
     }
@@ -194,7 +191,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
                 if (mayMove && !preflight.isPassed()) {
                     preflight.checkKeyByKey(from, to);
                 } else if (mayMove) {
-                    moveKeys(from, to);
+                    mover.moveKeys(from, to);
                 }
             }
             case DRAINED -> port.propose(new BatchHandedOver(operation(), batch().number(), movedKeys, movedBytes));
@@ -294,7 +291,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             }
             case ASSIGNING_ON_SOURCE -> {
                 if (hasLateKeys) {
-                    moveKeys(from, to);
+                    mover.moveKeys(from, to);
                 } else {
                     setSlotState(from, SlotStateChange.Kind.NODE, target, Step.ANNOUNCING);
                 }
@@ -365,50 +362,15 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
         }
     }
 
-    private void moveKeys(Shard from, Shard to) {
-        if (!checkBothServing(from, to)) {
-            return;
-        }
-        int number = batch().number();
-        if (!limiter.tryReserve(number, source, target)) {
-            return;
-        }
-        Optional<MoveLimits> limits = limiter.tryAcquire(bigKeyBytes);
-        if (limits.isEmpty()) {
-            limiter.release(number);
-            return;
-        }
-        commandPending = true;
-        NodeId sourceAtSend = source;
-        NodeId targetAtSend = target;
-        long begun = port.now().nanos();
-        AgentCommand command =
-                new SlotCommand.MoveKeys(batch().move().slots(), port.importEndpoint(to.primary()), limits.get());
-        port.sendCommand(from.primary(), from.id(), command, limits.get().maxMillis() + timeoutMillis(), result -> {
-            commandPending = false;
-            MoveStats stats = MoveStats.of(result.stats());
-            limiter.release(number);
-            limiter.refundUnused(limits.get(), stats.moved());
-            rates.onKeysMoved(from.id(), stats.moved(), port.now().nanos() - begun);
-            movedKeys += stats.moved();
-            movedBytes += stats.bytes();
-            boolean samePrimaries = sourceAtSend.equals(source) && targetAtSend.equals(target);
-            if (result.done() && stats.remaining() == 0 && samePrimaries) {
-                hasLateKeys = false;
-                step = batch().state() == SlotBatch.State.OPEN ? Step.DRAINED : step;
-                waitReason = "";
-            } else if (!result.done()) {
-                failure = MigrationFailure.of(from.primary(), true, result.text());
-                retrySoon(from.primary().address() + ": " + result.text());
-                if (samePrimaries && failure.isEmpty() && batch().state() == SlotBatch.State.OPEN) {
-                    // Set the slot states again: a node drops them when it forgets its peer, even briefly.
-                    step = Step.MARKING_TARGET;
-                }
-            }
-        });
+    private void onSourceDrained() {
+        hasLateKeys = false;
+        step = batch().state() == SlotBatch.State.OPEN ? Step.DRAINED : step;
     }
 
-    private long timeoutMillis() {
-        return bigKeyBytes > 0 ? MoveLimits.BIG_KEY_TIMEOUT_MILLIS : COMMAND_TIMEOUT_MILLIS;
+    private void onMoveInterrupted() {
+        if (batch().state() == SlotBatch.State.OPEN) {
+            // Set the slot states again: a node drops them when it forgets its peer, even briefly.
+            step = Step.MARKING_TARGET;
+        }
     }
 }

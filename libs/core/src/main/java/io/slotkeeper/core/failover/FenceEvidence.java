@@ -1,0 +1,150 @@
+package io.slotkeeper.core.failover;
+
+import io.slotkeeper.core.analysis.AnalysisCode;
+import io.slotkeeper.core.analysis.Finding;
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardAnalyzer;
+import io.slotkeeper.core.context.CommandOutcome;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.record.Election;
+
+/**
+ * Decides for a {@link FailoverRun} whether the old primary may still accept writes. It accepts none if its process is
+ * fenced or down, or if its lease has expired. This class sends no commands.
+ */
+final class FenceEvidence {
+    /**
+     * How long a report that the old primary is down or fenced remains valid. A new process may have started since the
+     * report. That process rejects writes only for its first two seconds, and after that only a live agent fences it.
+     */
+    private static final long EVIDENCE_TTL_MILLIS = 1500;
+
+    private final LoopContext context;
+    private final Leases leases;
+    private final Election election;
+    private final Shard shard;
+    private final Node oldPrimary;
+    private final long beganNanos;
+    /** The run ID of the old primary's process that a command has fenced or killed; empty if there is none. */
+    private String fencedRunId = "";
+    /** The run ID of the old primary's process that certainly accepts no writes; empty if there is none. */
+    private String harmlessRunId;
+
+    /**
+     * Starts to collect evidence.
+     *
+     * @param downRunId the run ID of the process that was down when the failover was decided; empty if there is none
+     */
+    FenceEvidence(LoopContext context, Leases leases, Election election, Shard shard, String downRunId) {
+        this.context = context;
+        this.leases = leases;
+        this.election = election;
+        this.shard = shard;
+        this.oldPrimary = shard.node(election.oldPrimary()).orElseThrow();
+        this.beganNanos = context.now().nanos();
+        this.harmlessRunId = downRunId;
+    }
+
+    /** Records that a command has fenced or killed the old primary's process. */
+    void onFenced(CommandOutcome outcome) {
+        fencedRunId = outcome.report()
+                .flatMap(AgentReport::nodeState)
+                .map(ReportedNodeState::runId)
+                .orElse("");
+        harmlessRunId = fencedRunId;
+    }
+
+    String harmlessRunId() {
+        return harmlessRunId;
+    }
+
+    /**
+     * Returns whether the old primary must be killed because it cannot be fenced. A manual failover does not wait for a
+     * busy primary to finish, or for its agent to reconnect to it.
+     */
+    boolean mustBeKilled(ObservedNode old) {
+        return old.isIn(ProcessState.HUNG) || (isRequested() && RequestChecks.mustBeKilled(old));
+    }
+
+    /**
+     * Returns whether the old primary certainly accepts no writes. This is checked again before every Promote,
+     * regardless of earlier commands. A process that was recently seen down qualifies, because a restarted server
+     * rejects writes for long enough after its start.
+     */
+    boolean acceptsNoWrites(ObservedNode old) {
+        if (!old.agentAlive()
+                && context.lagMillis() > context.options().failover().maxLeaderLagMillis()) {
+            // The leader was stalled, and may not have processed the agent's latest heartbeats yet.
+            return false;
+        }
+        boolean seenDown = old.isDown() || (!harmlessRunId.isEmpty() && harmlessRunId.equals(old.runId()));
+        return (seenDown && context.now().nanos() - evidenceExpiresNanos() < 0) || isLeaseExpired(old);
+    }
+
+    boolean isLeaseExpired(ObservedNode old) {
+        return mayRelyOnLeaseExpiry() && old.agentLost() && leases.isExpired(oldPrimary) && isUnreachable();
+    }
+
+    long evidenceExpiresNanos() {
+        long receivedNanos =
+                context.sessionOf(oldPrimary).map(AgentSession::receivedNanos).orElse(beganNanos);
+        return receivedNanos + EVIDENCE_TTL_MILLIS * 1_000_000;
+    }
+
+    /**
+     * Returns whether the old primary is still unreachable. A node is never replaced only because its agent is silent.
+     */
+    boolean isUnreachable() {
+        return ShardAnalyzer.analyze(context.view(shard)).stream()
+                .map(Finding::code)
+                .anyMatch(code -> code == AnalysisCode.PRIMARY_UNREACHABLE
+                        || (code == AnalysisCode.PRIMARY_PARTITIONED
+                                && (isRequested()
+                                        || context.options().failover().promotePartitioned())));
+    }
+
+    /**
+     * Returns whether the old primary's current process is fenced. A fence ends with its process, so a restarted node
+     * must be fenced again.
+     */
+    boolean isFenced(ObservedNode old) {
+        return !fencedRunId.isEmpty() && fencedRunId.equals(old.runId());
+    }
+
+    /** Records the run ID of a process that is seen down. A process that starts later does not count as harmless. */
+    void recordIfDown(ObservedNode old) {
+        if (old.isDown()) {
+            harmlessRunId = old.runId();
+        }
+    }
+
+    boolean mayRelyOnLeaseExpiry() {
+        return isRequested() || isCause(AnalysisCode.PRIMARY_UNREACHABLE) || isCause(AnalysisCode.PRIMARY_PARTITIONED);
+    }
+
+    /**
+     * Returns whether the old primary has restarted without its data and is not fenced yet. It must be fenced before
+     * the candidate's last attempt. If the election were aborted instead, the old primary would accept writes that the
+     * next failover loses.
+     */
+    boolean isOldPrimaryBackWithoutData() {
+        return !isFenced(context.observed(oldPrimary))
+                && ShardAnalyzer.analyze(context.view(shard)).stream()
+                        .anyMatch(finding -> finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY);
+    }
+
+    private boolean isRequested() {
+        return election.cause().equals(Promotions.FAILOVER_REQUESTED);
+    }
+
+    private boolean isCause(AnalysisCode code) {
+        return election.cause().equals(code.name());
+    }
+}
