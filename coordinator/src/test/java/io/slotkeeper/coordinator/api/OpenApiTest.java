@@ -4,15 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.RefusalCode;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -29,23 +23,14 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the OpenAPI document matches the running API. */
 class OpenApiTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
 
     private final RunningApi api = RunningApi.formed();
-    private final JsonNode document = read();
+    private final OpenApiDocument openApi = new OpenApiDocument();
+    private final JsonNode document = openApi.root();
 
     @AfterEach
     void close() {
         api.close();
-    }
-
-    private static JsonNode read() {
-        try (InputStream in = OpenApiTest.class.getResourceAsStream("/openapi.yaml")) {
-            return new ObjectMapper(new YAMLFactory()).readTree(in);
-        } catch (IOException e) {
-            throw new AssertionError("openapi.yaml is not YAML", e);
-        }
     }
 
     @Test
@@ -76,14 +61,16 @@ class OpenApiTest {
     void responsesAllowAdditionalProperties() {
         Set<String> visited = new TreeSet<>();
         Set<String> closed = new TreeSet<>();
-        document.findValues("responses").forEach(responses -> findClosed(responses, "responses", visited, closed));
+        document.findValues("responses")
+                .forEach(responses -> openApi.findClosed(responses, "responses", visited, closed));
         // The WebSocket frames are no response of any operation, so check every schema that is not a request body.
         Set<String> requests = new TreeSet<>();
-        document.findValues("requestBody").forEach(body -> findClosed(body, "request", requests, new TreeSet<>()));
+        document.findValues("requestBody")
+                .forEach(body -> openApi.findClosed(body, "request", requests, new TreeSet<>()));
         document.at("/components/schemas").properties().forEach(schema -> {
             String ref = "#/components/schemas/" + schema.getKey();
             if (!requests.contains(ref)) {
-                findClosed(schema.getValue(), ref, visited, closed);
+                openApi.findClosed(schema.getValue(), ref, visited, closed);
             }
         });
 
@@ -91,27 +78,15 @@ class OpenApiTest {
         assertThat(closed).as("response schemas that forbid new fields").isEmpty();
     }
 
-    /** Collects the locations of all schemas below {@code node} that forbid unknown fields, following references. */
-    private void findClosed(JsonNode node, String location, Set<String> visited, Set<String> closed) {
-        if (!node.path("additionalProperties").asBoolean(true)
-                || !node.path("unevaluatedProperties").asBoolean(true)) {
-            closed.add(location);
-        }
-        if (node.has("$ref") && visited.add(node.path("$ref").asText())) {
-            findClosed(resolved(node), node.path("$ref").asText(), visited, closed);
-        }
-        node.forEach(child -> findClosed(child, location, visited, closed));
-    }
-
     @Test
     void theseTestsRejectUndocumentedResponseFields() {
-        JsonNode schema = parse("{\"$ref\":\"#/components/schemas/Shards\"}");
-        JsonNode response = parse(api.get("/v1/shards").body());
-        assertMatchesSchema("shards", schema, response);
+        JsonNode schema = OpenApiDocument.parse("{\"$ref\":\"#/components/schemas/Shards\"}");
+        JsonNode response = OpenApiDocument.parse(api.get("/v1/shards").body());
+        openApi.assertMatchesSchema("shards", schema, response);
 
         ((ObjectNode) response.at("/shards/0/primary")).put("addedLater", 1);
 
-        assertThatThrownBy(() -> assertMatchesSchema("shards", schema, response))
+        assertThatThrownBy(() -> openApi.assertMatchesSchema("shards", schema, response))
                 .hasMessageContaining("undocumented fields in shards")
                 .hasMessageContaining("addedLater");
     }
@@ -121,7 +96,7 @@ class OpenApiTest {
         document.path("paths").properties().forEach(path -> {
             if (path.getValue().path("post").has("requestBody")) {
                 HttpResponse<String> response = post(path.getKey().replace("{id}", "1"), "{\"addedLater\":1}");
-                check("post", path.getKey(), response, 400);
+                openApi.check("post", path.getKey(), response, 400);
                 assertThat(response.body()).as(path.getKey()).contains("addedLater");
             }
         });
@@ -141,15 +116,15 @@ class OpenApiTest {
     void examplesMatchTheirSchemas() {
         document.at("/components/schemas").properties().forEach(schema -> {
             if (schema.getValue().has("example")) {
-                assertMatchesSchema(
+                openApi.assertMatchesSchema(
                         schema.getKey(), schema.getValue(), schema.getValue().path("example"));
             }
         });
         JsonNode problem = document.at("/components/responses/Problem/content/application~1problem+json");
-        assertMatchesSchema("Problem", problem.path("schema"), problem.path("example"));
+        openApi.assertMatchesSchema("Problem", problem.path("schema"), problem.path("example"));
         document.at("/components/requestBodies").properties().forEach(body -> {
             JsonNode json = body.getValue().at("/content/application~1json");
-            assertMatchesSchema(body.getKey(), json.path("schema"), json.path("example"));
+            openApi.assertMatchesSchema(body.getKey(), json.path("schema"), json.path("example"));
         });
     }
 
@@ -173,39 +148,40 @@ class OpenApiTest {
             "/openapi.yaml",
             "/"
         }) {
-            check("get", path, api.get(path), 200);
-            check(
+            openApi.check("get", path, api.get(path), 200);
+            openApi.check(
                     "get",
                     path,
                     api.send(HttpRequest.newBuilder(api.uri(path)).method("PUT", BodyPublishers.noBody())),
                     405);
-            check("get", path, api.get(path, "Origin", "http://elsewhere"), 403);
+            openApi.check("get", path, api.get(path, "Origin", "http://elsewhere"), 403);
         }
-        check("get", "/v1/slots", api.get("/v1/slots", "If-None-Match", "*"), 304);
-        check("get", "/v1/slots/{slot}", api.get("/v1/slots/0"), 200);
-        check("get", "/v1/slots/{slot}", api.get("/v1/slots/99999"), 404);
-        check("get", "/v1/slots/{slot}/content", api.get("/v1/slots/0/content"), 200);
-        check("get", "/v1/keys/{key}", api.get("/v1/keys/foo"), 200);
-        check("get", "/v1/shards/{id}", api.get("/v1/shards/s1"), 200);
-        check("get", "/v1/shards/{id}", api.get("/v1/shards/s9"), 404);
-        check("get", "/v1/nodes/{id}", api.get("/v1/nodes/a2"), 200);
-        check("get", "/v1/nodes/{id}", api.get("/v1/nodes/zz"), 404);
-        check("get", "/v1/history", api.get("/v1/history?limit=x"), 400);
-        check("get", "/v1/slots/stream", api.get("/v1/slots/stream"), 426);
-        check("get", "/v1/slots/stream", api.get("/v1/slots/stream?since=-1"), 400);
+        openApi.check("get", "/v1/slots", api.get("/v1/slots", "If-None-Match", "*"), 304);
+        openApi.check("get", "/v1/slots/{slot}", api.get("/v1/slots/0"), 200);
+        openApi.check("get", "/v1/slots/{slot}", api.get("/v1/slots/99999"), 404);
+        openApi.check("get", "/v1/slots/{slot}/content", api.get("/v1/slots/0/content"), 200);
+        openApi.check("get", "/v1/keys/{key}", api.get("/v1/keys/foo"), 200);
+        openApi.check("get", "/v1/shards/{id}", api.get("/v1/shards/s1"), 200);
+        openApi.check("get", "/v1/shards/{id}", api.get("/v1/shards/s9"), 404);
+        openApi.check("get", "/v1/nodes/{id}", api.get("/v1/nodes/a2"), 200);
+        openApi.check("get", "/v1/nodes/{id}", api.get("/v1/nodes/zz"), 404);
+        openApi.check("get", "/v1/history", api.get("/v1/history?limit=x"), 400);
+        openApi.check("get", "/v1/slots/stream", api.get("/v1/slots/stream"), 426);
+        openApi.check("get", "/v1/slots/stream", api.get("/v1/slots/stream?since=-1"), 400);
     }
 
     @Test
     void maintenanceResponsesMatchTheDocument() {
-        check("post", "/v1/pause", post("/v1/pause", "{}"), 200);
-        check("post", "/v1/pause", post("/v1/pause", "{\"shard\":\"s1\",\"forMillis\":5000,\"reason\":\"x\"}"), 200);
-        check("post", "/v1/pause", post("/v1/pause", "{\"forMillis\":1}"), 400);
-        check("post", "/v1/resume", post("/v1/resume", "{\"shard\":\"s1\"}"), 200);
-        check("post", "/v1/resume", post("/v1/resume", "{\"shard\":7}"), 400);
-        check("post", "/v1/nodes/{id}/drain", post("/v1/nodes/a1/drain", "{\"undo\":true}"), 200);
-        check("post", "/v1/nodes/{id}/drain", post("/v1/nodes/a1/drain", "{\"undo\":1}"), 400);
-        check("post", "/v1/nodes/{id}/drain", post("/v1/nodes/zz/drain", ""), 404);
-        check("get", "/v1/status", api.get("/v1/status"), 200);
+        openApi.check("post", "/v1/pause", post("/v1/pause", "{}"), 200);
+        openApi.check(
+                "post", "/v1/pause", post("/v1/pause", "{\"shard\":\"s1\",\"forMillis\":5000,\"reason\":\"x\"}"), 200);
+        openApi.check("post", "/v1/pause", post("/v1/pause", "{\"forMillis\":1}"), 400);
+        openApi.check("post", "/v1/resume", post("/v1/resume", "{\"shard\":\"s1\"}"), 200);
+        openApi.check("post", "/v1/resume", post("/v1/resume", "{\"shard\":7}"), 400);
+        openApi.check("post", "/v1/nodes/{id}/drain", post("/v1/nodes/a1/drain", "{\"undo\":true}"), 200);
+        openApi.check("post", "/v1/nodes/{id}/drain", post("/v1/nodes/a1/drain", "{\"undo\":1}"), 400);
+        openApi.check("post", "/v1/nodes/{id}/drain", post("/v1/nodes/zz/drain", ""), 404);
+        openApi.check("get", "/v1/status", api.get("/v1/status"), 200);
         assertThat(api.operations.maintenanceRequests)
                 .containsExactly(
                         new MaintenanceRequest.Pause("", 600_000, ""),
@@ -218,11 +194,11 @@ class OpenApiTest {
     @Test
     void declarationResponsesMatchTheDocument() {
         String path = "/v1/declared";
-        check("post", path, post(path, "{\"user\":\"app\",\"rules\":\"+@all\",\"keepPasswords\":true}"), 200);
-        check("post", path, post(path, "{\"setting\":\"save\",\"value\":\"\"}"), 200);
-        check("post", path, post(path, "{\"setting\":\"save\",\"remove\":true}"), 200);
-        check("post", path, post(path, "{\"function\":\"f\",\"code\":\"#!lua name=f\"}"), 200);
-        check(
+        openApi.check("post", path, post(path, "{\"user\":\"app\",\"rules\":\"+@all\",\"keepPasswords\":true}"), 200);
+        openApi.check("post", path, post(path, "{\"setting\":\"save\",\"value\":\"\"}"), 200);
+        openApi.check("post", path, post(path, "{\"setting\":\"save\",\"remove\":true}"), 200);
+        openApi.check("post", path, post(path, "{\"function\":\"f\",\"code\":\"#!lua name=f\"}"), 200);
+        openApi.check(
                 "post",
                 path + "/check",
                 post(path + "/check", "{\"setting\":\"a\",\"value\":\"1\",\"force\":true}"),
@@ -232,10 +208,10 @@ class OpenApiTest {
                 "{\"user\":\"a\",\"setting\":\"b\",\"value\":\"\"}",
                 "{\"user\":\"a\"}",
                 "{\"user\":\"a\",\"rules\":\"x\",\"remove\":true}")) {
-            check("post", path, post(path, wrong), 400);
+            openApi.check("post", path, post(path, wrong), 400);
         }
-        check("post", path, post(path, " ".repeat(70_000)), 413);
-        check("post", path, api.post(path, "{}"), 415);
+        openApi.check("post", path, post(path, " ".repeat(70_000)), 413);
+        openApi.check("post", path, api.post(path, "{}"), 415);
         assertThat(api.operations.maintenanceRequests)
                 .containsExactly(
                         new MaintenanceRequest.Declare("user:app", Optional.of("+@all"), true),
@@ -250,27 +226,27 @@ class OpenApiTest {
         for (String kind : new String[] {"switchover", "failover"}) {
             String template = "/v1/shards/{id}/" + kind;
             String path = "/v1/shards/s1/" + kind;
-            check("post", template, post(path, "{}"), 200);
-            check("post", template, post(path, "{"), 400);
-            check("post", template, post(path, "{\"x\":1}"), 400);
-            check("post", template, post("/v1/shards/s9/" + kind, "{}"), 404);
-            check("post", template, api.get(path), 405);
-            check("post", template, post(path, "{\"to\":\"" + primaryOfFirst() + "\"}"), 409);
-            check("post", template, post(path, " ".repeat(70_000)), 413);
-            check("post", template, api.post(path, "{}"), 415);
+            openApi.check("post", template, post(path, "{}"), 200);
+            openApi.check("post", template, post(path, "{"), 400);
+            openApi.check("post", template, post(path, "{\"x\":1}"), 400);
+            openApi.check("post", template, post("/v1/shards/s9/" + kind, "{}"), 404);
+            openApi.check("post", template, api.get(path), 405);
+            openApi.check("post", template, post(path, "{\"to\":\"" + primaryOfFirst() + "\"}"), 409);
+            openApi.check("post", template, post(path, " ".repeat(70_000)), 413);
+            openApi.check("post", template, api.post(path, "{}"), 415);
         }
     }
 
     @Test
     void drillResponsesMatchTheDocument() {
         String path = "/v1/drills";
-        check("post", path, post(path, "{\"fault\":\"crash\",\"node\":\"a1\"}"), 200);
-        check("post", path, post(path, "{\"fault\":\"hand-over\",\"dryRun\":true}"), 200);
-        check("post", path, post(path, "{\"fault\":\"crash\",\"node\":\"zz\"}"), 404);
-        check("post", path, post(path, ""), 400);
-        check("post", path, api.get(path), 405);
-        check("post", path, post(path, " ".repeat(70_000)), 413);
-        check("post", path, api.post(path, "{}"), 415);
+        openApi.check("post", path, post(path, "{\"fault\":\"crash\",\"node\":\"a1\"}"), 200);
+        openApi.check("post", path, post(path, "{\"fault\":\"hand-over\",\"dryRun\":true}"), 200);
+        openApi.check("post", path, post(path, "{\"fault\":\"crash\",\"node\":\"zz\"}"), 404);
+        openApi.check("post", path, post(path, ""), 400);
+        openApi.check("post", path, api.get(path), 405);
+        openApi.check("post", path, post(path, " ".repeat(70_000)), 413);
+        openApi.check("post", path, api.post(path, "{}"), 415);
     }
 
     @Test
@@ -278,26 +254,26 @@ class OpenApiTest {
         String all = "/v1/operations";
         String one = all + "/{id}";
         String move = "{\"kind\":\"move\",\"slots\":\"0-99\",\"shard\":\"s2\"";
-        check("post", all, post(all, move + ",\"dryRun\":true}"), 200);
-        check("post", all, post(all, move + "}"), 200);
-        check("post", all, post(all, "{\"kind\":\"fly\"}"), 400);
-        check("post", all, post(all, " ".repeat(70_000)), 413);
-        check("post", all, api.post(all, "{}"), 415);
-        check("get", all, api.get(all), 200);
-        check("get", one, api.get(all + "/1"), 200);
-        check("get", one, api.get(all + "/99"), 404);
-        check("get", one, api.get(all + "/x"), 404);
-        check("post", one + "/throttle", post(all + "/1/throttle", "{\"keysPerSecond\":5}"), 200);
-        check("post", one + "/throttle", post(all + "/1/throttle", "{}"), 400);
-        check("post", one + "/pause", post(all + "/1/pause", "{}"), 200);
-        check("post", one + "/pause", post(all + "/1/pause", "{}"), 409);
-        check("post", one + "/resume", post(all + "/1/resume", ""), 200);
-        check(
+        openApi.check("post", all, post(all, move + ",\"dryRun\":true}"), 200);
+        openApi.check("post", all, post(all, move + "}"), 200);
+        openApi.check("post", all, post(all, "{\"kind\":\"fly\"}"), 400);
+        openApi.check("post", all, post(all, " ".repeat(70_000)), 413);
+        openApi.check("post", all, api.post(all, "{}"), 415);
+        openApi.check("get", all, api.get(all), 200);
+        openApi.check("get", one, api.get(all + "/1"), 200);
+        openApi.check("get", one, api.get(all + "/99"), 404);
+        openApi.check("get", one, api.get(all + "/x"), 404);
+        openApi.check("post", one + "/throttle", post(all + "/1/throttle", "{\"keysPerSecond\":5}"), 200);
+        openApi.check("post", one + "/throttle", post(all + "/1/throttle", "{}"), 400);
+        openApi.check("post", one + "/pause", post(all + "/1/pause", "{}"), 200);
+        openApi.check("post", one + "/pause", post(all + "/1/pause", "{}"), 409);
+        openApi.check("post", one + "/resume", post(all + "/1/resume", ""), 200);
+        openApi.check(
                 "delete",
                 one,
                 api.send(HttpRequest.newBuilder(api.uri(all + "/1")).DELETE()),
                 200);
-        check(
+        openApi.check(
                 "delete",
                 one,
                 api.send(HttpRequest.newBuilder(api.uri(all + "/99")).DELETE()),
@@ -308,11 +284,11 @@ class OpenApiTest {
     void managementResponsesMatchTheDocument() {
         for (String action : new String[] {"observe", "adopt", "release"}) {
             String path = "/v1/" + action;
-            check("post", path, post(path, "{\"dryRun\":true}"), action.equals("release") ? 200 : 409);
-            check("post", path, post(path, "{\"force\":true}"), 400);
-            check("post", path, api.get(path), 405);
-            check("post", path, post(path, " ".repeat(70_000)), 413);
-            check("post", path, api.post(path, "{}"), 415);
+            openApi.check("post", path, post(path, "{\"dryRun\":true}"), action.equals("release") ? 200 : 409);
+            openApi.check("post", path, post(path, "{\"force\":true}"), 400);
+            openApi.check("post", path, api.get(path), 405);
+            openApi.check("post", path, post(path, " ".repeat(70_000)), 413);
+            openApi.check("post", path, api.post(path, "{}"), 415);
         }
     }
 
@@ -320,18 +296,18 @@ class OpenApiTest {
     void groupChangeResponsesMatchTheDocument() {
         String all = "/v1/coordinators";
         String one = all + "/{id}";
-        check("post", all, post(all, "{\"id\":\"c2\",\"address\":\"10.0.0.2:6701\"}"), 200);
-        check("post", all, post(all, "{\"id\":\"c3\",\"address\":\"10.0.0.3:6701\"}"), 409);
-        check("post", all, post(all, "{\"id\":\"c3\",\"address\":\"10.0.0.3\"}"), 400);
-        check("post", all, post(all, "{\"id\":\"c3\"}"), 400);
-        check("post", all, post(all, " ".repeat(70_000)), 413);
-        check("post", all, api.post(all, "{}"), 415);
-        check(
+        openApi.check("post", all, post(all, "{\"id\":\"c2\",\"address\":\"10.0.0.2:6701\"}"), 200);
+        openApi.check("post", all, post(all, "{\"id\":\"c3\",\"address\":\"10.0.0.3:6701\"}"), 409);
+        openApi.check("post", all, post(all, "{\"id\":\"c3\",\"address\":\"10.0.0.3\"}"), 400);
+        openApi.check("post", all, post(all, "{\"id\":\"c3\"}"), 400);
+        openApi.check("post", all, post(all, " ".repeat(70_000)), 413);
+        openApi.check("post", all, api.post(all, "{}"), 415);
+        openApi.check(
                 "delete",
                 one,
                 api.send(HttpRequest.newBuilder(api.uri(all + "/c2")).DELETE()),
                 200);
-        check(
+        openApi.check(
                 "delete",
                 one,
                 api.send(HttpRequest.newBuilder(api.uri(all + "/c9")).DELETE()),
@@ -342,13 +318,13 @@ class OpenApiTest {
     void errorResponsesMatchTheDocument() {
         api.operations.failWith(new IllegalStateException("broken"));
         for (String path : new String[] {"/v1/shards", "/v1/nodes", "/v1/status", "/health/ready"}) {
-            check("get", path, api.get(path), 500);
+            openApi.check("get", path, api.get(path), 500);
         }
-        check("post", "/v1/shards/{id}/failover", post("/v1/shards/s1/failover", "{}"), 500);
+        openApi.check("post", "/v1/shards/{id}/failover", post("/v1/shards/s1/failover", "{}"), 500);
         try (RunningApi empty = new RunningApi()) {
-            check("get", "/health/ready", empty.get("/health/ready"), 503);
-            check("get", "/v1/slots", empty.get("/v1/slots"), 200);
-            check("get", "/v1/keys/{key}", empty.get("/v1/keys/foo"), 404);
+            openApi.check("get", "/health/ready", empty.get("/health/ready"), 503);
+            openApi.check("get", "/v1/slots", empty.get("/v1/slots"), 200);
+            openApi.check("get", "/v1/keys/{key}", empty.get("/v1/keys/foo"), 404);
         }
     }
 
@@ -360,65 +336,5 @@ class OpenApiTest {
         return api.send(HttpRequest.newBuilder(api.uri(path))
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(body)));
-    }
-
-    private void check(String method, String path, HttpResponse<String> response, int status) {
-        String description = method + " " + path + " → " + response.statusCode() + " " + response.body();
-        assertThat(response.statusCode()).as(description).isEqualTo(status);
-        JsonNode described = resolved(
-                document.path("paths").path(path).path(method).path("responses").path("" + status));
-        assertThat(described.isMissingNode())
-                .as(description + " is not documented")
-                .isFalse();
-        if (response.body().isEmpty()) {
-            assertThat(described.has("content")).as(description).isFalse();
-            return;
-        }
-        String type = response.headers().firstValue("content-type").orElse("").split(";", 2)[0];
-        JsonNode content = described.path("content").path(type);
-        assertThat(content.isMissingNode())
-                .as(description + " has type " + type)
-                .isFalse();
-        if (type.endsWith("json")) {
-            assertMatchesSchema(description, content.path("schema"), parse(response.body()));
-        }
-    }
-
-    private JsonNode resolved(JsonNode node) {
-        return node.has("$ref") ? document.at(node.path("$ref").asText().substring(1)) : node;
-    }
-
-    private void assertMatchesSchema(String description, JsonNode schema, JsonNode value) {
-        ObjectNode whole = schema.deepCopy();
-        whole.set("components", document.path("components"));
-        assertThat(SCHEMAS.getSchema(whole).validate(value)).as(description).isEmpty();
-        assertThat(SCHEMAS.getSchema(closed(whole)).validate(value))
-                .as("undocumented fields in " + description)
-                .isEmpty();
-    }
-
-    /**
-     * Returns a copy in which objects allow only their documented properties. The published response schemas are open so
-     * that later releases can add fields, but this release must document every field that it sends.
-     */
-    private static JsonNode closed(JsonNode schema) {
-        JsonNode copy = schema.deepCopy();
-        closeInPlace(copy);
-        return copy;
-    }
-
-    private static void closeInPlace(JsonNode node) {
-        node.forEach(OpenApiTest::closeInPlace);
-        if (node instanceof ObjectNode object && object.has("properties") && !object.has("additionalProperties")) {
-            object.put("additionalProperties", false);
-        }
-    }
-
-    private static JsonNode parse(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (IOException e) {
-            throw new AssertionError(text, e);
-        }
     }
 }

@@ -2,11 +2,8 @@ package io.slotkeeper.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.SlotMapFollower;
-import io.slotkeeper.agent.node.NodeSettings;
-import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.testkit.Certificates;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.Login;
@@ -41,6 +38,7 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
     private final LocalRedisGroup redis;
     private final CoordinatorJvms coordinators;
     private final AgentJvms agents;
+    private final HealthAssertions health;
 
     private SystemCluster(SystemOptions options) {
         this(options, LocalRedisGroup.start(options.binary(), Math.max(1, options.nodes()), options.redisOptions()));
@@ -52,6 +50,7 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
         this.redis = redis;
         this.coordinators = new CoordinatorJvms(options, logs, redis.directory().resolve("coordinator"));
         this.agents = new AgentJvms(options, logs, redis, coordinators::seeds);
+        this.health = new HealthAssertions(this, options.nodes());
     }
 
     /** Starts all processes, and waits until the cluster is healthy. */
@@ -253,8 +252,8 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
         awaitCoordinators();
         Await.asserted(START, () -> {
             startMissing();
-            assertHealthy();
-            assertNoneFenced();
+            health.assertHealthy();
+            health.assertNoneFenced();
         });
     }
 
@@ -304,69 +303,12 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
 
     private void awaitHealthy(Duration timeout) {
         awaitCoordinators();
-        Await.asserted(timeout, this::assertHealthy);
+        Await.asserted(timeout, health::assertHealthy);
         // Without a higher priority, the agents' shared JVM gets no more CPU on a busy machine than a single node, and
         // fences primaries. Raising the priority during startup would starve the cluster of another test.
         agents.raisePriority();
         coordinators.raisePriority();
-        Await.asserted(timeout, this::assertNoneFenced);
-    }
-
-    private void assertHealthy() {
-        coordinators.ids().forEach(id -> assertHealthy(id, rest(id).get("/v1/status")));
-        agents.names().forEach(this::assertKnowsAll);
-        assertThat(coordinators.ids())
-                .as("versions of the coordinators")
-                .extracting(id -> rest(id).get("/v1/slots").path("version").asLong())
-                .containsOnly(version());
-    }
-
-    /**
-     * Checks the status of one coordinator. All coordinators are checked, because any of them may become the leader.
-     */
-    private void assertHealthy(String coordinator, JsonNode status) {
-        assertThat(status.path("phase").asText())
-                .as("phase of %s: %s", coordinator, status)
-                .isEqualTo("active");
-        assertThat(status.path("ready").asBoolean()).as("ready of " + status).isTrue();
-        assertThat(status.path("nodes").size()).as("nodes of " + status).isEqualTo(options.nodes());
-        status.path("nodes").forEach(node -> {
-            assertThat(node.path("process").asText()).as("process of " + node).isEqualTo("up");
-            assertThat(node.path("agentAlive").asBoolean())
-                    .as("agent of " + node)
-                    .isTrue();
-            boolean primary = node.path("role").asText().equals("primary");
-            assertThat(primary || node.path("linkUp").asBoolean())
-                    .as("link of " + node)
-                    .isTrue();
-        });
-    }
-
-    /**
-     * Checks that no node is fenced. A late lease renewal fences a node briefly. The nodes are queried directly,
-     * because heartbeats are late then too.
-     */
-    private void assertNoneFenced() {
-        for (String agent : agents.names()) {
-            try (RedisProbe probe = probe(agent)) {
-                assertThat(FenceValue.isFence(probe.config(NodeSettings.MIN_REPLICAS)))
-                        .as("fence of " + agent)
-                        .isFalse();
-            }
-        }
-    }
-
-    /** Checks that a node sees all others as healthy. Gossip takes a moment to spread that a node is back. */
-    private void assertKnowsAll(String agent) {
-        try (RedisProbe probe = probe(agent)) {
-            assertThat(probe.clusterInfo("cluster_state"))
-                    .as("cluster_state of " + agent)
-                    .isEqualTo("ok");
-            assertThat(probe.clusterNodes())
-                    .as("CLUSTER NODES of " + agent)
-                    .hasSize(agents.names().size())
-                    .noneMatch(node -> node.failing());
-        }
+        Await.asserted(timeout, health::assertNoneFenced);
     }
 
     /** Returns the test network, which has a host for every coordinator and every agent. */

@@ -1,34 +1,18 @@
 package io.slotkeeper.core.migrate;
 
-import static io.slotkeeper.core.fixture.Samples.AT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.operation.MoveSettings;
-import io.slotkeeper.core.operation.Operation;
-import io.slotkeeper.core.operation.OperationKind;
-import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.operation.SlotBatch;
-import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReplicationPosition;
-import io.slotkeeper.core.record.Election;
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.OperationStarted;
-import io.slotkeeper.core.record.PrimaryActivated;
-import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.core.slot.SlotSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,30 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that keys which the target loses after a cutover are restored, and that keys which clients delete are not.
  * Each test migrates ten slots from s1 to s2.
  */
-class BatchCutoverTest {
-    private static final MigrationOptions OPTIONS = new MigrationOptions(4, 2, 4, 16, 20, false);
-
-    private final FakePort port = new FakePort(Samples.after(
-            Samples.formed(),
-            new OperationStarted(
-                    1,
-                    new OperationPlan(OperationKind.MOVE, "s2", "move.", List.of(Samples.move("0-9"))),
-                    MoveSettings.DEFAULTS,
-                    AT)));
-
-    private Migrator migrator = new Migrator(port, OPTIONS);
-    private final Random random = new Random(1);
-
-    private void runSteps(int steps) {
-        for (int i = 0; i < steps; i++) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
-    }
-
-    private Operation operation() {
-        return port.state.operations().find(1).orElseThrow();
-    }
+class BatchCutoverTest extends CutoverFixture {
 
     /** The source deletes its leftover keys only after the new primary has all keys again. */
     @Test
@@ -336,74 +297,5 @@ class BatchCutoverTest {
 
         assertThat(operation().state()).isEqualTo(OperationState.DONE);
         assertThat(firstRestore()).contains((proves ? FakePort.COPIED : ReplicationPosition.NOWHERE).toString());
-    }
-
-    private String firstRestore() {
-        return port.trace.stream()
-                .filter(line -> line.contains("RestoreKeys"))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private Node target() {
-        return port.state.map().shard("s2").orElseThrow().primary();
-    }
-
-    private void dropSlot(int slot) {
-        FakeSlots node = port.node(target().id());
-        node.owners.put(
-                slot, port.state.map().shard("s1").orElseThrow().primary().id());
-        node.keys.remove(slot);
-    }
-
-    private void assertAllKeysOnTarget(SlotSet slots) {
-        assertThat(operation().state()).isEqualTo(OperationState.DONE);
-        assertThat(slots.stream().mapToObj(port.node(target().id()).keys::get)).containsOnly(FakePort.KEYS_PER_SLOT);
-    }
-
-    private void replaceTheLeader() {
-        port.loseLeader(random);
-        migrator = new Migrator(port, OPTIONS);
-    }
-
-    private SlotSet runUntilTargetOwnsSlots() {
-        SlotSet slots = runUntilCutover();
-        while (!port.ownedSlots(target()).containsAll(slots)) {
-            runSteps(1);
-        }
-        return slots;
-    }
-
-    private Node replaceTheTargetsPrimary() {
-        Shard target = port.state.map().shard("s2").orElseThrow();
-        Node successor = target.replicas().get(0);
-        long epoch = port.state.nextElectionEpoch(target);
-        port.apply(new PrimaryElected(
-                new Election(
-                        "s2",
-                        epoch,
-                        ElectionKind.FAILOVER,
-                        successor.id(),
-                        target.primary().id(),
-                        "PRIMARY_CRASHED",
-                        0,
-                        AT),
-                target.epoch(),
-                "Because."));
-        port.failOver("s2", successor, target.primary().id());
-        port.apply(new PrimaryActivated("s2", epoch, Map.of(), AT));
-        return successor;
-    }
-
-    private SlotSet runUntilCutover() {
-        while (!port.hasBatch(SlotBatch.State.SWITCHED)) {
-            runSteps(1);
-        }
-        return operation().journal().batches().stream()
-                .filter(batch -> batch.state() == SlotBatch.State.SWITCHED)
-                .findFirst()
-                .orElseThrow()
-                .move()
-                .slots();
     }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.migrate;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.fixture.Samples;
@@ -9,11 +8,9 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.migrate.MigrationPort.Result;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MigrationTraits;
-import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.protocol.SlotCommand;
@@ -59,6 +56,8 @@ class FakeSlotNodes {
     final Map<NodeId, MigrationTraits> traits = new HashMap<>();
 
     final Map<NodeId, FakeSlots> nodes = new HashMap<>();
+
+    private final FakeKeyTransfers transfers = new FakeKeyTransfers(this);
 
     FakeSlotNodes(ClusterState state) {
         this.state = state;
@@ -133,7 +132,7 @@ class FakeSlotNodes {
             return new Result(true, "", stats);
         }
         if (command instanceof SlotCommand.CopySlots copy) {
-            return copySlots(nodes.get(id), copy);
+            return transfers.copySlots(nodes.get(id), copy);
         }
         if (command instanceof SlotCommand.CutOverSlots change) {
             if (change.sourceOnly()) {
@@ -152,7 +151,7 @@ class FakeSlotNodes {
             return node(id).purge(id, purge);
         }
         if (command instanceof SlotCommand.MigrateSlots migrate) {
-            return migrateSlots(id, migrate);
+            return transfers.migrateSlots(id, migrate);
         }
         if (command instanceof SlotCommand.SettleSlots settle) {
             if (id.equals(settle.source()) || id.equals(settle.target())) {
@@ -165,7 +164,7 @@ class FakeSlotNodes {
             long taken = nodes.get(id).ownsAll(settle.slots(), settle.target()) ? 1 : 0;
             return new Result(true, "", Map.of(SlotCommand.SettleSlots.TAKEN, taken));
         }
-        return moveKeys(id, (SlotCommand.MoveKeys) command);
+        return transfers.moveKeys(id, (SlotCommand.MoveKeys) command);
     }
 
     /** Models a write pause only for slots that the log has already assigned to another shard. */
@@ -177,28 +176,6 @@ class FakeSlotNodes {
                 .map(batch -> batch.move().slots())
                 .filter(slots -> node.ownsAll(slots, id))
                 .forEach(slots -> node.finished = node.finished.union(slots));
-    }
-
-    Result migrateSlots(NodeId id, SlotCommand.MigrateSlots command) {
-        if (refusal.isPresent()) {
-            return new Result(false, refusal.get(), Map.of());
-        }
-        boolean taken = nodes.get(id).ownsAll(command.slots(), command.target().id());
-        boolean toTarget = id.equals(command.target().id());
-        if (!taken && byTarget && !toTarget) {
-            return new Result(true, "", Map.of(SlotCommand.MigrateSlots.BY_TARGET, 1L));
-        }
-        if (!taken && !byTarget && !nodes.get(id).ownsAll(command.slots(), id)) {
-            return new Result(false, "Slots are not served by this node.", Map.of());
-        }
-        if (!taken && !nodes.get(command.target().id()).importing.isEmpty()) {
-            return new Result(false, "Slots are being manually imported", Map.of());
-        }
-        if (!taken) {
-            atomicMigrations.put(command.slots(), command);
-        }
-        return new Result(
-                true, "", new MoveStats(KEYS_PER_SLOT * command.slots().size(), 0, taken ? 0 : 1, 0).toMap());
     }
 
     /** Completes one atomic migration. All nodes learn the new owner, but the slot map does not change. */
@@ -241,33 +218,6 @@ class FakeSlotNodes {
     boolean isPrimary(NodeId id) {
         return state.map().shards().stream()
                 .anyMatch(shard -> shard.primary().id().equals(id));
-    }
-
-    Result copySlots(FakeSlots from, SlotCommand.CopySlots command) {
-        FakeSlots to = nodes.get(command.target().id());
-        from.finished = from.finished.minus(command.slots());
-        boolean importing = command.slots().stream().allMatch(to.importing::containsKey);
-        if (command.step() == CopyStep.STOP) {
-            return new Result(true, "", new MoveStats(0, 0, 0, 0).toMap());
-        }
-        if (refusal.isPresent() || !importing) {
-            return new Result(false, refusal.orElse("MOVED"), Map.of());
-        }
-        long moved = 0;
-        for (int slot : command.slots().stream().toArray()) {
-            assertThat(command.step() != CopyStep.BEGIN || !to.copies.containsKey(slot))
-                    .as("the target has no keys when a copy begins")
-                    .isTrue();
-            moved += from.keys.getOrDefault(slot, 0L);
-            to.copies.put(slot, from.keys.getOrDefault(slot, 0L));
-            to.writes.put(slot, from.writes.getOrDefault(slot, 0L));
-        }
-        Map<String, Long> stats = new TreeMap<>(new MoveStats(moved, moved * 100, 0, 0).toMap());
-        if (command.step() == CopyStep.FINISH) {
-            from.finished = from.finished.union(command.slots());
-            stats.putAll(COPIED.toMap());
-        }
-        return new Result(true, "", stats);
     }
 
     /**
@@ -337,27 +287,6 @@ class FakeSlotNodes {
             }
         }
         return Optional.empty();
-    }
-
-    Result moveKeys(NodeId id, SlotCommand.MoveKeys command) {
-        if (refusal.isPresent()) {
-            return new Result(false, refusal.get(), new MoveStats(0, 0, 1, 0).toMap());
-        }
-        FakeSlots from = nodes.get(id);
-        FakeSlots to = nodes.get(command.target().id());
-        long moved = 0;
-        for (int slot : command.slots().stream().toArray()) {
-            boolean open = from.migrating.containsKey(slot) && to.importing.containsKey(slot);
-            boolean owned = command.target().id().equals(to.owners.get(slot));
-            long keys = from.keys.getOrDefault(slot, 0L);
-            if (keys > 0 && !open && !owned) {
-                return new Result(false, "MOVED", new MoveStats(moved, 0, 1, 0).toMap());
-            }
-            moved += keys;
-            to.keys.merge(slot, keys, Long::sum);
-            from.keys.remove(slot);
-        }
-        return new Result(true, "", new MoveStats(moved, moved * 100, 0, 500).toMap());
     }
 
     /** Promotes a replica. It gets the slot states of the Promote command and the keys of the former primary. */

@@ -8,7 +8,6 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentIdentity;
-import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.request.Request;
@@ -37,7 +36,7 @@ import java.util.function.Supplier;
  * control loop. It is deterministic, and {@link Invariants} are checked after every step. Each test uses its own
  * cluster, from one thread.
  */
-public class FakeCluster {
+public class FakeCluster implements FaultInjection {
     private static final long HEARTBEAT_MICROS = 100_000;
     /** A probe succeeds if the node answers within this time. */
     private static final long PROBE_TIMEOUT_NANOS = 400_000_000;
@@ -182,6 +181,7 @@ public class FakeCluster {
         return readableLevel;
     }
 
+    @Override
     public FakeNetwork network() {
         return network;
     }
@@ -225,26 +225,6 @@ public class FakeCluster {
         return flaws.contains(flaw);
     }
 
-    /** Cuts an agent and its node off from all other hosts, in both directions. */
-    public void isolate(FakeAgent agent) {
-        agents.values().stream()
-                .filter(other -> !other.equals(agent))
-                .forEach(other -> network.cutBothWays(agent.name(), other.name()));
-        isolateFromCoordinators(agent);
-    }
-
-    /** Cuts an agent and its node off from the coordinators, in both directions. */
-    public void isolateFromCoordinators(FakeAgent agent) {
-        coordinators.forEach(c -> network.cutBothWays(agent.name(), c.name()));
-    }
-
-    /** Removes all network cuts. The nodes exchange gossip at once. */
-    public void healNetwork() {
-        network.heal();
-        consensus.onNetworkHealed();
-        redis.gossipSoon();
-    }
-
     boolean hostsConnect(FakeNode one, FakeNode other) {
         return network.hasNoCuts() || one.equals(other) || network.connectsBothWays(hostOf(one.id), hostOf(other.id));
     }
@@ -273,10 +253,12 @@ public class FakeCluster {
         return time;
     }
 
+    @Override
     public FakeRedisCluster redis() {
         return redis;
     }
 
+    @Override
     public FakeBus bus() {
         return bus;
     }
@@ -315,10 +297,12 @@ public class FakeCluster {
         return agentOf(node.id).map(FakeAgent::name).orElse(node.id.hex());
     }
 
+    @Override
     public FakeConsensus consensus() {
         return consensus;
     }
 
+    @Override
     public List<FakeCoordinator> coordinators() {
         return coordinators;
     }
@@ -340,6 +324,7 @@ public class FakeCluster {
         return agents.get(name);
     }
 
+    @Override
     public Collection<FakeAgent> agents() {
         return agents.values();
     }
@@ -378,49 +363,6 @@ public class FakeCluster {
         time.runFor(millis);
     }
 
-    /** Kills a node, like {@code kill -9}. Its agent notices and sends a heartbeat at once. */
-    public void crash(FakeAgent agent) {
-        redis.crash(agent.node());
-        bus.report(agent);
-    }
-
-    /** Starts a node again, with or without its data. Its agent sends a heartbeat at once. */
-    public void start(FakeAgent agent, boolean empty) {
-        redis.start(agent.node(), empty);
-        bus.report(agent);
-    }
-
-    /** Restarts a node so fast that its agent never sees the process down. */
-    public void restartUnnoticed(FakeAgent agent, boolean empty) {
-        redis.crash(agent.node());
-        start(agent, empty);
-    }
-
-    /** Restarts a node from the backup of its data files, so fast that its agent never sees the process down. */
-    public void restoreUnnoticed(FakeAgent agent) {
-        redis.crash(agent.node());
-        agent.node().disk.restore(agent.node());
-        start(agent, false);
-    }
-
-    /** Makes a node stop answering, or resume. Its agent cannot see why the node does not answer. */
-    public void hang(FakeAgent agent, boolean hung) {
-        if (hung) {
-            agent.node().hung = true;
-            agent.node().stopped = false;
-        } else {
-            redis.resume(agent.node());
-        }
-        bus.report(agent);
-    }
-
-    /** Suspends a node, like SIGSTOP. Its agent can see that the process is stopped. */
-    public void stopProcess(FakeAgent agent) {
-        agent.node().hung = true;
-        agent.node().stopped = true;
-        bus.report(agent);
-    }
-
     /** Writes keys to the shard's primary in the slot map, and returns whether the write was acknowledged. */
     public boolean write(String shard, long keys) {
         return redis.write(primaryOf(shard).node(), keys);
@@ -440,10 +382,5 @@ public class FakeCluster {
         long id = nextRequest++;
         leader().step(new ControlEvent.Requested(id, request));
         return id;
-    }
-
-    /** Delays the next command of this type. */
-    public void delayNext(CommandType type, long millis) {
-        bus.delayNext(type, millis);
     }
 }

@@ -2,7 +2,6 @@ package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.simulation.machine.FakeProcess;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,17 +22,14 @@ final class RaftMember {
     private final FakeRaft raft;
     private final FakeCoordinator coordinator;
     private final FakeProcess process;
+    private final RaftStorage storage = new RaftStorage();
 
-    private Disk disk;
-    private Disk memory;
     private Role role = Role.FOLLOWER;
     private int commitLength;
     private int appliedLength;
     private boolean ready;
     private long dueNanos;
     private long lastLeaderContactNanos = Long.MIN_VALUE / 2;
-    private int diskLength;
-    private long diskFreeNanos;
     private final Set<RaftMember> votes = new HashSet<>();
     private final Map<RaftMember, Integer> matched = new HashMap<>();
     private final Map<RaftMember, Integer> next = new HashMap<>();
@@ -48,25 +44,6 @@ final class RaftMember {
     /** A log entry. The first entry of a leader's term has no record. */
     record Entry(long term, Optional<SlotMapRecord> record) {}
 
-    /** The persistent state, which survives a crash once it is written. */
-    private record Disk(long term, RaftMember vote, List<Entry> log) {
-        Disk with(long newTerm, RaftMember newVote) {
-            return new Disk(newTerm, newVote, log);
-        }
-
-        Disk with(List<Entry> newLog) {
-            return new Disk(term, vote, newLog);
-        }
-
-        long lastTerm() {
-            return log.isEmpty() ? 0 : log.get(log.size() - 1).term();
-        }
-
-        boolean isNotNewerThan(long otherTerm, int otherLength) {
-            return lastTerm() == otherTerm ? log.size() <= otherLength : lastTerm() < otherTerm;
-        }
-    }
-
     private record Append(long term, int length, long lengthTerm, List<Entry> entries, int commitLength) {}
 
     RaftMember(FakeRaft raft, FakeCoordinator coordinator) {
@@ -80,7 +57,7 @@ final class RaftMember {
     }
 
     long term() {
-        return memory.term;
+        return storage.term();
     }
 
     boolean isLeader() {
@@ -89,9 +66,7 @@ final class RaftMember {
 
     /** Starts with these entries, which all members have and which are committed. */
     void begin(List<Entry> committed) {
-        disk = new Disk(1, null, List.copyOf(committed));
-        memory = disk;
-        diskLength = committed.size();
+        storage.begin(committed);
         commitLength = committed.size();
         appliedLength = committed.size();
         resetElectionTimer();
@@ -105,9 +80,10 @@ final class RaftMember {
 
     /** Starts a new process from the state on disk. */
     void restart(boolean loseDisk) {
-        disk = loseDisk ? disk.with(0, null).with(raft.firstEntries()) : disk;
-        memory = disk;
-        diskLength = memory.log.size();
+        if (loseDisk) {
+            storage.loseDisk(raft.firstEntries());
+        }
+        storage.reload();
         commitLength = 0;
         appliedLength = 0;
         resetElectionTimer();
@@ -142,7 +118,7 @@ final class RaftMember {
         long reachable =
                 1 + lastReplyNanos.values().stream().filter(at -> at >= oldest).count();
         if (reachable <= raft.members().size() / 2) {
-            becomeFollower(memory.term);
+            becomeFollower(storage.term());
         }
     }
 
@@ -156,7 +132,7 @@ final class RaftMember {
     }
 
     private void startElection(boolean preVote) {
-        long term = memory.term + 1;
+        long term = storage.term() + 1;
         votes.clear();
         if (preVote) {
             // A late vote from the previous election must not count in this one.
@@ -165,17 +141,17 @@ final class RaftMember {
             return;
         }
         role = Role.CANDIDATE;
-        memory = memory.with(term, this);
+        storage.setTerm(term, this);
         persist(() -> {
-            if (role == Role.CANDIDATE && memory.term == term) {
+            if (role == Role.CANDIDATE && storage.term() == term) {
                 requestVotes(term, false);
             }
         });
     }
 
     private void requestVotes(long term, boolean preVote) {
-        long lastTerm = memory.lastTerm();
-        int length = memory.log.size();
+        long lastTerm = storage.lastTerm();
+        int length = storage.log().size();
         onVote(this, term, preVote);
         others().forEach(m -> send(m, () -> m.onVoteRequest(this, term, lastTerm, length, preVote)));
     }
@@ -184,33 +160,33 @@ final class RaftMember {
         if (preVote) {
             boolean hasLeader =
                     role == Role.LEADER || raft.time().nanos() - lastLeaderContactNanos < MIN_TIMEOUT_MICROS * 1000;
-            if (!hasLeader && term > memory.term && memory.isNotNewerThan(lastTerm, length)) {
+            if (!hasLeader && term > storage.term() && storage.isNotNewerThan(lastTerm, length)) {
                 send(candidate, () -> candidate.onVote(this, term, true));
             }
             return;
         }
-        if (term > memory.term) {
+        if (term > storage.term()) {
             becomeFollower(term);
         }
-        boolean free = memory.vote == null || memory.vote == candidate;
-        if (term == memory.term && free && role == Role.FOLLOWER && memory.isNotNewerThan(lastTerm, length)) {
-            memory = memory.with(term, candidate);
+        boolean free = storage.vote() == null || storage.vote() == candidate;
+        if (term == storage.term() && free && role == Role.FOLLOWER && storage.isNotNewerThan(lastTerm, length)) {
+            storage.setTerm(term, candidate);
             resetElectionTimer();
             persist(() -> send(candidate, () -> candidate.onVote(this, term, false)));
-        } else if (term < memory.term) {
-            long known = memory.term;
+        } else if (term < storage.term()) {
+            long known = storage.term();
             send(candidate, () -> candidate.onTermSeen(known));
         }
     }
 
     private void onTermSeen(long term) {
-        if (term > memory.term) {
+        if (term > storage.term()) {
             becomeFollower(term);
         }
     }
 
     private void onVote(RaftMember voter, long term, boolean preVote) {
-        boolean awaited = preVote ? role != Role.LEADER && term == memory.term + 1 : isCandidateOf(term);
+        boolean awaited = preVote ? role != Role.LEADER && term == storage.term() + 1 : isCandidateOf(term);
         if (!awaited) {
             return;
         }
@@ -225,7 +201,7 @@ final class RaftMember {
     }
 
     private boolean isCandidateOf(long term) {
-        return role == Role.CANDIDATE && term == memory.term;
+        return role == Role.CANDIDATE && term == storage.term();
     }
 
     /**
@@ -239,95 +215,73 @@ final class RaftMember {
         next.clear();
         lastReplyNanos.clear();
         others().forEach(m -> {
-            next.put(m, memory.log.size());
+            next.put(m, storage.log().size());
             lastReplyNanos.put(m, raft.time().nanos());
         });
         raft.onElected(this);
         append(Optional.empty());
-        long term = memory.term;
+        long term = storage.term();
         sendHeartbeats(term);
     }
 
     private void sendHeartbeats(long term) {
-        if (role == Role.LEADER && memory.term == term) {
+        if (role == Role.LEADER && storage.term() == term) {
             others().forEach(this::replicateTo);
             process.after(HEARTBEAT_MICROS, () -> sendHeartbeats(term));
         }
     }
 
     void append(Optional<SlotMapRecord> record) {
-        List<Entry> log = new ArrayList<>(memory.log);
-        log.add(new Entry(memory.term, record));
-        memory = memory.with(log);
+        storage.append(record);
         persist(this::commit);
         others().forEach(this::replicateTo);
     }
 
     private void replicateTo(RaftMember follower) {
         int length = next.get(follower);
-        List<Entry> entries = memory.log.subList(length, memory.log.size());
+        List<Entry> entries = storage.log().subList(length, storage.log().size());
         Append append = new Append(
-                memory.term,
+                storage.term(),
                 length,
-                length == 0 ? 0 : memory.log.get(length - 1).term(),
+                length == 0 ? 0 : storage.log().get(length - 1).term(),
                 entries.isEmpty() ? List.of() : List.copyOf(entries),
                 commitLength);
         send(follower, () -> follower.onAppendRequest(this, append));
     }
 
     private void onAppendRequest(RaftMember leader, Append append) {
-        if (append.term < memory.term) {
-            long known = memory.term;
+        if (append.term < storage.term()) {
+            long known = storage.term();
             send(leader, () -> leader.onTermSeen(known));
             return;
         }
-        if (append.term > memory.term || role != Role.FOLLOWER) {
+        if (append.term > storage.term() || role != Role.FOLLOWER) {
             becomeFollower(append.term);
         }
         lastLeaderContactNanos = raft.time().nanos();
         resetElectionTimer();
-        boolean fits = append.length <= memory.log.size()
-                && (append.length == 0 || memory.log.get(append.length - 1).term() == append.lengthTerm);
+        boolean fits = append.length <= storage.log().size()
+                && (append.length == 0 || storage.log().get(append.length - 1).term() == append.lengthTerm);
         if (!fits) {
-            int shorter = Math.min(memory.log.size(), append.length - 1);
+            int shorter = Math.min(storage.log().size(), append.length - 1);
             send(leader, () -> leader.onAppendReply(this, append.term, -shorter - 1));
             return;
         }
         int end = append.length + append.entries.size();
-        boolean changes = appendEntries(append);
+        boolean changes = storage.appendEntries(append.length, append.entries);
         Runnable answer = () -> {
             send(leader, () -> leader.onAppendReply(this, append.term, end));
             advanceCommit(Math.min(append.commitLength, end));
         };
-        if (changes || end > diskLength) {
+        if (changes || end > storage.diskLength()) {
             persist(answer);
         } else {
             answer.run();
         }
     }
 
-    /**
-     * Appends the entries and returns whether the log changed. An old message never truncates entries that a newer
-     * message has added.
-     */
-    private boolean appendEntries(Append append) {
-        for (int i = 0; i < append.entries.size(); i++) {
-            int at = append.length + i;
-            boolean same = at < memory.log.size()
-                    && memory.log.get(at).term() == append.entries.get(i).term();
-            if (!same) {
-                List<Entry> log = new ArrayList<>(memory.log.subList(0, at));
-                log.addAll(append.entries.subList(i, append.entries.size()));
-                memory = memory.with(log);
-                diskLength = Math.min(diskLength, at);
-                return true;
-            }
-        }
-        return false;
-    }
-
     private void onAppendReply(RaftMember follower, long term, int length) {
-        if (role != Role.LEADER || term != memory.term) {
+        if (role != Role.LEADER || term != storage.term()) {
             return;
         }
         lastReplyNanos.put(follower, raft.time().nanos());
@@ -346,10 +300,11 @@ final class RaftMember {
             return;
         }
         int half = raft.members().size() / 2;
-        for (int length = memory.log.size(); length > commitLength; length--) {
+        for (int length = storage.log().size(); length > commitLength; length--) {
             int at = length;
-            long holders = matched.values().stream().filter(m -> m >= at).count() + (diskLength >= at ? 1 : 0);
-            if (memory.log.get(length - 1).term() == memory.term && holders > half) {
+            long holders =
+                    matched.values().stream().filter(m -> m >= at).count() + (storage.diskLength() >= at ? 1 : 0);
+            if (storage.log().get(length - 1).term() == storage.term() && holders > half) {
                 advanceCommit(length);
                 return;
             }
@@ -358,8 +313,8 @@ final class RaftMember {
 
     /** Advances the commit index and applies the newly committed entries. */
     private void advanceCommit(int length) {
-        commitLength = Math.max(commitLength, Math.min(length, memory.log.size()));
-        raft.committed(this, memory.log, commitLength);
+        commitLength = Math.max(commitLength, Math.min(length, storage.log().size()));
+        raft.committed(this, storage.log(), commitLength);
         if (appliedLength == 0 && commitLength > 0 && role != Role.LEADER) {
             appliedLength = commitLength;
             raft.replaceState(this, appliedLength);
@@ -368,7 +323,7 @@ final class RaftMember {
             int at = appliedLength++;
             raft.apply(this, at);
         }
-        if (role == Role.LEADER && !ready && memory.log.get(commitLength - 1).term() == memory.term) {
+        if (role == Role.LEADER && !ready && storage.log().get(commitLength - 1).term() == storage.term()) {
             ready = true;
             raft.onLeaderReady(this, commitLength);
         }
@@ -377,8 +332,8 @@ final class RaftMember {
     private void becomeFollower(long term) {
         boolean wasLeader = role == Role.LEADER;
         role = Role.FOLLOWER;
-        if (term > memory.term) {
-            memory = memory.with(term, null);
+        if (term > storage.term()) {
+            storage.setTerm(term, null);
             persist(() -> {});
         }
         if (wasLeader) {
@@ -389,23 +344,7 @@ final class RaftMember {
     }
 
     private void persist(Runnable callback) {
-        Disk written = memory;
-        // Writes complete in order, even if the disk has become faster in between.
-        diskFreeNanos = Math.max(diskFreeNanos, raft.time().nanos() + raft.diskMicros(this) * 1000);
-        process.at(diskFreeNanos, () -> {
-            disk = written;
-            diskLength = commonLength(written.log);
-            callback.run();
-        });
-    }
-
-    /** Returns the length of the prefix of the in-memory log that is on disk. */
-    private int commonLength(List<Entry> written) {
-        int length = Math.min(written.size(), memory.log.size());
-        while (length > 0 && !written.get(length - 1).equals(memory.log.get(length - 1))) {
-            length--;
-        }
-        return length;
+        storage.persist(process, raft.time().nanos() + raft.diskMicros(this) * 1000, callback);
     }
 
     private List<RaftMember> others() {

@@ -4,15 +4,10 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -24,17 +19,10 @@ import java.util.TreeMap;
  * The state of a simulated Redis server, as far as the control plane can observe it. {@link FakeRedisCluster}
  * implements the behaviour.
  */
-public final class FakeNode {
-    private static final long REFUSAL_NANOS = 5_000_000_000L;
+public final class FakeNode extends FakeClusterMember {
 
     public final NodeId id;
     public final int port;
-    public final Set<NodeId> known = new HashSet<>();
-    /** The nodes that this node knows only at an outdated address. */
-    public final Set<NodeId> lost = new HashSet<>();
-
-    /** The nodes that this process has forgotten, and until when gossip cannot add them again. */
-    final Map<NodeId, Long> bannedUntilNanos = new HashMap<>();
 
     public boolean up = true;
     /** Whether an unrelated server has taken this node's address. Other nodes then have no address for this node. */
@@ -48,50 +36,10 @@ public final class FakeNode {
 
     public long startedNanos = Long.MIN_VALUE / 2;
     int starts = 1;
-    public NodeRole role = NodeRole.PRIMARY;
-    public Optional<NodeId> primary = Optional.empty();
-    public SlotSet slots = SlotSet.empty();
-    private SlotSet selfClaimed = SlotSet.empty();
-    private long slotsVersion;
-    /** On a replica: the slots that it believes its primary owns; null until it has learned them. */
-    public SlotSet primarySlots;
-
-    /** On a replica: the node that its primary replicated, according to the primary's last gossip. */
-    Optional<NodeId> primaryOfPrimary = Optional.empty();
-
-    /**
-     * On a replica: whether it lists itself as a primary without slots, although it keeps replicating. See
-     * {@link FakeNodeTables}.
-     */
-    boolean listedAsPrimary;
-
-    /**
-     * On a replica: whether it learns of a demotion from the demoted primary before it receives gossip from the
-     * successor.
-     */
-    public boolean receivesPrimaryFirst;
 
     /** A change of slot ownership that this node has missed, on Redis 6.2. */
     public Optional<FormerOwner> formerOwner = Optional.empty();
 
-    public List<OpenSlotGroup> openSlots = List.of();
-    /** The number of keys in slots that are in IMPORTING state. */
-    public long strandedKeys;
-
-    /** The slots for which this node refuses a server-side migration, and since when. */
-    private SlotSet refused = SlotSet.empty();
-
-    private long refusedNanos;
-
-    public long configEpoch;
-    /** The config epoch that each other node last announced. */
-    final Map<NodeId, Long> seenEpochs = new HashMap<>();
-    /** The nodes that this node lists as primaries. */
-    final Set<NodeId> seenPrimaries = new HashSet<>();
-    /** The slots that this node believes each other node owns. */
-    final Map<NodeId, SlotSet> seenSlots = new HashMap<>();
-    /** The highest config epoch that this node has seen. */
-    public long currentEpoch;
     /** The epochs that other nodes still see, while this node has newer ones that it has not announced. */
     Optional<Unannounced> unannounced = Optional.empty();
 
@@ -187,19 +135,6 @@ public final class FakeNode {
         return new NodeId(String.format(Locale.ROOT, "%040x", number));
     }
 
-    void refuse(SlotSet settled, long nanos) {
-        refused = settled;
-        refusedNanos = nanos;
-    }
-
-    /**
-     * Returns whether the node refuses a server-side migration of these slots. It does so for as long as a command can
-     * be delayed; the leader starts no other such migration during that time.
-     */
-    boolean refuses(SlotSet offered, long nanos) {
-        return refused.intersects(offered) && nanos - refusedNanos < REFUSAL_NANOS;
-    }
-
     /** Runs {@code CLUSTER RESET SOFT}. */
     void resetSoft() {
         role = NodeRole.PRIMARY;
@@ -213,10 +148,6 @@ public final class FakeNode {
         lost.clear();
         known.retainAll(Set.of(id));
         seenSlots.clear();
-    }
-
-    long seenEpoch(NodeId other) {
-        return seenEpochs.getOrDefault(other, 0L);
     }
 
     /** Denies the process any CPU time from {@code nanos} until {@code untilNanos}. */
@@ -234,34 +165,8 @@ public final class FakeNode {
         return id;
     }
 
-    public SlotSet slots() {
-        return slots;
-    }
-
-    public NodeRole role() {
-        return role;
-    }
-
-    /** Returns the role that {@code CLUSTER NODES} and gossip show. */
-    public NodeRole listedRole() {
-        return listedAsPrimary ? NodeRole.PRIMARY : role;
-    }
-
-    /** Returns the primary that {@code CLUSTER NODES} and gossip show. */
-    public Optional<NodeId> listedPrimary() {
-        return listedAsPrimary ? Optional.empty() : primary;
-    }
-
-    public boolean isPrimary() {
-        return role == NodeRole.PRIMARY;
-    }
-
     public boolean isUp() {
         return up;
-    }
-
-    public List<OpenSlotGroup> openSlots() {
-        return openSlots;
     }
 
     public boolean isFenced() {
@@ -313,46 +218,12 @@ public final class FakeNode {
         return hung;
     }
 
-    /** Returns the nodes that this node knows, itself included. */
-    public Set<NodeId> known() {
-        return Collections.unmodifiableSet(known);
-    }
-
     public long keys() {
         return keys;
     }
 
     public long offset() {
         return offset;
-    }
-
-    public Optional<NodeId> primary() {
-        return primary;
-    }
-
-    /** Sets the slots that this node believes it owns. */
-    public void own(SlotSet owned) {
-        slots = owned;
-        selfClaimed = selfClaimed.isEmpty() ? selfClaimed : selfClaimed.intersect(owned);
-        slotsVersion++;
-    }
-
-    /** Claims slots on the node's own initiative, because it knows no other owner. */
-    void selfClaim(SlotSet unowned) {
-        if (role == NodeRole.PRIMARY && !slots.containsAll(unowned)) {
-            selfClaimed = selfClaimed.union(unowned.minus(slots));
-            own(slots.union(unowned));
-        }
-    }
-
-    /** Returns the node's slots, except those that it claimed on its own initiative. */
-    public SlotSet assignedSlots() {
-        return selfClaimed.isEmpty() ? slots : slots.minus(selfClaimed);
-    }
-
-    /** Returns a number that changes whenever {@link #slots} changes. */
-    long slotsVersion() {
-        return slotsVersion;
     }
 
     /** Deletes all data and starts a new replication history, so that no partial resync is possible. */

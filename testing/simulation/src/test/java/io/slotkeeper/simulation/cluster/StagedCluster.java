@@ -9,9 +9,6 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.SlotSplit;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.OpenSlotGroup;
-import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.MaintenanceResult;
@@ -21,7 +18,6 @@ import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.OperationResult;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.Result;
-import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
@@ -40,9 +36,8 @@ import java.util.stream.Stream;
  * cluster.runUntil(cluster::allActive, 1000);                         // virtual milliseconds
  * }</pre>
  */
-public final class StagedCluster extends FakeCluster {
+public final class StagedCluster extends FakeCluster implements ExternalChanges {
     private static final long FORMATION_MILLIS = 20_000;
-    private static final int FIRST_PORT = 7000;
 
     private StagedCluster(ControlOptions options) {
         this(options, options);
@@ -202,141 +197,6 @@ public final class StagedCluster extends FakeCluster {
         agents.forEach(bus()::report);
     }
 
-    /**
-     * Restarts a node without its {@code nodes.conf}, so that it is empty and has a new node ID. Its agent never sees
-     * the process down.
-     */
-    public void restartWithNewNodeId(FakeAgent agent) {
-        redis().crash(agent.node());
-        FakeNode other = new FakeNode(FakeNode.id(redis().nodes().size() + 1), agent.node().port);
-        redis().add(other);
-        agent.replaceNode(other);
-        start(agent, true);
-    }
-
-    /** Simulates {@code CLUSTER RESET} on a replica, which turns it into an empty primary. */
-    public void resetReplica(FakeAgent agent) {
-        agent.node().role = NodeRole.PRIMARY;
-        agent.node().primary = Optional.empty();
-        agent.node().empty();
-    }
-
-    /**
-     * Restarts a replica as a fenced primary that claims the slots of its shard, like a former primary after a
-     * failover. No gossip reaches it.
-     */
-    public void makeStalePrimary(FakeAgent agent, long keys, long configEpochAbovePrimary) {
-        FakeNode primary = redis().nodes().stream()
-                .filter(n -> n.id.equals(agent.node().primary.orElseThrow()))
-                .findFirst()
-                .orElseThrow();
-        resetReplica(agent);
-        agent.node().runId += "-claims";
-        agent.node().own(primary.slots);
-        agent.node().configEpoch = primary.configEpoch + configEpochAbovePrimary;
-        agent.node().currentEpoch = Math.max(agent.node().currentEpoch, agent.node().configEpoch);
-        agent.node().keys = keys;
-        agent.node().fenced = true;
-    }
-
-    /**
-     * Makes a node keep listing the former owner of migrated slots. That happens if the node was down during the
-     * migration and the former owner has taken a higher config epoch since.
-     */
-    public void keepFormerSlotOwner(FakeAgent viewer, SlotSet slots, String former, String current) {
-        FakeNode owner = primaryOf(former).node();
-        redis().commands().bumpEpoch(owner);
-        viewer.node().formerOwner = Optional.of(
-                new FakeNode.FormerOwner(slots, owner, primaryOf(current).node()));
-    }
-
-    /** Returns whether the node still lists a former owner of some slots. */
-    public boolean listsFormerSlotOwner(FakeAgent viewer) {
-        return viewer.node().believedOwner().isPresent();
-    }
-
-    /** Turns a replica into a primary that has keys but no slots. */
-    public void makePrimaryWithoutSlots(FakeAgent agent, long keys) {
-        resetReplica(agent);
-        agent.node().keys = keys;
-    }
-
-    /**
-     * Simulates an unfinished manual migration: {@code CLUSTER SETSLOT} has run on both nodes, and some keys have been
-     * moved.
-     */
-    public void openSlot(int slot, FakeAgent from, FakeAgent to, long movedKeys) {
-        SlotSet one = SlotSet.of(SlotRange.of(slot));
-        from.node().openSlots = List.of(new OpenSlotGroup(Direction.MIGRATING, to.node().id, one));
-        to.node().openSlots = List.of(new OpenSlotGroup(Direction.IMPORTING, from.node().id, one));
-        to.node().strandedKeys = movedKeys;
-    }
-
-    /**
-     * Adds a node that has no agent and is known to all other nodes, as after a manual {@code CLUSTER MEET} or the
-     * return of a forgotten node.
-     */
-    public FakeNode addNodeWithoutAgent() {
-        FakeNode unmanagedNode = new FakeNode(FakeNode.id(0xabcdef), FIRST_PORT - 1);
-        redis().nodes().forEach(node -> {
-            node.known.add(unmanagedNode.id);
-            unmanagedNode.known.add(node.id);
-        });
-        redis().add(unmanagedNode);
-        return unmanagedNode;
-    }
-
-    /**
-     * Simulates a replica that the operator has added with {@code CLUSTER MEET} and {@code CLUSTER REPLICATE}. Its
-     * agent has not sent a heartbeat yet.
-     */
-    public FakeAgent addReplicaManually(FakeAgent primary) {
-        FakeAgent agent = addAgent();
-        redis().nodes().forEach(node -> {
-            node.known.add(agent.node().id);
-            agent.node().known.add(node.id);
-        });
-        agent.node().syncHeld = false;
-        agent.node().follow(primary.node().id);
-        redis().gossipSoon();
-        return agent;
-    }
-
-    /** Moves a node to a new address that no other node knows. */
-    public void changeAddress(FakeAgent agent, String host) {
-        agent.moveTo(host);
-        redis().nodes().stream().filter(node -> !node.equals(agent.node())).forEach(node -> {
-            node.lost.add(agent.node().id);
-            agent.node().lost.add(node.id);
-        });
-        bus().report(agent);
-    }
-
-    /** Moves all nodes to new addresses. The old addresses drop packets. */
-    public void changeAllAddressesAndDropPackets() {
-        List<FakeAgent> all = List.copyOf(agents());
-        for (int i = 0; i < all.size(); i++) {
-            FakeAgent agent = all.get(i);
-            agent.moveTo("10.9.9." + (i + 1));
-            all.subList(0, i).forEach(other -> redis().commands().blackHole(agent.node(), other.node()));
-        }
-        all.forEach(bus()::report);
-    }
-
-    /** Returns whether the node and all other nodes are connected to each other. */
-    public boolean isFullyConnected(FakeAgent agent) {
-        return agent.node().lost.isEmpty()
-                && redis().nodes().stream()
-                        .noneMatch(node -> node.lost.contains(agent.node().id)
-                                || redis().commands().isBlackHoled(node, agent.node()));
-    }
-
-    /** Turns the node into a replica that has not completed its first sync, because its primary blocks full syncs. */
-    public void blockFirstSync(FakeAgent replica) {
-        redis().holdSync(replica.node());
-        bus().report(replica);
-    }
-
     /** Stops an agent, and notifies all coordinators that it has left, as Hazelcast does. */
     public void stopAndLeave(FakeAgent agent) {
         agent.stop();
@@ -350,11 +210,6 @@ public final class StagedCluster extends FakeCluster {
     /** Returns the result of a management request, or empty if there is no answer yet. */
     public Optional<ManagementResult> managementAnswer(long requestId) {
         return answer(requestId, ManagementResult.class);
-    }
-
-    /** Promotes a replica through Redis Cluster's own failover. */
-    public void failOverNatively(FakeAgent replica) {
-        redis().commands().takeOver(replica.node());
     }
 
     public Optional<MaintenanceResult> maintenanceAnswer(long requestId) {

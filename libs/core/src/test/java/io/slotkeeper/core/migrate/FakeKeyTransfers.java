@@ -1,0 +1,93 @@
+package io.slotkeeper.core.migrate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.migrate.MigrationPort.Result;
+import io.slotkeeper.core.protocol.CopyStep;
+import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.SlotCommand;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Executes the commands that transfer keys between {@link FakeSlotNodes}: atomically, in bulk, or key by key. */
+final class FakeKeyTransfers {
+    private final FakeSlotNodes cluster;
+
+    FakeKeyTransfers(FakeSlotNodes cluster) {
+        this.cluster = cluster;
+    }
+
+    Result migrateSlots(NodeId id, SlotCommand.MigrateSlots command) {
+        if (cluster.refusal.isPresent()) {
+            return new Result(false, cluster.refusal.get(), Map.of());
+        }
+        boolean taken =
+                cluster.node(id).ownsAll(command.slots(), command.target().id());
+        boolean toTarget = id.equals(command.target().id());
+        if (!taken && cluster.byTarget && !toTarget) {
+            return new Result(true, "", Map.of(SlotCommand.MigrateSlots.BY_TARGET, 1L));
+        }
+        if (!taken && !cluster.byTarget && !cluster.node(id).ownsAll(command.slots(), id)) {
+            return new Result(false, "Slots are not served by this node.", Map.of());
+        }
+        if (!taken && !cluster.node(command.target().id()).importing.isEmpty()) {
+            return new Result(false, "Slots are being manually imported", Map.of());
+        }
+        if (!taken) {
+            cluster.atomicMigrations.put(command.slots(), command);
+        }
+        return new Result(
+                true,
+                "",
+                new MoveStats(FakeSlotNodes.KEYS_PER_SLOT * command.slots().size(), 0, taken ? 0 : 1, 0).toMap());
+    }
+
+    Result copySlots(FakeSlots from, SlotCommand.CopySlots command) {
+        FakeSlots to = cluster.node(command.target().id());
+        from.finished = from.finished.minus(command.slots());
+        boolean importing = command.slots().stream().allMatch(to.importing::containsKey);
+        if (command.step() == CopyStep.STOP) {
+            return new Result(true, "", new MoveStats(0, 0, 0, 0).toMap());
+        }
+        if (cluster.refusal.isPresent() || !importing) {
+            return new Result(false, cluster.refusal.orElse("MOVED"), Map.of());
+        }
+        long moved = 0;
+        for (int slot : command.slots().stream().toArray()) {
+            assertThat(command.step() != CopyStep.BEGIN || !to.copies.containsKey(slot))
+                    .as("the target has no keys when a copy begins")
+                    .isTrue();
+            moved += from.keys.getOrDefault(slot, 0L);
+            to.copies.put(slot, from.keys.getOrDefault(slot, 0L));
+            to.writes.put(slot, from.writes.getOrDefault(slot, 0L));
+        }
+        Map<String, Long> stats = new TreeMap<>(new MoveStats(moved, moved * 100, 0, 0).toMap());
+        if (command.step() == CopyStep.FINISH) {
+            from.finished = from.finished.union(command.slots());
+            stats.putAll(FakeSlotNodes.COPIED.toMap());
+        }
+        return new Result(true, "", stats);
+    }
+
+    Result moveKeys(NodeId id, SlotCommand.MoveKeys command) {
+        if (cluster.refusal.isPresent()) {
+            return new Result(false, cluster.refusal.get(), new MoveStats(0, 0, 1, 0).toMap());
+        }
+        FakeSlots from = cluster.node(id);
+        FakeSlots to = cluster.node(command.target().id());
+        long moved = 0;
+        for (int slot : command.slots().stream().toArray()) {
+            boolean open = from.migrating.containsKey(slot) && to.importing.containsKey(slot);
+            boolean owned = command.target().id().equals(to.owners.get(slot));
+            long keys = from.keys.getOrDefault(slot, 0L);
+            if (keys > 0 && !open && !owned) {
+                return new Result(false, "MOVED", new MoveStats(moved, 0, 1, 0).toMap());
+            }
+            moved += keys;
+            to.keys.merge(slot, keys, Long::sum);
+            from.keys.remove(slot);
+        }
+        return new Result(true, "", new MoveStats(moved, moved * 100, 0, 500).toMap());
+    }
+}
