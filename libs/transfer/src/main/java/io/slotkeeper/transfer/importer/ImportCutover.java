@@ -63,9 +63,9 @@ final class ImportCutover {
         followers.persistentKeys();
         KeyCounts.inCluster(context.target());
         try (SourceFence fence = options.managed().writersStopped()
-                ? SourceFence.of(Map.of(), options.access())
+                ? SourceFence.of(Map.of(), List.of(), options.access())
                 : SourceFence.prepare(followers.nodes(), options.access(), context::report)) {
-            marker.recordFence(fence.previousSettings());
+            marker.recordFence(fence.previousSettings(), fence.zeroMaxLagServers());
             OptionalLong pauseNanos = runFenced(fence, followers, stability, verification);
             if (pauseNanos.isPresent()) {
                 return Optional.of(new Import.Result(

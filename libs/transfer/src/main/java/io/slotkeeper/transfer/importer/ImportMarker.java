@@ -40,6 +40,7 @@ public final class ImportMarker {
     private final String source;
     private final Optional<String> match;
     private Map<String, String> fence = Map.of();
+    private List<String> zeroMaxLag = List.of();
     private Supplier<List<SourcePosition>> positions = List::of;
     private List<SourcePosition> stored = List.of();
     private long storedNanos;
@@ -56,12 +57,14 @@ public final class ImportMarker {
      *
      * @param source the address of its source
      * @param fence the source servers that it has fenced, with their previous {@code min-replicas-to-write}
+     * @param zeroMaxLag those of the fenced servers whose previous {@code min-replicas-max-lag} is 0
      * @param match its key pattern
      * @param positions the imported positions; release 0.2 did not store them
      */
     record EarlierImport(
             String source,
             Map<String, String> fence,
+            List<String> zeroMaxLag,
             Optional<String> match,
             Optional<List<SourcePosition>> positions) {}
 
@@ -98,6 +101,7 @@ public final class ImportMarker {
         return Optional.of(new EarlierImport(
                 Json.text(marker.path("source")),
                 fenced,
+                Json.elements(marker.path("zeroMaxLag")).map(JsonNode::asText).toList(),
                 Optional.ofNullable(marker.path("match").textValue()),
                 marker.has("positions") ? Optional.of(reached) : Optional.empty()));
     }
@@ -116,14 +120,16 @@ public final class ImportMarker {
     }
 
     /** Stores the servers that are about to be fenced, with their previous settings. */
-    void recordFence(Map<String, String> previousSettings) throws IOException {
+    void recordFence(Map<String, String> previousSettings, List<String> zeroMaxLagServers) throws IOException {
         fence = previousSettings;
+        zeroMaxLag = zeroMaxLagServers;
         write();
     }
 
     /** Records that the fence has been lifted. The next write stores the change. */
     void forgetFence() {
         fence = Map.of();
+        zeroMaxLag = List.of();
     }
 
     /** Writes the marker. It is called about once a second, which shows that the import is alive. */
@@ -160,6 +166,9 @@ public final class ImportMarker {
         marker.put("process", ProcessHandle.current().pid());
         marker.put("beat", writeCount);
         marker.put("fence", fence);
+        if (!zeroMaxLag.isEmpty()) {
+            marker.put("zeroMaxLag", zeroMaxLag);
+        }
         match.ifPresent(pattern -> marker.put("match", pattern));
         marker.put("positions", stored.stream().map(ImportMarker::fields).toList());
         return Json.write(marker);

@@ -88,7 +88,7 @@ final class Preflight {
      * server that is permanently down must not block the import.
      */
     private String lift(ImportMarker.EarlierImport unfinished) {
-        try (SourceFence fence = SourceFence.of(unfinished.fence(), options.access())) {
+        try (SourceFence fence = SourceFence.of(unfinished.fence(), unfinished.zeroMaxLag(), options.access())) {
             fence.lift();
             return unfinished.source() + " accepts writes again";
         } catch (IOException e) {

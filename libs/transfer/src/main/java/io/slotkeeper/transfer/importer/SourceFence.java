@@ -35,6 +35,7 @@ final class SourceFence implements Closeable {
     private static final String MIN_REPLICAS_SETTING = "min-replicas-to-write";
     private static final String MAX_LAG_SETTING = "min-replicas-max-lag";
     private static final String FENCE_REPLICA_COUNT = "255";
+    private static final String FENCE_MAX_LAG_SECONDS = "10";
     private static final Pattern REPLICA = Pattern.compile("(?m)^slave[0-9]+:ip=([^,]+),port=([1-9][0-9]{0,4}),");
     /**
      * How long a managed source is watched. An agent reads the settings about once a second, so the agent or its leader
@@ -46,6 +47,9 @@ final class SourceFence implements Closeable {
 
     private final NodeAccess access;
     private final Map<ShardNode, String> previousValues = new LinkedHashMap<>();
+    /** The servers whose {@code min-replicas-max-lag} is 0. That disables the fence, so it is raised meanwhile. */
+    private final Set<ShardNode> zeroMaxLag = new HashSet<>();
+
     private final Map<ShardNode, NodeLink> links = new HashMap<>();
     private final Set<ShardNode> managed = new HashSet<>();
     private final List<ShardNode> primaries = new ArrayList<>();
@@ -143,20 +147,22 @@ final class SourceFence implements Closeable {
             throw configRefused(node);
         }
         if (link.ask("CONFIG", "GET", MAX_LAG_SETTING).configValue().equals("0")) {
-            // A lag of 0 disables min-replicas-to-write.
-            link.require("CONFIG", "SET", MAX_LAG_SETTING, "10");
+            zeroMaxLag.add(node);
         }
         previousValues.put(node, current);
     }
 
-    /** Recreates a fence from the result of {@link #previousSettings}. */
-    static SourceFence of(Map<String, String> previousSettings, NodeAccess access) {
+    /** Recreates a fence from the results of {@link #previousSettings} and {@link #zeroMaxLagServers}. */
+    static SourceFence of(Map<String, String> previousSettings, List<String> zeroMaxLagServers, NodeAccess access) {
         SourceFence fence = new SourceFence(access);
         previousSettings.forEach((address, value) -> {
             int colon = address.lastIndexOf(':');
-            fence.previousValues.put(
-                    new ShardNode("", address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
-                    value);
+            ShardNode node =
+                    new ShardNode("", address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+            fence.previousValues.put(node, value);
+            if (zeroMaxLagServers.contains(address)) {
+                fence.zeroMaxLag.add(node);
+            }
         });
         return fence;
     }
@@ -168,6 +174,11 @@ final class SourceFence implements Closeable {
         return previousSettings;
     }
 
+    /** Returns the addresses of the servers whose previous {@code min-replicas-max-lag} is 0. */
+    List<String> zeroMaxLagServers() {
+        return zeroMaxLag.stream().map(ShardNode::toString).sorted().toList();
+    }
+
     /**
      * Fences all servers; they accept no write once this method returns. A timer lifts the fence after the given time,
      * even if the caller is blocked, unless {@link #makePermanent} is called first.
@@ -177,6 +188,7 @@ final class SourceFence implements Closeable {
         CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(this::expire);
         for (ShardNode node : previousValues.keySet()) {
             set(node, managed.contains(node) ? Integer.toString(FenceValue.CUT_OVER) : FENCE_REPLICA_COUNT);
+            setMaxLagIfZeroBefore(node, FENCE_MAX_LAG_SECONDS);
         }
     }
 
@@ -252,6 +264,7 @@ final class SourceFence implements Closeable {
         for (Map.Entry<ShardNode, String> node : previousValues.entrySet()) {
             try {
                 set(node.getKey(), node.getValue());
+                setMaxLagIfZeroBefore(node.getKey(), "0");
             } catch (IOException e) {
                 failures.add(e);
             }
@@ -263,6 +276,12 @@ final class SourceFence implements Closeable {
 
     private void set(ShardNode node, String replicas) throws IOException {
         link(node).require("CONFIG", "SET", MIN_REPLICAS_SETTING, replicas);
+    }
+
+    private void setMaxLagIfZeroBefore(ShardNode node, String seconds) throws IOException {
+        if (zeroMaxLag.contains(node)) {
+            link(node).require("CONFIG", "SET", MAX_LAG_SETTING, seconds);
+        }
     }
 
     private NodeLink link(ShardNode node) throws IOException {

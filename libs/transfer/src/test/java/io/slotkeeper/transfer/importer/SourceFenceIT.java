@@ -44,7 +44,7 @@ class SourceFenceIT {
                 RedisServerOptions.in(directory, FreePorts.reserve()).withLine("cluster-enabled no");
         server = new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SOON);
         source = new RedisProbe(server.address());
-        fence = SourceFence.of(Map.of(server.address().toString(), "0"), OPEN);
+        fence = SourceFence.of(Map.of(server.address().toString(), "0"), List.of(), OPEN);
     }
 
     @AfterEach
@@ -79,6 +79,29 @@ class SourceFenceIT {
 
             source.command("CONFIG", "SET", FenceValue.SETTING, "0");
             assertThatThrownBy(managed::requireWritesRefused).hasMessageContaining("accepts writes again");
+        }
+    }
+
+    @Test
+    void aMaxLagOfZeroIsRaisedOnlyWhileTheSourceIsFenced() throws IOException {
+        String maxLag = "min-replicas-max-lag";
+        source.command("CONFIG", "SET", maxLag, "0");
+        source.command("CONFIG", "SET", FenceValue.SETTING, "1");
+        SourceNode node = new SourceNode(new ShardNode("", "127.0.0.1", server.port()), SlotSet.all(), false);
+        try (SourceFence own = SourceFence.prepare(List.of(node), OPEN, warning -> {});
+                SourceFence ofLaterRun = SourceFence.of(own.previousSettings(), own.zeroMaxLagServers(), OPEN)) {
+            assertThat(source.config(maxLag)).isEqualTo("0");
+            for (SourceFence lifting : List.of(own, ofLaterRun)) {
+                own.fenceFor(SOON.toNanos());
+                own.makePermanent();
+                assertThatThrownBy(() -> source.command("SET", "key", "v")).hasMessageStartingWith("NOREPLICAS");
+
+                lifting.lift();
+
+                assertThat(source.config(maxLag)).isEqualTo("0");
+                assertThat(source.config(FenceValue.SETTING)).isEqualTo("1");
+                source.command("SET", "key", "v");
+            }
         }
     }
 
