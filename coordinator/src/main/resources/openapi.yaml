@@ -1525,7 +1525,7 @@ components:
         primary: {id: 07c37dfeb235213a872192d90877d0cd55635b91, host: 10.0.0.2, port: 6379, zone: b}
         tookMillis: 9.871
         blockedMillis: 6.02
-        loss: Nothing is lost.
+        loss: No acknowledged write is lost.
     PlannedPromotion:
       type: object
       required: [dryRun, version, primary, loss]
@@ -1585,7 +1585,7 @@ components:
       example:
         wish: adopt
         dryRun: true
-        text: 'Would do this: s1: slots 0-16383, primary 10.0.0.1:6379, replica 10.0.0.2:6379.'
+        text: 'Slotkeeper would adopt the following shards; s1: slots 0-16383, primary 10.0.0.1:6379, replica 10.0.0.2:6379.'
     Backup:
       type: object
       required: [cluster, version, backup]

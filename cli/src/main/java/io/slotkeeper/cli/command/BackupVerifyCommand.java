@@ -73,11 +73,14 @@ public final class BackupVerifyCommand implements Callable<Integer> {
             terminal.line(Json.write(json));
             return;
         }
-        terminal.line(source + " is intact: " + contents.keys() + " keys in "
-                + manifest.dumps().size() + " RDBs, " + Units.bytes(manifest.bytes())
+        terminal.line(source + " is intact: " + Units.count(contents.keys(), "key") + " in "
+                + Units.count(manifest.dumps().size(), "RDB") + ", " + Units.bytes(manifest.bytes())
                 + (Objects.toString(manifest.begun(), "").isEmpty() ? "." : ", taken at " + manifest.begun() + "."));
-        terminal.line("It also holds " + contents.expired() + " expired keys, " + contents.otherDatabases()
-                + " keys in databases other than 0, " + contents.libraryCount() + " function libraries, "
-                + declared.users().size() + " users and " + declared.settings().size() + " settings.");
+        terminal.line("It also holds " + Units.count(contents.expired(), "expired key") + ", "
+                + Units.count(contents.otherDatabases(), "key")
+                + " in databases other than 0, "
+                + Units.count(contents.libraryCount(), "function library", "function libraries") + ", "
+                + Units.count(declared.users().size(), "user") + " and "
+                + Units.count(declared.settings().size(), "setting") + ".");
     }
 }

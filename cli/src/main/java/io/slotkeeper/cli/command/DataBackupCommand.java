@@ -135,8 +135,9 @@ public final class DataBackupCommand extends ClientCommand {
             terminal.message("Warning: " + contents.otherDatabases()
                     + " keys are in databases other than 0. They are saved, but `restore` cannot restore them.");
         }
-        terminal.message("Saved " + manifest.dumps().size() + " shards with " + contents.keys() + " keys, "
-                + Units.bytes(manifest.bytes()) + ", to " + location + ".");
+        terminal.message("Saved " + Units.count(manifest.dumps().size(), "shard") + " with "
+                + Units.count(contents.keys(), "key") + ", " + Units.bytes(manifest.bytes()) + ", to " + location
+                + ".");
         return contents;
     }
 }

@@ -2,11 +2,21 @@ package io.slotkeeper.cli.command;
 
 import java.util.Locale;
 
-/** Formats sizes and durations with their units. */
+/** Formats counts, sizes and durations with their units. */
 final class Units {
     private static final long STEP = 1024;
 
     private Units() {}
+
+    /** Formats a count of a noun whose plural ends in s, as {@code 1 key} or {@code 2 keys}. */
+    static String count(long count, String noun) {
+        return count(count, noun, noun + "s");
+    }
+
+    /** Formats a count as {@code 1 library} or {@code 2 libraries}. */
+    static String count(long count, String singular, String plural) {
+        return count + " " + (count == 1 ? singular : plural);
+    }
 
     /** Formats a size as {@code 12 B} or {@code 3.4 MiB}. A negative value means unknown and becomes {@code -}. */
     static String bytes(long bytes) {

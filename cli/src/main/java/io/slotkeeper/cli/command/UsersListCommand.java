@@ -16,7 +16,7 @@ public final class UsersListCommand extends ClientCommand {
             }
             Json.elements(answer.path("users"))
                     .forEach(user -> screen.line(Json.text(user.path("name")) + "  " + Json.text(user.path("rules"))
-                            + "  (" + Json.text(user.path("passwords")) + " passwords)"));
+                            + "  (" + Units.count(user.path("passwords").asLong(), "password") + ")"));
         });
     }
 }

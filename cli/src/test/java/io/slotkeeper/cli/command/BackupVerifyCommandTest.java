@@ -88,7 +88,7 @@ class BackupVerifyCommandTest {
 
     @Test
     void refusesEveryFormOfAofByName() throws IOException {
-        assertThat(verify(file("dump.rdb", RDB)).out()).contains("is intact: 1 keys");
+        assertThat(verify(file("dump.rdb", RDB)).out()).contains("is intact: 1 key in 1 RDB,", "0 function libraries");
 
         assertRefused(verify(file("preamble.aof", RDB + COMMAND)), "does not replay AOFs");
         assertRefused(verify(file("plain.aof", COMMAND)), "does not replay AOFs");

@@ -315,7 +315,11 @@ public class FakeOperations implements CoordinatorOperations {
         apply(new PrimaryElected(election, shard.epoch(), "Asked for."));
         apply(new PrimaryActivated(shard.id(), epoch, Map.of("epoch", epoch, "totalMicros", 5123L), AT));
         return new PromotionResult.Promoted(
-                state.map().version(), to, 5123, kind == ElectionKind.SWITCHOVER ? 2001 : 0, "Nothing is lost.");
+                state.map().version(),
+                to,
+                5123,
+                kind == ElectionKind.SWITCHOVER ? 2001 : 0,
+                "No acknowledged write is lost.");
     }
 
     private static boolean hasName(Node node, String wanted) {

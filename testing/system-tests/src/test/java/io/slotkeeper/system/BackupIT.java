@@ -130,6 +130,7 @@ class BackupIT {
             probe.command("DEL", key);
         }
         CommandResult chosen = other.cli("restore", backup.toString(), "--match=*}big*", "-ojson");
+        assertThat(chosen.err()).doesNotContain(" shards.");
         JsonNode answer = Rest.parse(chosen.out());
         assertThat(answer.path("restored").asInt()).as(chosen.toString()).isEqualTo(1);
         assertThat(answer.path("present").asInt()).isEqualTo(BIG_KEYS - 1);

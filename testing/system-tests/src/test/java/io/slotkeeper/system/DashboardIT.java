@@ -136,7 +136,7 @@ class DashboardIT {
 
             soon().until(() -> browser.one(".live").getText().contains("throttled to 10"));
             browser.press(".live", "Pause");
-            soon().until(() -> browser.one(".live").getText().contains("Paused: requested by the operator."));
+            soon().until(() -> browser.one(".live").getText().contains("Paused: the operator paused it."));
             browser.press(".live", "Resume");
             soon().until(() -> browser.one(".live .badge").getText().equals("running"));
             browser.press(".live", "Abort");

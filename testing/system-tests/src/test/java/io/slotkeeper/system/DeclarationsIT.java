@@ -146,6 +146,7 @@ class DeclarationsIT {
         assertThat(logsIn(cluster, successor, "one")).isFalse();
         assertThat(run(cluster, "users", "list").out())
                 .contains("app", "~app:* +@all")
+                .doesNotContain("1 passwords")
                 .doesNotContain("#");
 
         if (RedisBinary.find().hasFunctions()) {

@@ -186,7 +186,7 @@ final class ManagementRequests {
     private void change(
             long requestId, boolean dryRun, ManagementMode to, List<Shard> shards, String code, String text) {
         if (dryRun) {
-            answer(requestId, "Would do this: " + text);
+            answer(requestId, ManagementTexts.dryRun(to) + text);
             return;
         }
         context.proposeFor(

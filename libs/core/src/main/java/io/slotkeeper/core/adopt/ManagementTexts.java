@@ -4,6 +4,7 @@ import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ManagementState;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,15 @@ import java.util.stream.Collectors;
  */
 final class ManagementTexts {
     private ManagementTexts() {}
+
+    /** Returns the introduction to the description of a change that a dry run only plans. */
+    static String dryRun(ManagementMode to) {
+        return switch (to) {
+            case OBSERVING -> "Slotkeeper would observe the following shards; ";
+            case TAKING_OVER, IN_CHARGE -> "Slotkeeper would adopt the following shards; ";
+            case HANDING_BACK -> "Slotkeeper would release the cluster. ";
+        };
+    }
 
     static String shards(List<Shard> shards) {
         return shards.stream()
@@ -39,8 +49,22 @@ final class ManagementTexts {
     static String takeOver(List<ObservedNode> observedNodes) {
         return changes(observedNodes, "", observed -> observed.reportedState()
                         .map(view -> view.config().describeRequiredChanges()))
-                + " Afterwards add `" + BootGuard.arguments(0)
-                + "` to each server's command line: it protects the data of a node that restarts (docs/adopt.md).";
+                + missingBootGuards(observedNodes);
+    }
+
+    private static String missingBootGuards(List<ObservedNode> observedNodes) {
+        List<String> unguarded = observedNodes.stream()
+                .filter(observed -> observed.bootGuard() != BootGuard.PRESENT)
+                .map(observed -> observed.node().address())
+                .toList();
+        if (unguarded.isEmpty()) {
+            return "";
+        }
+        String where = unguarded.size() == observedNodes.size()
+                ? "each server's command line"
+                : "the command line of " + String.join(", ", unguarded);
+        return " Afterwards add `" + BootGuard.arguments(0) + "` to " + where
+                + ": it protects the data of a node that restarts (docs/adopt.md).";
     }
 
     /** Describes the settings that a release restores on the nodes. */

@@ -13,7 +13,7 @@ public enum Exclusion {
     CUT_OFF(
             "its replication link had been down for several seconds when the primary failed, and the primary may come back with the"
                     + " missing writes; it is promoted after five seconds, or at once by a manual `failover`"),
-    LAGGING("its replication lag exceeds max-lag-bytes"),
+    LAGGING("its replication lag is too large"),
     DRAINED("it is drained for a restart; `drain --undo` makes it eligible again"),
     FORMER_HOLDS_MORE(
             "a former primary may have newer data and is about to rejoin as a replica; the node with the most data is promoted after that"),

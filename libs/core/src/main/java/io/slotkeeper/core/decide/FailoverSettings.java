@@ -24,7 +24,8 @@ public record FailoverSettings(
                     "failover-min-interval is " + minIntervalMillis + " ms; it must be 0 to 3600000 ms");
         }
         if (maxLagBytes < 0) {
-            throw new IllegalArgumentException("max-lag-bytes is " + maxLagBytes + "; it must be 0 or more");
+            throw new IllegalArgumentException(
+                    "the maximum replication lag is " + maxLagBytes + " bytes; it must be 0 or more");
         }
         if (!(maxFailureRatio > 0 && maxFailureRatio <= 1)) {
             throw new IllegalArgumentException(

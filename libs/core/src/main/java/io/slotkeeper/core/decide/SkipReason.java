@@ -9,7 +9,7 @@ public enum SkipReason {
     /** No replica is eligible for promotion. */
     NO_ELIGIBLE_REPLICA("no replica can be promoted"),
     /** The replicas that are otherwise eligible lag too far behind. */
-    REPLICAS_LAG("the replication lag of every available replica exceeds max-lag-bytes"),
+    REPLICAS_LAG("the replication lag of every available replica is too large"),
     /** A replica that is not up yet may have more data than the available replicas. */
     REPLICA_AWAITED("waiting for another replica that may have newer data"),
     /** The old primary may still accept writes on the other side of a partition. */

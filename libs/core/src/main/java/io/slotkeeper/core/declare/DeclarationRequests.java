@@ -2,6 +2,7 @@ package io.slotkeeper.core.declare;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -68,8 +69,7 @@ final class DeclarationRequests {
     private Optional<Result.Refused> clusterRefusal() {
         if (!context.isManaging()) {
             return Optional.of(new Result.Refused(
-                    RefusalCode.NOT_IN_CHARGE,
-                    "Slotkeeper only observes this cluster; adopt it first with `slotkeeper adopt`"));
+                    RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, "change users, settings or functions")));
         }
         return context.isReadable(RecordType.DECLARATION_CHANGED)
                 ? Optional.empty()

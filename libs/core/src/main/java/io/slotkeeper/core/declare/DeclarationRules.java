@@ -22,8 +22,11 @@ public final class DeclarationRules {
         boolean function = qualifiedName.startsWith(Declared.FUNCTION);
         if (!name.matches(function ? "\\w{1,64}" : user ? USER_NAME : "[a-z0-9-]{1,64}")) {
             return Optional.of("'" + name + "' is not a valid "
-                    + (function ? "library name: use letters, digits and _" : user ? "user name" : "setting name")
-                    + (function ? "" : ": use letters, digits and -"));
+                    + (function
+                            ? "library name: use 1 to 64 letters, digits and _"
+                            : user
+                                    ? "user name: use 1 to 64 letters, digits and _ . @ : -"
+                                    : "setting name: use 1 to 64 lower-case letters, digits and -"));
         }
         if (declared.values().size() >= MAX_DECLARATIONS
                 && declared.value(qualifiedName).isEmpty()) {

@@ -133,7 +133,7 @@ public final class Promotions {
         ObservedNode candidate = checked.candidate().orElseThrow();
         String warning = VersionSkew.warning(context.view(shard), candidate);
         String lossText = (request.kind() == ElectionKind.SWITCHOVER
-                        ? "Nothing is lost."
+                        ? "No acknowledged write is lost."
                         : LossEstimate.describe(context.view(shard), candidate))
                 + warning;
         if (request.dryRun()) {

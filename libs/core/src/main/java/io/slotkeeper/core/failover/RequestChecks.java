@@ -7,6 +7,7 @@ import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NodeNames;
+import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.decide.ReplicaRanking;
 import io.slotkeeper.core.driver.ShardDriver;
@@ -17,6 +18,7 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.RefusalCode;
@@ -54,9 +56,7 @@ final class RequestChecks {
         if (!context.isManaging()) {
             return Checked.refused(
                     RefusalCode.NOT_IN_CHARGE,
-                    "Slotkeeper does not manage this cluster (mode: "
-                            + context.management().mode().label()
-                            + ") and cannot promote a replica; adopt the cluster first, or use CLUSTER FAILOVER");
+                    NotManaging.refusal(context, "promote a replica") + nativeFailoverHint());
         }
         if (shard.state() == ShardState.FORMING) {
             return Checked.refused(
@@ -85,6 +85,12 @@ final class RequestChecks {
                 .orElseGet(() -> choose(request, view));
         boolean switchover = request.kind() == ElectionKind.SWITCHOVER;
         return switchover && checked.refusal().isEmpty() && view.isPrimaryUnverified() ? unverified(view) : checked;
+    }
+
+    /** Suggests the servers' own failover, which is safe only while no coordinator group manages the nodes. */
+    private String nativeFailoverHint() {
+        boolean unmanaged = context.management().mode() == ManagementMode.OBSERVING && !context.isSuperseded();
+        return unmanaged ? ", or use CLUSTER FAILOVER" : "";
     }
 
     /**

@@ -8,6 +8,7 @@ import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NodeNames;
+import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.failover.Promotions;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
@@ -82,7 +83,7 @@ public final class MaintenanceRequests {
             return;
         }
         if (!context.isManaging()) {
-            context.refuse(id, RefusalCode.NOT_IN_CHARGE, "Slotkeeper does not manage this cluster; adopt it first");
+            context.refuse(id, RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, "reassign slots"));
             return;
         }
         try {

@@ -53,9 +53,16 @@ public final class MovePlans {
                 : SlotPlanner.drain(map, shard, spread.placement(), spread.weights());
         String text = all
                 ? "rebalance by moving " + slots(plan) + "."
-                : "move the " + slots(plan) + " of shard " + shard + " to the other shards"
-                        + (kind == OperationKind.REMOVE_SHARD ? " and remove it." : ".");
+                : drainText(plan, shard, kind == OperationKind.REMOVE_SHARD);
         return OperationPlan.spreading(kind, shard, text, plan.moves(), spread);
+    }
+
+    private static String drainText(MovePlan plan, String shard, boolean remove) {
+        if (plan.slots() == 0) {
+            return (remove ? "remove" : "drain") + " shard " + shard + ", which has no slots.";
+        }
+        return "move the " + slots(plan) + " of shard " + shard + " to the other shards"
+                + (remove ? " and remove it." : ".");
     }
 
     /** Replans a revert. Slots that have since moved to a third shard stay there. */

@@ -2,6 +2,7 @@ package io.slotkeeper.core.reshard;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.migrate.PlanEstimator;
 import io.slotkeeper.core.operation.Operation;
@@ -66,11 +67,7 @@ public final class OperationRequests {
         long requestId = pending.requestId();
         OperationRequest.Start start = pending.start();
         if (!context.isManaging()) {
-            context.refuse(
-                    requestId,
-                    RefusalCode.NOT_IN_CHARGE,
-                    "Slotkeeper is " + context.management().mode().label()
-                            + " and cannot run operations; adopt the cluster first with `slotkeeper adopt`");
+            context.refuse(requestId, RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, "run operations"));
             return;
         }
         if (context.state().map().shards().isEmpty()) {
@@ -173,11 +170,11 @@ public final class OperationRequests {
         return switch (steer.action()) {
             case PAUSE ->
                 state == OperationState.RUNNING
-                        ? changed(operation, OperationState.PAUSED, "PAUSE_REQUESTED")
+                        ? changed(operation, OperationState.PAUSED, "PAUSE_REQUESTED", "the operator paused it.")
                         : Optional.empty();
             case RESUME ->
                 state == OperationState.PAUSED
-                        ? changed(operation, OperationState.RUNNING, "RESUME_REQUESTED")
+                        ? changed(operation, OperationState.RUNNING, "RESUME_REQUESTED", "the operator resumed it.")
                         : Optional.empty();
             case ABORT -> abort(operation);
             case THROTTLE ->
@@ -192,8 +189,9 @@ public final class OperationRequests {
 
     private Optional<SlotMapRecord> abort(Operation operation) {
         return switch (operation.state()) {
-            case QUEUED -> changed(operation, OperationState.ABORTED, "ABORT_REQUESTED");
-            case RUNNING, PAUSED -> changed(operation, OperationState.ABORTING, "ABORT_REQUESTED");
+            case QUEUED -> changed(operation, OperationState.ABORTED, "ABORT_REQUESTED", "the operator aborted it.");
+            case RUNNING, PAUSED ->
+                changed(operation, OperationState.ABORTING, "ABORT_REQUESTED", "the operator aborted it.");
             case ABORTING, DONE, ABORTED -> Optional.empty();
         };
     }
@@ -207,11 +205,11 @@ public final class OperationRequests {
         };
     }
 
-    private Optional<SlotMapRecord> changed(Operation operation, OperationState next, String code) {
+    private Optional<SlotMapRecord> changed(Operation operation, OperationState next, String code, String text) {
         return Optional.of(new OperationChanged(
                 operation.id(),
                 operation.state(),
-                new OperationStatus(next, code, "requested by the operator."),
+                new OperationStatus(next, code, text),
                 context.now().epochMillis()));
     }
 

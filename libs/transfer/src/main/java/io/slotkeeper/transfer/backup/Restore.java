@@ -57,8 +57,8 @@ public final class Restore {
                 return new RestoreResult(
                         contents.keys(), 0, contents.expired(), 0, plan.tally().obstacles());
             }
-            listener.accept("Restoring " + contents.keys() + " keys from " + source + " into "
-                    + target.shards().size() + " shards.");
+            listener.accept("Restoring " + contents.keys() + (contents.keys() == 1 ? " key" : " keys") + " from "
+                    + source + destination(plan, target) + ".");
             started = true;
             execute(plan, target);
             return new RestoreResult(
@@ -73,6 +73,12 @@ public final class Restore {
             Thread.currentThread().interrupt();
             throw new CommandFailure(ExitCode.INTERRUPTED, describe("interrupted"), e);
         }
+    }
+
+    /** Names the number of shards only for a whole backup: selected keys may belong to just some of them. */
+    private static String destination(RestorePlan plan, RestoreTarget target) {
+        int shards = target.shards().size();
+        return plan.full() ? " into " + shards + (shards == 1 ? " shard" : " shards") : "";
     }
 
     private String describe(String cause) {

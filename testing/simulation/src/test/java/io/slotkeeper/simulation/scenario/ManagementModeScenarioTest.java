@@ -42,7 +42,8 @@ class ManagementModeScenarioTest {
     @Test
     void aClusterIsAdoptedFailedOverAndReleased() {
         StagedCluster cluster = StagedCluster.unmanaged(3, 1);
-        assertThat(accepted(cluster, ManagementAction.ADOPT, true)).startsWith("Would do this: s1: slots 0-5460");
+        assertThat(accepted(cluster, ManagementAction.ADOPT, true))
+                .startsWith("Slotkeeper would adopt the following shards; s1: slots 0-5460");
         assertUntouched(cluster);
         assertThat(accepted(cluster, ManagementAction.ADOPT, false)).contains("s3: slots");
         assertThat(cluster.runUntil(() -> mode(cluster) == ManagementMode.IN_CHARGE, 2000))
