@@ -1,10 +1,8 @@
 package io.slotkeeper.client.jedis;
 
-import io.slotkeeper.client.Node;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,14 +10,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.HostAndPort;
 
 /**
- * Tracks the commands in flight, and unblocks the threads that wait for a hung or unreachable primary. If a primary has
- * been replaced and does not reply shortly afterwards, its busy connections are closed. Thread-safe.
+ * Tracks the commands in flight, and unblocks the threads that wait for a hung or unreachable node. If a new map takes
+ * a node out of use and the node does not reply shortly afterwards, its busy connections are closed. Thread-safe.
  */
 final class InFlightCommands implements AutoCloseable {
     /**
@@ -33,12 +32,17 @@ final class InFlightCommands implements AutoCloseable {
     private final Map<Connection, Long> startNanos = new ConcurrentHashMap<>();
     private final SlotMapSubscription slots;
     private final Consumer<SlotMap> mapListener = this::onMap;
-    private Set<String> primaries = Set.of();
+    private final Function<MapChange, Set<HostAndPort>> nodesToLeave;
+    private SlotMap lastMap = SlotMap.empty();
 
-    InFlightCommands(SlotMapSubscription slots) {
+    /** Creates a tracker that closes the busy connections to the nodes that the function selects from each change. */
+    InFlightCommands(SlotMapSubscription slots, Function<MapChange, Set<HostAndPort>> nodesToLeave) {
         this.slots = slots;
-        slots.addListener(mapListener);
-        onMap(slots.map());
+        this.nodesToLeave = nodesToLeave;
+        synchronized (this) {
+            slots.addListener(mapListener);
+            onMap(slots.map());
+        }
     }
 
     void begin(Connection connection) {
@@ -50,31 +54,23 @@ final class InFlightCommands implements AutoCloseable {
     }
 
     private synchronized void onMap(SlotMap map) {
-        // During a failover, the map still lists the old primary.
-        Set<String> now = map.shards().stream()
-                .flatMap(shard -> shard.primary().stream())
-                .map(Node::address)
-                .collect(Collectors.toSet());
-        Set<String> replaced = new HashSet<>(primaries);
-        replaced.removeAll(now);
-        if (!replaced.isEmpty()) {
+        Set<HostAndPort> left = nodesToLeave.apply(new MapChange(lastMap, map));
+        if (!left.isEmpty()) {
             long changedAt = System.nanoTime();
-            AFTER_GRACE_PERIOD.execute(() -> closeStuckConnections(replaced, changedAt));
+            AFTER_GRACE_PERIOD.execute(() -> closeStuckConnections(left, changedAt));
         }
-        primaries = now;
+        lastMap = map;
     }
 
-    private void closeStuckConnections(Set<String> replaced, long changedAt) {
+    private void closeStuckConnections(Set<HostAndPort> left, long changedAt) {
         startNanos.forEach((connection, since) -> {
-            if (since - changedAt < 0
-                    && replaced.contains(connection.getHostAndPort().toString())) {
+            HostAndPort node = JedisInternals.addressOf(connection);
+            if (since - changedAt < 0 && left.contains(node)) {
                 try {
-                    LOG.info(
-                            "Closing a connection to {}, which was replaced as primary and does not respond.",
-                            connection.getHostAndPort());
-                    connection.forceDisconnect();
+                    LOG.info("Closing a busy connection to {}, which is down or was replaced.", node);
+                    JedisInternals.forceDisconnect(connection);
                 } catch (IOException e) {
-                    LOG.debug("Failed to close a connection to a replaced primary: {}", e.toString());
+                    LOG.debug("Failed to close a connection to {}: {}", node, e.toString());
                 }
             }
         });

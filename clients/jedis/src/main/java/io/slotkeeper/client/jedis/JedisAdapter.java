@@ -5,14 +5,15 @@ import io.slotkeeper.client.SlotMapSubscription;
 import java.util.Set;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.ConnectionPoolConfig;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.RedisClusterClient;
 
 /**
- * Builds a Jedis {@link RedisClusterClient} that routes commands by the pushed slot map.
+ * Builds a Jedis cluster client that routes commands by the pushed slot map. {@link #builder} gives a
+ * {@link RedisClusterClient} with Jedis 7.2 and later, and {@link #cluster} gives a {@code JedisCluster} with Jedis 5.2
+ * and later.
  *
  * <pre>{@code
  * SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("http://10.0.0.1:8080"));
@@ -43,6 +44,7 @@ public record JedisAdapter(
         RetryPolicy policy,
         String zone) {
     public JedisAdapter {
+        JedisVersion.requireSupported();
         nodes = Set.copyOf(nodes);
     }
 
@@ -51,15 +53,12 @@ public record JedisAdapter(
      *
      * @param slots the source of the slot map; closing the client does not close it
      * @param nodes the addresses of one or more Redis nodes of the cluster
+     * @throws IllegalStateException if Jedis is older than 5.2
      */
     public static JedisAdapter following(SlotMapSubscription slots, Set<HostAndPort> nodes) {
+        JedisVersion.requireSupported();
         return new JedisAdapter(
-                slots,
-                nodes,
-                DefaultJedisClientConfig.builder().build(),
-                new ConnectionPoolConfig(),
-                RetryPolicy.DEFAULT,
-                "");
+                slots, nodes, ClusterClients.defaultConfig(), ClusterClients.defaultPool(), RetryPolicy.DEFAULT, "");
     }
 
     /**
@@ -94,14 +93,21 @@ public record JedisAdapter(
      * <p>The builder's other options can still be set, but not its nodes, connection settings or number of attempts.
      *
      * @throws redis.clients.jedis.exceptions.JedisClusterOperationException if no seed node responds
+     * @throws IllegalStateException if Jedis is older than 7.2; use {@link #cluster} then
      */
     public RedisClusterClient.Builder builder() {
-        SlotMapConnectionProvider provider = new SlotMapConnectionProvider(this);
-        RedisClusterClient.Builder builder = RedisClusterClient.builder();
-        builder.nodes(nodes)
-                .clientConfig(config)
-                .connectionProvider(provider)
-                .commandExecutor(new RetryingExecutor(provider, policy));
-        return builder;
+        JedisVersion.requireClusterClient();
+        return ClusterClients.SinceJedis72.redisClusterClient(this);
+    }
+
+    /**
+     * Connects to the seed nodes and returns a {@code JedisCluster}. This works with every supported Jedis release. The
+     * caller must close the client.
+     *
+     * @throws redis.clients.jedis.exceptions.JedisClusterOperationException if no seed node responds
+     */
+    @SuppressWarnings("deprecation") // JedisCluster is the only cluster client before Jedis 7.2.
+    public JedisCluster cluster() {
+        return ClusterClients.jedisCluster(this);
     }
 }

@@ -7,10 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.pool2.PooledObject;
+import org.apache.commons.pool2.impl.DefaultPooledObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -18,7 +20,12 @@ import redis.clients.jedis.exceptions.JedisException;
  * Opens the connections to one node on background threads. A thread that is connecting or waiting for the handshake
  * cannot be interrupted, but application threads must be released when the node is replaced as primary.
  *
- * <p>A replaced node is <em>suspect</em> until it accepts a connection or becomes a primary again. Thread-safe.
+ * <p>A node that was replaced or went down is <em>suspect</em> until it accepts a connection, becomes a primary or is
+ * up again.
+ *
+ * <p>A demoted primary closes its client connections shortly after a switchover if Sentinel clients use its shard. Jedis
+ * would notice that only after sending the next command, whose outcome would then be unknown. So each connection from
+ * that period is checked with a {@code PING} before it is borrowed. Thread-safe.
  */
 final class NodeConnectionFactory extends ConnectionFactory {
     /**
@@ -27,6 +34,9 @@ final class NodeConnectionFactory extends ConnectionFactory {
      */
     static final long POLL_MILLIS = 50;
 
+    /** The period after a demotion in which the node may close connections. It normally does so after 250 ms. */
+    private static final long CLOSING_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private final HostAndPort address;
     private final Executor background;
     /**
@@ -34,6 +44,9 @@ final class NodeConnectionFactory extends ConnectionFactory {
      * earlier does not clear the suspicion.
      */
     private final AtomicReference<Object> suspicion = new AtomicReference<>();
+
+    /** A connection is trusted without a check if it was known to be open at this time or later. */
+    private volatile long trustedFromNanos = System.nanoTime();
 
     NodeConnectionFactory(HostAndPort address, JedisClientConfig config, Executor background) {
         super(address, config);
@@ -49,10 +62,23 @@ final class NodeConnectionFactory extends ConnectionFactory {
         suspicion.set(null);
     }
 
+    void expectClosedConnections() {
+        trustedFromNanos = System.nanoTime() + CLOSING_PERIOD_NANOS;
+    }
+
+    /** Checks a connection that the node may have closed. If this method throws, the pool takes another connection. */
+    @Override
+    public void activateObject(PooledObject<Connection> pooled) throws Exception {
+        super.activateObject(pooled);
+        if (pooled instanceof CheckedConnection connection && connection.openAtNanos - trustedFromNanos < 0) {
+            connection.check();
+        }
+    }
+
     /** Throws if the node is suspect, so that callers stop waiting for it. */
     void throwIfSuspect() {
         if (suspicion.get() != null) {
-            throw new JedisConnectionException(address + " was replaced as primary and does not respond");
+            throw new JedisConnectionException(address + " is down or was replaced as primary, and does not respond");
         }
     }
 
@@ -71,7 +97,9 @@ final class NodeConnectionFactory extends ConnectionFactory {
     private PooledObject<Connection> connect() {
         Object before = suspicion.get();
         try {
-            PooledObject<Connection> connection = super.makeObject();
+            long startNanos = System.nanoTime();
+            PooledObject<Connection> connection =
+                    new CheckedConnection(super.makeObject().getObject(), startNanos);
             suspicion.compareAndSet(before, null);
             return connection;
         } catch (JedisException e) {
@@ -92,6 +120,24 @@ final class NodeConnectionFactory extends ConnectionFactory {
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof JedisException failure ? failure : new JedisException(e.getCause());
             }
+        }
+    }
+
+    /** A pooled connection, and the last time at which it was known to be open. */
+    private static final class CheckedConnection extends DefaultPooledObject<Connection> {
+        private volatile long openAtNanos;
+
+        CheckedConnection(Connection connection, long openAtNanos) {
+            super(connection);
+            this.openAtNanos = openAtNanos;
+        }
+
+        void check() {
+            long startNanos = System.nanoTime();
+            getObject().sendCommand(Protocol.Command.PING);
+            // Unlike ping(), this accepts an error reply such as NOPERM, which also proves that the connection is open.
+            getObject().getMany(1);
+            openAtNanos = startNanos;
         }
     }
 }

@@ -15,8 +15,8 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * A connection pool for one node that releases its waiting threads when the node is replaced as primary. Jedis's own
- * pool blocks them until a connection is returned, which never happens if the node is down. Thread-safe.
+ * A connection pool for one node that releases its waiting threads when the node is down or replaced as primary.
+ * Jedis's own pool blocks them until a connection is returned, which never happens if the node hangs. Thread-safe.
  */
 final class NodePool extends ConnectionPool {
     private static final Logger LOG = LoggerFactory.getLogger(NodePool.class);
@@ -38,7 +38,9 @@ final class NodePool extends ConnectionPool {
 
     static NodePool of(HostAndPort address, JedisClientConfig config, GenericObjectPoolConfig<Connection> settings) {
         NodePool pool = new NodePool(new NodeConnectionFactory(address, config, BACKGROUND), settings);
-        pool.attachAuthenticationListener(config.getAuthXManager());
+        if (JedisVersion.HAS_TOKEN_AUTHENTICATION) {
+            pool.attachAuthenticationListener(config.getAuthXManager());
+        }
         return pool;
     }
 
@@ -46,12 +48,18 @@ final class NodePool extends ConnectionPool {
      * Records that the node was replaced as primary. Threads that wait for a connection get a
      * {@code JedisConnectionException} unless one becomes available soon.
      */
-    void onReplaced() {
+    void onDemoted() {
+        connectionFactory.markSuspect();
+        connectionFactory.expectClosedConnections();
+    }
+
+    /** Records that the node is down. Waiting threads are released as in {@link #onDemoted}. */
+    void onDown() {
         connectionFactory.markSuspect();
     }
 
-    /** Records that the node has become a primary. */
-    void onPromoted() {
+    /** Records that the node has become a primary, or is no longer down. */
+    void onAvailable() {
         connectionFactory.clearSuspicion();
     }
 
@@ -77,7 +85,14 @@ final class NodePool extends ConnectionPool {
         try {
             return super.getResource();
         } catch (JedisException e) {
-            throw departed ? new JedisConnectionException("the node has left the slot map", e) : e;
+            if (departed) {
+                throw new JedisConnectionException("the node has left the slot map", e);
+            }
+            // The pool wraps the failure if a new connection does not pass the factory's check.
+            throw e.getCause() instanceof NoSuchElementException rejected
+                            && rejected.getCause() instanceof JedisConnectionException closed
+                    ? closed
+                    : e;
         }
     }
 

@@ -6,14 +6,11 @@ import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.Set;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.CommandFlagsRegistry.CommandFlag;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
-import redis.clients.jedis.StaticCommandFlagsRegistry;
 import redis.clients.jedis.exceptions.JedisAskDataException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -31,7 +28,7 @@ import redis.clients.jedis.executors.ClusterCommandExecutor;
  */
 final class RetryingExecutor extends ClusterCommandExecutor {
     /** The number of attempts for a command without a key. Each attempt goes to the next node. */
-    private static final int ATTEMPTS = 10;
+    static final int ATTEMPTS = 10;
 
     private static final long MAX_BACKOFF_MILLIS = 50;
     /**
@@ -40,18 +37,16 @@ final class RetryingExecutor extends ClusterCommandExecutor {
      */
     private static final int MAX_REDIRECTIONS = 3;
 
-    /** Commands that change nothing but lack the read-only flag, which Redis gives only to commands that read data. */
-    private static final Set<String> HARMLESS_COMMANDS = Set.of("PING", "ECHO", "INFO", "TIME");
-
     private final SlotMapConnectionProvider nodes;
     private final Resend resend;
     private final InFlightCommands inFlight;
 
+    @SuppressWarnings("deprecation") // This is the only constructor before Jedis 7.1.
     RetryingExecutor(SlotMapConnectionProvider nodes, RetryPolicy policy) {
-        super(nodes, ATTEMPTS, policy.patience(), StaticCommandFlagsRegistry.registry());
+        super(nodes, ATTEMPTS, policy.patience());
         this.nodes = nodes;
         this.resend = policy.resend();
-        this.inFlight = new InFlightCommands(nodes.slots());
+        this.inFlight = new InFlightCommands(nodes.slots(), MapChange::abandoned);
     }
 
     @Override
@@ -67,8 +62,8 @@ final class RetryingExecutor extends ClusterCommandExecutor {
 
     @Override
     protected <T> T execute(Connection connection, CommandObject<T> command) {
-        Set<Integer> hashSlots = command.getArguments().getKeyHashSlots();
-        if (hashSlots.size() != 1) {
+        int slot = JedisInternals.slotOf(command.getArguments());
+        if (slot == JedisInternals.NO_SLOT) {
             return runWithoutKey(connection, command);
         }
         SlotMap known = nodes.slots().map();
@@ -78,7 +73,7 @@ final class RetryingExecutor extends ClusterCommandExecutor {
             if (!isFinal(e)) {
                 releaseIfPoolExhausted(connection);
             }
-            return retry(hashSlots.iterator().next(), command, known, e);
+            return retry(slot, command, known, e);
         }
     }
 
@@ -109,7 +104,7 @@ final class RetryingExecutor extends ClusterCommandExecutor {
      * closes it again later.
      */
     private void releaseIfPoolExhausted(Connection first) {
-        if (nodes.isExhausted(first.getHostAndPort())) {
+        if (nodes.isExhausted(JedisInternals.addressOf(first))) {
             first.setBroken();
             first.close();
         }
@@ -120,7 +115,7 @@ final class RetryingExecutor extends ClusterCommandExecutor {
         try {
             return super.execute(connection, command);
         } catch (JedisConnectionException e) {
-            nodes.dropIdle(connection.getHostAndPort());
+            nodes.dropIdle(JedisInternals.addressOf(connection));
             throw e;
         } catch (JedisMovedDataException e) {
             nodes.renewSlotCache(connection);
@@ -186,9 +181,10 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     }
 
     private boolean mayRunTwice(CommandArguments arguments) {
-        String name = new String(arguments.getCommand().getRaw(), StandardCharsets.UTF_8);
-        boolean readOnly = flags.getFlags(arguments).contains(CommandFlag.READONLY) || HARMLESS_COMMANDS.contains(name);
-        return resend.allows(name, readOnly, word -> hasArgument(arguments, word));
+        return resend.allows(
+                ReadOnlyCommands.nameOf(arguments),
+                ReadOnlyCommands.contains(arguments),
+                word -> hasArgument(arguments, word));
     }
 
     private static boolean hasArgument(CommandArguments arguments, String word) {

@@ -2,13 +2,16 @@ package io.slotkeeper.client.jedis;
 
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.core.slot.KeySlot;
+import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.JedisShardedPubSub;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
@@ -43,18 +46,48 @@ public final class ShardedSubscription {
      */
     public static void follow(
             SlotMapSubscription slots, RedisClusterClient redis, JedisShardedPubSub listener, String... channels) {
-        try (InFlightCommands inFlight = new InFlightCommands(slots)) {
+        followSlot(slots, redis::getConnectionFromSlot, redis, listener, channels);
+    }
+
+    /**
+     * Does the same as {@link #follow} for a client from {@link JedisAdapter#cluster}. This method has its own name,
+     * because the compiler could not resolve an overload with a Jedis release that lacks {@code RedisClusterClient}.
+     */
+    @SuppressWarnings("deprecation") // JedisCluster is the only cluster client before Jedis 7.2.
+    public static void followCluster(
+            SlotMapSubscription slots, JedisCluster redis, JedisShardedPubSub listener, String... channels) {
+        followSlot(slots, redis::getConnectionFromSlot, redis, listener, channels);
+    }
+
+    /**
+     * Subscribes until the listener unsubscribes.
+     *
+     * @param client a {@link UnifiedJedis}; with that parameter type, the JVM would load {@code RedisClusterClient} to
+     *     verify this class, and fail before Jedis 7.2
+     */
+    private static void followSlot(
+            SlotMapSubscription slots,
+            IntFunction<Connection> connections,
+            Object client,
+            JedisShardedPubSub listener,
+            String... channels) {
+        // The subscription also leaves a healthy former primary, because a replica redirects the check in hasMoved.
+        try (InFlightCommands inFlight = new InFlightCommands(slots, MapChange::demoted)) {
             boolean resubscribe = true;
             while (resubscribe) {
-                resubscribe = listen(redis, inFlight, listener, channels);
+                resubscribe = listen(connections, (UnifiedJedis) client, inFlight, listener, channels);
             }
         }
     }
 
     /** Subscribes once. Returns true if the subscription ended although the listener did not unsubscribe. */
     private static boolean listen(
-            RedisClusterClient redis, InFlightCommands inFlight, JedisShardedPubSub listener, String... channels) {
-        try (Connection connection = redis.getConnectionFromSlot(KeySlot.of(channels[0]))) {
+            IntFunction<Connection> connections,
+            UnifiedJedis client,
+            InFlightCommands inFlight,
+            JedisShardedPubSub listener,
+            String... channels) {
+        try (Connection connection = connections.apply(KeySlot.of(channels[0]))) {
             inFlight.begin(connection);
             try {
                 listener.proceed(connection, channels);
@@ -68,8 +101,7 @@ public final class ShardedSubscription {
                 inFlight.end(connection);
             }
         } catch (JedisRedirectionException e) {
-            // This call has no effect while a map is pushed.
-            redis.refreshClusterTopology();
+            JedisInternals.refreshTopology(client);
             return true;
         } catch (JedisConnectionException e) {
             return true;

@@ -1,5 +1,7 @@
 package io.slotkeeper.client.jedis;
 
+import static io.slotkeeper.client.jedis.MapChange.addressOf;
+
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
@@ -108,29 +110,47 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     }
 
     /**
-     * Returns a connection to any primary, for subscriptions. Jedis's own list of primaries is not updated while maps
-     * are pushed.
+     * Returns a connection to any primary that responds, for subscriptions and commands without a key. Jedis's own list
+     * of primaries is not updated while maps are pushed.
      */
     @Override
     public Connection getConnection() {
-        List<ConnectionPool> primaries =
-                new ArrayList<>(usePushedMap() ? getPrimaryNodes().values() : List.of());
-        Collections.shuffle(primaries);
-        return primaries.stream()
-                .flatMap(pool -> tryConnect(pool).stream())
-                .findFirst()
-                .orElseGet(super::getConnection);
+        RetryWait retryWait = retryWait();
+        while (usePushedMap()) {
+            SlotMap map = slots.map();
+            JedisException failure = null;
+            for (Node primary : primariesToTry(map)) {
+                try {
+                    return pinged(getConnection(addressOf(primary)));
+                } catch (JedisException e) {
+                    failure = e;
+                }
+            }
+            retryWait.expectFailover();
+            retryWait.awaitNextMap(map, "no primary can be reached", failure);
+        }
+        return super.getConnection();
     }
 
-    private static Optional<Connection> tryConnect(ConnectionPool pool) {
-        Optional<Connection> connection = Optional.empty();
+    /** Returns the primaries in random order. Those that are down come last, and those in a failover are left out. */
+    private static List<Node> primariesToTry(SlotMap map) {
+        List<Shard> shards = new ArrayList<>(map.shards());
+        Collections.shuffle(shards);
+        return shards.stream()
+                .filter(shard -> !shard.failingOver())
+                .sorted(Comparator.comparing(
+                        shard -> shard.primary().filter(shard::isDown).isPresent()))
+                .flatMap(shard -> shard.primary().stream())
+                .toList();
+    }
+
+    private static Connection pinged(Connection connection) {
         try {
-            connection = Optional.of(pool.getResource());
-            connection.get().ping();
+            connection.ping();
             return connection;
         } catch (JedisException e) {
-            connection.ifPresent(Connection::close);
-            return Optional.empty();
+            connection.close();
+            throw e;
         }
     }
 
@@ -157,7 +177,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
             if (shard.isEmpty() || !shard.get().failingOver()) {
                 try {
                     HostAndPort primary = shard.flatMap(Shard::primary)
-                            .map(SlotMapConnectionProvider::addressOf)
+                            .map(MapChange::addressOf)
                             .orElseGet(() -> cachedOwnerOf(slot));
                     return primary == null ? super.getConnectionFromSlot(slot) : getConnection(primary);
                 } catch (JedisConnectionException e) {
@@ -176,7 +196,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
         if (shard.isEmpty()) {
             return super.getReplicaConnectionFromSlot(slot);
         }
-        List<Node> replicas = new ArrayList<>(shard.get().replicas());
+        List<Node> replicas = new ArrayList<>(shard.get().liveReplicas());
         Collections.shuffle(replicas);
         replicas.sort(Comparator.comparing(replica -> !replica.zone().equals(zone)));
         for (Node replica : replicas) {
@@ -195,7 +215,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
                 ? slots.map()
                         .shardOf(slot)
                         .flatMap(Shard::primary)
-                        .map(SlotMapConnectionProvider::addressOf)
+                        .map(MapChange::addressOf)
                         .orElseGet(() -> cachedOwnerOf(slot))
                 : cachedOwnerOf(slot);
     }
@@ -215,14 +235,20 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
                 : super.getPrimaryNodes();
     }
 
+    /**
+     * Returns the nodes for scans and broadcasts. Replicas that are down are left out. A primary that is down is not,
+     * because the command must fail instead of silently missing a shard.
+     */
     @Override
     public Map<String, ConnectionPool> getNodes() {
-        return usePushedMap() ? pools(slots.map().nodes()) : super.getNodes();
+        return usePushedMap()
+                ? pools(slots.map().shards().stream().flatMap(MapChange::servingNodes))
+                : super.getNodes();
     }
 
     private Map<String, ConnectionPool> pools(Stream<Node> nodes) {
         Map<String, ConnectionPool> named = new LinkedHashMap<>();
-        nodes.map(SlotMapConnectionProvider::addressOf)
+        nodes.map(MapChange::addressOf)
                 .forEach(address -> named.put(address.toString(), poolOf(address)));
         return named;
     }
@@ -267,25 +293,28 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
                     .filter(node -> !node.inside().equals(node.address()))
                     .collect(Collectors.toMap(
                             node -> HostAndPort.from(node.inside()),
-                            SlotMapConnectionProvider::addressOf,
+                            MapChange::addressOf,
                             (one, other) -> one));
             cachedMap = map;
         }
     }
 
     private void onMap(SlotMap map) {
-        for (Shard shard : map.shards()) {
-            Optional<Node> before = lastMap.shard(shard.id()).flatMap(Shard::primary);
-            if (!before.equals(shard.primary())) {
-                before.map(SlotMapConnectionProvider::addressOf).ifPresent(old -> {
-                    existingPool(old).ifPresent(NodePool::onReplaced);
-                    dropIdle(old);
-                });
-                shard.primary()
-                        .map(SlotMapConnectionProvider::addressOf)
-                        .flatMap(this::existingPool)
-                        .ifPresent(NodePool::onPromoted);
-            }
+        MapChange change = new MapChange(lastMap, map);
+        for (HostAndPort node : change.demoted()) {
+            // Create the pool if necessary: the node may also close connections that are opened from now on.
+            poolOf(node).onDemoted();
+            dropIdle(node);
+        }
+        for (HostAndPort node : change.wentDown()) {
+            poolOf(node).onDown();
+            dropIdle(node);
+        }
+        for (HostAndPort node : change.noLongerDown()) {
+            existingPool(node).ifPresent(NodePool::onAvailable);
+        }
+        for (HostAndPort node : change.promoted()) {
+            existingPool(node).ifPresent(NodePool::onAvailable);
         }
         closePoolsExcept(Stream.concat(lastMap.nodes(), map.nodes()));
         lastMap = map;
@@ -296,7 +325,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
      * addresses. A pool outlives its node by one map, for threads that still use the previous map.
      */
     private void closePoolsExcept(Stream<Node> named) {
-        Set<HostAndPort> kept = named.map(SlotMapConnectionProvider::addressOf).collect(Collectors.toSet());
+        Set<HostAndPort> kept = named.map(MapChange::addressOf).collect(Collectors.toSet());
         pools.forEach((address, pool) -> {
             if (!kept.contains(address) && pool.isUnused() && pools.remove(address, pool)) {
                 pool.departed();
@@ -311,9 +340,5 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     void dropIdle(HostAndPort address) {
         existingPool(address).ifPresent(NodePool::clear);
         Optional.ofNullable(cache.getNode(address)).ifPresent(ConnectionPool::clear);
-    }
-
-    private static HostAndPort addressOf(Node node) {
-        return new HostAndPort(node.host(), node.port());
     }
 }
