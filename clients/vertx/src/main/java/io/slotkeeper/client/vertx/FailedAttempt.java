@@ -1,9 +1,11 @@
 package io.slotkeeper.client.vertx;
 
 import io.slotkeeper.client.ErrorReply;
+import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.redis.client.Response;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +25,8 @@ record FailedAttempt(Map<Integer, String> errors, boolean broken) {
      * replied.
      */
     private static final Pattern NO_REPLY = Pattern.compile("CONNECTION_CLOSED|(?:java|javax|io)\\.[\\w.$]+(?::.*)?");
+
+    private static final Pattern REDIRECTED_SLOT = Pattern.compile("^\\w+ (\\d{1,5}) ");
 
     static FailedAttempt of(Throwable cause) {
         if (!(cause instanceof Response)) {
@@ -53,6 +57,16 @@ record FailedAttempt(Map<Integer, String> errors, boolean broken) {
 
     Optional<String> redirection() {
         return errors.values().stream().filter(FailedAttempt::isRedirection).findFirst();
+    }
+
+    /** Returns the slot that a redirection names, or empty if a script has returned a malformed one. */
+    static OptionalInt slotOf(String redirection) {
+        return REDIRECTED_SLOT
+                .matcher(redirection)
+                .results()
+                .mapToInt(match -> Integer.parseInt(match.group(1)))
+                .filter(slot -> slot < KeySlot.SLOTS)
+                .findFirst();
     }
 
     boolean endsConnection() {

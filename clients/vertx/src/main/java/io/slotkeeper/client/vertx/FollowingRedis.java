@@ -9,18 +9,19 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
-import io.vertx.redis.client.RedisClientType;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
-import io.vertx.redis.client.impl.RequestImpl;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A Vert.x {@link Redis} client that routes commands by the pushed slot map.
@@ -35,13 +36,15 @@ import java.util.concurrent.atomic.AtomicReference;
  * command that may have run and must not be repeated fails with {@link OutcomeUnknownException}. While no coordinator
  * is reachable, the client falls back to Vert.x's own discovery.
  *
- * <p>Only commands and batches whose keys are all in one hash slot are routed and retried this way. The following go
- * through Vert.x's own cluster client, so configure several seed nodes if you use them:
+ * <p>A command without a key goes to any primary that is not down. {@code MGET}, {@code MSET} and {@code DEL} are split
+ * by slot, and {@code KEYS}, {@code DBSIZE} and {@code FLUSHDB} go to every shard. A split command is not atomic: if it
+ * fails, some parts may have run.
+ *
+ * <p>The following go through Vert.x's own cluster client. They skip replicas that are down, but are not retried:
  *
  * <ul>
- *   <li>commands with no key, or with keys in several slots;
- *   <li>subscriptions, transactions, and commands whose keys only a server can determine;
- *   <li>everything that is sent on a connection from {@link #connect}.
+ *   <li>batches with a transaction, or with keys in several slots;
+ *   <li>everything that is sent on a connection from {@link #connect}, such as subscriptions.
  * </ul>
  *
  * <p>Each command is retried on its own, so it may run after a command that was issued later. If the order of two
@@ -54,7 +57,7 @@ public final class FollowingRedis implements Redis {
     private final VertxInternal vertx;
     private final SlotMapSubscription slots;
     private final RetryPolicy policy;
-    private final Redis cluster;
+    private final VertxClusterClient cluster;
     private final NodeClients nodes;
     private final ReplicaReads replicaReads;
     private final AtomicReference<Future<Void>> identified = new AtomicReference<>();
@@ -65,7 +68,7 @@ public final class FollowingRedis implements Redis {
         this.vertx = (VertxInternal) vertx;
         this.slots = slots;
         this.policy = policy;
-        this.cluster = Redis.createClient(vertx, new RedisOptions(options).setType(RedisClientType.CLUSTER));
+        this.cluster = new VertxClusterClient(vertx, slots, options);
         this.nodes = new NodeClients(vertx, slots, options);
         this.replicaReads = new ReplicaReads(options.getUseReplicas(), zone);
     }
@@ -101,23 +104,79 @@ public final class FollowingRedis implements Redis {
 
     @Override
     public Future<RedisConnection> connect() {
-        return cluster.connect();
+        return afterIdentification(() -> cluster.withPushedMap().connect());
     }
 
     @Override
     public Future<Response> send(Request request) {
-        OptionalInt slot = slotOf(List.of(request));
-        return slot.isEmpty()
-                ? cluster.send(request)
-                : new RetryingRequest<>(this, slot.getAsInt(), List.of(request), connection -> connection.send(request))
-                        .start();
+        return afterIdentification(() -> SplitRequest.of(request, slots.map())
+                .filter(split -> slots.live() && !split.parts().isEmpty())
+                .map(this::sendParts)
+                .orElseGet(() -> route(
+                        List.of(request), connection -> connection.send(request), redis -> redis.send(request))));
+    }
+
+    @Override
+    public Future<List<Response>> batch(List<Request> requests) {
+        return afterIdentification(
+                () -> route(requests, connection -> connection.batch(requests), redis -> redis.batch(requests)));
+    }
+
+    private Future<Response> sendParts(SplitRequest split) {
+        SharedConnections connections = new SharedConnections();
+        List<Future<Response>> replies = new ArrayList<>();
+        split.parts().forEach((slot, part) -> {
+            RetryingRequest<Response> request = new RetryingRequest<>(
+                    this, connections, OptionalInt.of(slot), List.of(part), connection -> connection.send(part));
+            replies.add(request.start());
+        });
+        Promise<Response> merged = vertx.promise();
+        Future.all(replies).map(all -> split.merge().apply(all.list())).onComplete(merged);
+        return merged.future();
+    }
+
+    /**
+     * Sends requests with retries if one node can serve them all. Leaves them to Vert.x's own client if they have keys
+     * in several slots, if one needs its own connection, or if the pushed map has no owner for their slot.
+     */
+    private <T> Future<T> route(
+            List<Request> requests,
+            Function<RedisConnection, Future<T>> onOneNode,
+            Function<Redis, Future<T>> onVertxClient) {
+        int[] keySlots = requests.stream()
+                .flatMap(request -> Requests.keysOf(request).stream())
+                .mapToInt(KeySlot::of)
+                .distinct()
+                .toArray();
+        OptionalInt slot = keySlots.length == 1 ? OptionalInt.of(keySlots[0]) : OptionalInt.empty();
+        boolean unowned = slot.isPresent()
+                && slots.live()
+                && slots.map().shardOf(slot.getAsInt()).isEmpty();
+        if (requests.isEmpty()
+                || keySlots.length > 1
+                || unowned
+                || requests.stream().anyMatch(Requests::needsAConnection)) {
+            return onVertxClient.apply(cluster.withPushedMap());
+        }
+        return new RetryingRequest<>(this, new SharedConnections(), slot, requests, onOneNode).start();
+    }
+
+    /** Runs an operation once the map can be trusted: until then, it may be that of another cluster. */
+    private <T> Future<T> afterIdentification(Supplier<Future<T>> operation) {
+        Future<Void> identification = identifyCluster();
+        if (identification.isComplete()) {
+            return operation.get();
+        }
+        Promise<Void> onCallersContext = vertx.promise();
+        identification.onComplete(onCallersContext);
+        return onCallersContext.future().compose(none -> operation.get());
     }
 
     /**
      * Asks the seed nodes, once, which cluster they belong to. The future completes when they have replied or the query
      * has failed.
      */
-    Future<Void> identifyCluster() {
+    private Future<Void> identifyCluster() {
         Future<Void> before = identified.get();
         if (before != null) {
             return before;
@@ -126,7 +185,8 @@ public final class FollowingRedis implements Redis {
         if (!identified.compareAndSet(null, done.future())) {
             return identified.get();
         }
-        cluster.connect()
+        cluster.unchanged()
+                .connect()
                 .compose(node ->
                         node.send(Request.cmd(Command.CLUSTER).arg("SLOTS")).eventually(node::close))
                 .timeout(DISCOVERY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
@@ -147,36 +207,9 @@ public final class FollowingRedis implements Redis {
     }
 
     @Override
-    public Future<List<Response>> batch(List<Request> requests) {
-        OptionalInt slot = slotOf(requests);
-        return slot.isEmpty()
-                ? cluster.batch(requests)
-                : new RetryingRequest<>(this, slot.getAsInt(), requests, connection -> connection.batch(requests))
-                        .start();
-    }
-
-    /**
-     * Returns the common slot of all keys. Returns empty if there is none, if a request needs its own connection, or if
-     * the pushed map has no owner for the slot.
-     */
-    private OptionalInt slotOf(List<Request> requests) {
-        int[] all = requests.stream()
-                .flatMap(request -> ((RequestImpl) request).keys().stream())
-                .mapToInt(KeySlot::of)
-                .distinct()
-                .toArray();
-        boolean plain = requests.stream().noneMatch(Requests::needsAConnection);
-        return plain
-                        && all.length == 1
-                        && (!slots.live() || slots.map().shardOf(all[0]).isPresent())
-                ? OptionalInt.of(all[0])
-                : OptionalInt.empty();
-    }
-
-    @Override
     public Future<Void> close() {
         subscriptions.forEach(ShardedSubscription::close);
-        return Future.join(cluster.close(), nodes.close()).mapEmpty();
+        return Future.join(cluster.unchanged().close(), nodes.close()).mapEmpty();
     }
 
     VertxInternal vertx() {

@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 /**
  * Holds one standalone client for each node in use. Thread-safe.
  *
- * <p>The client of a failed primary is closed, which fails the requests that wait for a hung node. The client of a node
- * that has left the map is closed too.
+ * <p>The client of a failed primary is closed, which fails the requests that wait for a hung node. The clients of
+ * replicas that are down, and of nodes that have left the map, are closed too. A former primary keeps its client after
+ * a switchover: if the node closes idle connections, the pool notices that at once.
  */
 final class NodeClients {
     /**
@@ -110,9 +111,12 @@ final class NodeClients {
     }
 
     private synchronized void onMap(SlotMap next) {
-        Set<String> present = next.nodes().map(Node::address).collect(Collectors.toSet());
+        Set<String> serving = next.shards().stream()
+                .flatMap(shard -> Stream.concat(shard.primary().stream(), shard.liveReplicas().stream()))
+                .map(Node::address)
+                .collect(Collectors.toSet());
         Set<String> obsolete = clients.keySet().stream()
-                .filter(address -> !present.contains(address))
+                .filter(address -> !serving.contains(address))
                 .collect(Collectors.toSet());
         List<Node> lost = next.primariesLostSince(map);
         lost.forEach(former -> obsolete.add(former.address()));

@@ -17,9 +17,9 @@ import java.util.List;
  * @param zone the zone whose nodes are preferred; empty for no preference
  */
 record ReplicaReads(RedisReplicas use, String zone) {
-    /** Returns the replicas to try before the primary, best first. */
+    /** Returns the replicas to try before the primary, best first. Replicas that are down are left out. */
     Deque<Node> beforePrimary(Shard shard) {
-        List<Node> nodes = new ArrayList<>(shard.replicas());
+        List<Node> nodes = new ArrayList<>(shard.liveReplicas());
         if (use == RedisReplicas.SHARE) {
             shard.primary().ifPresent(nodes::add);
         }

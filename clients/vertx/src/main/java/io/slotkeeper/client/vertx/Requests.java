@@ -5,6 +5,7 @@ import io.vertx.redis.client.Request;
 import io.vertx.redis.client.impl.CommandImpl;
 import io.vertx.redis.client.impl.RequestImpl;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 
 /** Classifies requests, using Vert.x's internal request and command classes. */
@@ -36,18 +37,30 @@ final class Requests {
             "zrangestore",
             "zunionstore");
 
+    /**
+     * The reads among the commands for which Vert.x finds no key. Its own flag is unsafe there: it also marks
+     * {@code SHUTDOWN} and unknown commands as reads.
+     */
+    private static final Set<String> KEYLESS_READS =
+            Set.of("dbsize", "echo", "info", "keys", "ping", "randomkey", "scan", "sort_ro", "time", "xread");
+
     private Requests() {}
 
-    /**
-     * Returns whether a request needs Vert.x's own cluster client: subscriptions, transactions, and commands such as
-     * scripts whose keys only a server can determine.
-     */
+    /** Returns whether a request needs Vert.x's own cluster client: subscriptions and transactions. */
     static boolean needsAConnection(Request request) {
         CommandImpl command = (CommandImpl) request.command();
-        return command.isPubSub() || command.isTransactional() || command.needsGetKeys();
+        return command.isPubSub() || command.isTransactional();
+    }
+
+    /** Returns the request's keys, or an empty list if only a server can determine them. */
+    static List<byte[]> keysOf(Request request) {
+        return ((CommandImpl) request.command()).needsGetKeys() ? List.of() : ((RequestImpl) request).keys();
     }
 
     static boolean isReadOnly(Request request) {
+        if (keysOf(request).isEmpty()) {
+            return KEYLESS_READS.contains(request.command().toString());
+        }
         return !MISCLASSIFIED_WRITES.contains(request.command().toString())
                 && ((CommandImpl) request.command()).isReadOnly(((RequestImpl) request).getArgs());
     }

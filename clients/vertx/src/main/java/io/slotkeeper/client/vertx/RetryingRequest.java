@@ -11,9 +11,12 @@ import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.Request;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +29,8 @@ import java.util.stream.IntStream;
  *
  * <p>Reads try the replicas first if the options allow it. The class follows redirections, waits for the next map while
  * the primary is unavailable or returns a transient error, and retries as the policy allows.
+ *
+ * <p>A request without a slot goes to any primary that is not down, until a redirection reveals its slot.
  */
 final class RetryingRequest<T> {
     private static final long INITIAL_BACKOFF_MILLIS = 10;
@@ -37,11 +42,16 @@ final class RetryingRequest<T> {
     private static final int MAX_REDIRECTIONS = 3;
 
     private final FollowingRedis client;
-    private final int slot;
+    private final SharedConnections connections;
     private final List<Request> requests;
     private final Function<RedisConnection, Future<T>> operation;
     private final ContextInternal context;
     private final Promise<T> result;
+
+    /** Whether the request is the part of a command for all shards that is meant for the owner of the slot. */
+    private final boolean forOneShard;
+
+    private OptionalInt slot;
 
     /**
      * The retry timeout starts at the first failure, because a blocking command may have waited for any time before
@@ -54,9 +64,17 @@ final class RetryingRequest<T> {
     private Deque<Node> replicas = new ArrayDeque<>();
 
     RetryingRequest(
-            FollowingRedis client, int slot, List<Request> requests, Function<RedisConnection, Future<T>> operation) {
+            FollowingRedis client,
+            SharedConnections connections,
+            OptionalInt slot,
+            List<Request> requests,
+            Function<RedisConnection, Future<T>> operation) {
         this.client = client;
+        this.connections = connections;
         this.slot = slot;
+        this.forOneShard = slot.isPresent()
+                && requests.size() == 1
+                && Requests.keysOf(requests.get(0)).isEmpty();
         this.requests = requests;
         this.operation = operation;
         this.context = client.vertx().getOrCreateContext();
@@ -64,30 +82,22 @@ final class RetryingRequest<T> {
     }
 
     Future<T> start() {
-        Future<Void> identified = client.identifyCluster();
-        if (identified.isComplete()) {
-            begin();
-        } else {
-            identified.onComplete(done -> context.runOnContext(none -> begin()));
-        }
-        return result.future();
-    }
-
-    private void begin() {
-        if (client.replicaReads().isEnabled() && requests.stream().allMatch(Requests::isReadOnly)) {
+        if (slot.isPresent() && client.replicaReads().isEnabled() && requests.stream().allMatch(Requests::isReadOnly)) {
             replicas = client.slots()
                     .map()
-                    .shardOf(slot)
+                    .shardOf(slot.getAsInt())
                     .map(client.replicaReads()::beforePrimary)
                     .orElse(replicas);
         }
         attempt();
+        return result.future();
     }
 
     private void attempt() {
         SlotMap map = client.slots().map();
-        if (!client.slots().live()) {
-            // No map is being pushed, so let Vert.x discover the slot's owner.
+        if (!client.slots().live() && !forOneShard) {
+            // No map is being pushed, so let Vert.x discover the slot's owner. It would send a part that is meant for
+            // one shard to all of them.
             send(map, client.nodes()::discoveryClient, Optional.empty());
             return;
         }
@@ -95,14 +105,26 @@ final class RetryingRequest<T> {
             send(map, () -> client.nodes().clientFor(replicas.remove().address()), Optional.of(Command.READONLY));
             return;
         }
-        Optional<Shard> shard = map.shardOf(slot);
+        Optional<Shard> shard = slot.isPresent() ? map.shardOf(slot.getAsInt()) : anyShard(map);
         Optional<Node> primary = shard.filter(owner -> !owner.failingOver()).flatMap(Shard::primary);
         if (primary.isPresent()) {
             send(map, () -> client.nodes().clientFor(primary.get().address()), Optional.empty());
         } else {
             expectFailover();
-            retryLater(map, new IllegalStateException("slot " + slot + " has no primary"));
+            String owner = slot.isPresent() ? "slot " + slot.getAsInt() : "the cluster";
+            retryLater(map, new IllegalStateException(owner + " has no primary"));
         }
+    }
+
+    /** Returns a random shard. A shard whose primary is unavailable is chosen only if there is no other. */
+    private static Optional<Shard> anyShard(SlotMap map) {
+        List<Shard> shards = new ArrayList<>(map.shards());
+        Collections.shuffle(shards);
+        return shards.stream()
+                .filter(shard -> !shard.changing())
+                .filter(shard -> shard.primary().filter(node -> !shard.isDown(node)).isPresent())
+                .findFirst()
+                .or(() -> shards.stream().findFirst());
     }
 
     /**
@@ -112,10 +134,12 @@ final class RetryingRequest<T> {
      */
     private void send(SlotMap map, Supplier<Redis> node, Optional<Command> prefix) {
         try {
-            node.get()
-                    .connect()
-                    .onSuccess(connection -> send(map, connection, prefix))
+            Redis redis = node.get();
+            connections
+                    .acquire(redis)
+                    .onSuccess(connection -> send(map, redis, connection, prefix))
                     .onFailure(cause -> {
+                        connections.release(redis);
                         expectFailover();
                         retryLater(map, cause);
                     });
@@ -124,7 +148,7 @@ final class RetryingRequest<T> {
         }
     }
 
-    private void send(SlotMap map, RedisConnection connection, Optional<Command> prefix) {
+    private void send(SlotMap map, Redis node, RedisConnection connection, Optional<Command> prefix) {
         // Do not wait for this reply: if the node rejects the command, it rejects the following ones too.
         prefix.map(Request::cmd).ifPresent(connection::send);
 
@@ -132,8 +156,7 @@ final class RetryingRequest<T> {
                 .apply(connection)
                 .recover(cause -> awaitClose(connection, cause))
                 .onComplete(done -> {
-                    // This returns the connection to the node's pool, which detects broken connections by itself.
-                    connection.close();
+                    connections.release(node);
                     if (done.succeeded()) {
                         result.tryComplete(done.result());
                     } else {
@@ -181,6 +204,9 @@ final class RetryingRequest<T> {
     }
 
     private void followRedirection(SlotMap map, String redirection) {
+        if (slot.isEmpty()) {
+            slot = FailedAttempt.slotOf(redirection);
+        }
         String address = client.slots().map().targetOf(redirection.substring(redirection.lastIndexOf(' ') + 1));
         send(
                 map,

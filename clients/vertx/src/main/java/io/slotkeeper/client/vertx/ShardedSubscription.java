@@ -118,9 +118,9 @@ public final class ShardedSubscription {
         lastMap = map;
         boolean served = target.isEmpty()
                 || map.shardOf(slot)
-                        .filter(shard -> !shard.failingOver()
-                                || shard.replicas().stream().anyMatch(this::isCurrentNode))
-                        .filter(shard -> shard.nodes().anyMatch(this::isCurrentNode))
+                        .filter(shard -> shard.liveReplicas().stream().anyMatch(this::isCurrentNode)
+                                || (!shard.failingOver()
+                                        && shard.primary().stream().anyMatch(this::isCurrentNode)))
                         .isPresent();
         if ((lost || !served) && !closed) {
             subscribeLater(map);

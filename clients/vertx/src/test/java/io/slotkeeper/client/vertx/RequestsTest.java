@@ -28,6 +28,9 @@ class RequestsTest {
                 "SPUBLISH channel word",
                 "PUBLISH channel word",
                 "XGROUP SETID s g 0",
+                "SHUTDOWN",
+                "MODULE.UNKNOWN k",
+                "SORT a STORE d",
                 "COPY a d",
                 "INCR d"
             })
@@ -37,7 +40,7 @@ class RequestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"GET a", "ZUNION 2 a b", "XREAD STREAMS s 0", "GEORADIUS_RO a 0 0 1 km"})
+    @ValueSource(strings = {"PING", "GET a", "ZUNION 2 a b", "XREAD STREAMS s 0", "GEORADIUS_RO a 0 0 1 km"})
     void readsMayBeSentTwice(String words) {
         assertThat(Requests.mayRunTwice(request(words), Resend.READS)).isTrue();
     }
