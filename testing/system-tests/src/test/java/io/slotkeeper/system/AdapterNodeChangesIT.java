@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.client.Resend;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.jedis.JedisAdapter;
+import io.slotkeeper.client.jedis.ShardedSubscription;
 import io.slotkeeper.client.vertx.FollowingRedis;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -21,7 +22,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisCluster;
+import redis.clients.jedis.JedisShardedPubSub;
 import redis.clients.jedis.RedisClusterClient;
 
 /** The Jedis and Vert.x adapters while a node is down, or closes its connections after a switchover. */
@@ -99,6 +102,35 @@ class AdapterNodeChangesIT extends SingleShardAdapterFixture {
 
             assertThat(redis.incr("count")).isOne();
             assertReply(following.send(cmd(Command.INCR, "count")), "2");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("deprecation") // JedisCluster is the client for Jedis before 7.2.
+    void aJedisShardChannelFollowsASwitchoverOnAConnectionForReplicaReads() {
+        assumeShardChannels();
+        CompletableFuture<String> received = new CompletableFuture<>();
+        JedisShardedPubSub listener = new JedisShardedPubSub() {
+            @Override
+            public void onSMessage(String channel, String message) {
+                received.complete(message);
+                sunsubscribe();
+            }
+        };
+        try (JedisCluster redis = JedisAdapter.following(slots, Set.of(primary.address()))
+                .withConfig(DefaultJedisClientConfig.builder()
+                        .readOnlyForRedisClusterReplicas()
+                        .build())
+                .cluster()) {
+            CompletableFuture<?> listening =
+                    CompletableFuture.runAsync(() -> ShardedSubscription.followCluster(slots, redis, listener, "news"));
+            awaitInfo(primary, "pubsubshard_channels", "1");
+            switchOver();
+            awaitInfo(replica, "pubsubshard_channels", "1");
+            run(replica, "SPUBLISH", "news", "moved");
+
+            assertThat(received).succeedsWithin(TIMEOUT).isEqualTo("moved");
+            assertThat(listening).succeedsWithin(TIMEOUT);
         }
     }
 

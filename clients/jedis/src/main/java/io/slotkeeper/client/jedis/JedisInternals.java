@@ -10,14 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.authentication.AuthXManager;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.ClusterConnectionProvider;
 
 /**
- * Operations that only newer Jedis releases offer publicly. Reflection is used only with the older releases, whose
- * internals no longer change.
+ * Operations that only newer Jedis releases offer to other packages. Private members are accessed only in the older
+ * releases, whose internals no longer change.
  */
 final class JedisInternals {
     /** The result of {@link #slotOf} for a command that has no key, or keys in several slots. */
@@ -75,6 +78,16 @@ final class JedisInternals {
             field.set(client, executor);
         } catch (IllegalAccessException e) {
             throw unsupported(e);
+        }
+    }
+
+    /** Lets a pool renew the tokens of its connections. Needs Jedis 6, where the method for this is private. */
+    static void attachTokenAuthentication(ConnectionPool pool, JedisClientConfig config) {
+        AuthXManager manager = config.getAuthXManager();
+        if (manager != null) {
+            Method attach = find(
+                    () -> ConnectionPool.class.getDeclaredMethod("attachAuthenticationListener", AuthXManager.class));
+            Object unused = call(() -> attach.invoke(pool, manager));
         }
     }
 

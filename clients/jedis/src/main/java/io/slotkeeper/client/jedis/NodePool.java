@@ -39,7 +39,7 @@ final class NodePool extends ConnectionPool {
     static NodePool of(HostAndPort address, JedisClientConfig config, GenericObjectPoolConfig<Connection> settings) {
         NodePool pool = new NodePool(new NodeConnectionFactory(address, config, BACKGROUND), settings);
         if (JedisVersion.HAS_TOKEN_AUTHENTICATION) {
-            pool.attachAuthenticationListener(config.getAuthXManager());
+            JedisInternals.attachTokenAuthentication(pool, config);
         }
         return pool;
     }

@@ -93,11 +93,8 @@ public final class ShardedSubscription {
                 listener.proceed(connection, channels);
                 return !Thread.currentThread().isInterrupted() && hasMoved(connection, channels[0]);
             } finally {
-                if (listener.isSubscribed()) {
-                    // Do not reuse the connection: its next user would mistake messages for replies, and get all later
-                    // replies out of step.
-                    connection.setBroken();
-                }
+                // Do not reuse the connection: it may still receive messages, or have lost its READONLY mode.
+                connection.setBroken();
                 inFlight.end(connection);
             }
         } catch (JedisRedirectionException e) {
@@ -113,6 +110,9 @@ public final class ShardedSubscription {
      * {@code SUNSUBSCRIBE}, so only a redirection reveals the difference.
      */
     private static boolean hasMoved(Connection connection, String channel) {
+        // A former primary would serve the check itself on a READONLY connection. An error reply is ignored.
+        connection.sendCommand(Protocol.Command.READWRITE);
+        connection.getMany(1);
         try {
             connection.executeCommand(new CommandArguments(Protocol.Command.EXISTS).key(channel));
             return false;

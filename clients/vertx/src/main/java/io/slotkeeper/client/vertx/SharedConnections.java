@@ -4,14 +4,13 @@ import io.vertx.core.Future;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
 import java.util.IdentityHashMap;
-import java.util.Map;
 
 /**
  * The pooled connections that one command of the application uses, at most one for each node. The parts of a split
  * command share them, because a command with keys in hundreds of slots would otherwise exhaust the pools. Thread-safe.
  */
 final class SharedConnections {
-    private final Map<Redis, Lease> leases = new IdentityHashMap<>(2);
+    private final IdentityHashMap<Redis, Lease> leases = new IdentityHashMap<>(2);
 
     private static final class Lease {
         private final Future<RedisConnection> connection;

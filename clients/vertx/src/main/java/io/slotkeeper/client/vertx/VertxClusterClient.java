@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Vert.x's own cluster client, for dedicated connections, transactions and batches with several slots. Thread-safe.
  *
  * <p>That client connects to every node in {@code CLUSTER SLOTS}, and fails if one is unreachable. Redis lists a dead
- * replica until {@code cluster-node-timeout} has passed. So this class fills the client's topology cache from the pushed
+ * node until the other nodes have flagged it as failed. So this class fills the client's topology cache from the pushed
  * map, without the replicas that are down. Vert.x has no API for that. If its internals have changed, the client keeps
  * using its own discovery.
  */
