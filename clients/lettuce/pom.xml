@@ -25,17 +25,10 @@
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-client</artifactId>
     </dependency>
+    <!-- Netty comes only through Lettuce, so that all its modules have the version that the application's Lettuce needs. -->
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-common</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

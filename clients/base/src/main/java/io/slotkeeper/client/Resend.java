@@ -29,6 +29,10 @@ public enum Resend {
      *
      * <p>The application gets the reply of the second execution, so a retried {@code DEL} may return 0. A retry can
      * overwrite a value that another client wrote between the two executions.
+     *
+     * <p>The stream consumer commands {@code XREADGROUP} and {@code XACK} are retried too. Entries in a lost reply are
+     * not delivered again, with or without a retry. They remain in the group's pending entries list, unless the command
+     * had the option {@code NOACK}.
      */
     REPEATABLE,
 
@@ -62,6 +66,8 @@ public enum Resend {
             "PFADD",
             "PFMERGE",
             "LSET",
+            "XREADGROUP",
+            "XACK",
             "JSON.SET");
 
     /** With one of these options, a second execution has a different effect or a misleading reply. */

@@ -7,6 +7,7 @@ import io.lettuce.core.KeyValue;
 import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisConnectionStateListener;
+import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
@@ -139,14 +140,72 @@ class LettuceRetriesIT extends SingleShardAdapterFixture {
     }
 
     @Test
-    void aRejectedWriteIsNotRetriedWhileAutoFlushIsOff() {
+    void aManuallyFlushedWriteIsRetried() {
         connection.sync().get("count");
         setFenced(true);
         connection.setAutoFlushCommands(false);
         Future<Long> count = connection.async().incr("count");
         connection.flushCommands();
+        Await.until(TIMEOUT, () -> "a retry", () -> client.retryCount() > 0);
 
-        assertThat(count).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("NOREPLICAS");
+        setFenced(false);
+
+        assertThat(count).succeedsWithin(TIMEOUT).isEqualTo(1L);
+    }
+
+    @Test
+    void aManuallyFlushedWriteFollowsARedirection() {
+        promoteReplica();
+        cluster.awaitHealthy(TIMEOUT);
+        connection.setAutoFlushCommands(false);
+
+        Future<Long> count = connection.async().incr("count");
+        connection.flushCommands();
+
+        assertThat(count).succeedsWithin(TIMEOUT).isEqualTo(1L);
+    }
+
+    /** A demoted node closes the connection of a blocked client without running the commands that are queued on it. */
+    @Test
+    void aWriteBehindABlockedCommandSurvivesASwitchover() {
+        Future<KeyValue<String, String>> job = connection.async().blpop(1, "jobs");
+        Future<Long> count = connection.async().incr("count");
+        awaitInfo(primary, "blocked_clients", "1");
+
+        promoteReplica();
+
+        assertThat(job).succeedsWithin(TIMEOUT);
+        assertThat(count).succeedsWithin(TIMEOUT);
+        assertThat(client.unknownOutcomeCount()).isZero();
+    }
+
+    @Test
+    void aReplicaThatIsDownLeavesThePartitionsUntilItIsUp() {
+        coordinator.skipTo(nodeJson(primary), nodeJson(replica).replace("\"zone\"", "\"down\":true,\"zone\""));
+        Awaitility.await().until(() -> client.getPartitions().size() == 1);
+
+        coordinator.skipTo(nodeJson(primary), nodeJson(replica));
+        Awaitility.await().until(() -> client.getPartitions().size() == 2);
+    }
+
+    /** Spring's health check picks a random node, which may have died before any map says so. */
+    @Test
+    void anotherNodeAnswersOnlyClusterInfoForAnUnreachableNode() {
+        int unusedPort = FreePorts.reserve();
+        try {
+            String id = "f".repeat(40);
+            coordinator.skipTo(
+                    nodeJson(primary), ScriptedCoordinator.node(id, new HostAndPort("127.0.0.1", unusedPort)));
+            Awaitility.await().until(() -> slots.map().nodes().anyMatch(node -> node.port() == unusedPort));
+
+            for (StatefulRedisConnection<String, String> node : List.of(
+                    connection.getConnectionAsync(id).join(), connection.getConnection("127.0.0.1", unusedPort))) {
+                assertThat(node.sync().clusterInfo()).contains("cluster_state:ok");
+                assertThatThrownBy(() -> node.sync().dbsize()).isInstanceOf(RedisException.class);
+            }
+        } finally {
+            FreePorts.release(unusedPort);
+        }
     }
 
     /**

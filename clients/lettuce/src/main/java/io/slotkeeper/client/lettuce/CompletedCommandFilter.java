@@ -27,7 +27,7 @@ final class CompletedCommandFilter extends ChannelOutboundHandlerAdapter {
     static void completeWrapperIfDone(Object message) {
         if (message instanceof RedisCommand<?, ?, ?> wrapper) {
             RetryingCommand<?, ?, ?> command = CommandWrapper.unwrap(wrapper, RetryingCommand.class);
-            if (command != null && (command.isDone() || command.isCancelled())) {
+            if (command != null && command.isFinished()) {
                 wrapper.completeExceptionally(new CancellationException());
             }
         }

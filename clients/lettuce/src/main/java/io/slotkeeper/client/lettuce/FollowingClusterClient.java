@@ -3,7 +3,7 @@ package io.slotkeeper.client.lettuce;
 import io.lettuce.core.ReadFrom;
 import io.lettuce.core.RedisChannelWriter;
 import io.lettuce.core.RedisURI;
-import io.lettuce.core.Subscription;
+import io.lettuce.core.StatefulRedisConnectionImpl;
 import io.lettuce.core.cluster.ClusterPushHandler;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.StatefulRedisClusterConnectionImpl;
@@ -11,14 +11,13 @@ import io.lettuce.core.cluster.models.partitions.Partitions;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
 import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
 import io.lettuce.core.codec.RedisCodec;
-import io.lettuce.core.event.connection.ReconnectFailedEvent;
 import io.lettuce.core.json.JsonParser;
+import io.lettuce.core.protocol.PushHandler;
 import io.lettuce.core.resource.ClientResources;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +28,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -49,24 +49,22 @@ import org.slf4j.LoggerFactory;
  * is reachable, the client falls back to Lettuce's own discovery. Do not enable Lettuce's periodic or adaptive topology
  * refresh, which this client does not need.
  *
+ * <p>Replicas that are down are left out of {@link #getPartitions}, so replica reads and commands for all nodes skip
+ * them. The adapter works with Lettuce 6.6 and later.
+ *
  * <p>Note these limits:
  *
  * <ul>
  *   <li>Each command is retried on its own, so it may run after a command that was issued later. If the order of two
  *       writes matters, wait for the first reply.
  *   <li>Pub/Sub connections and connections to single nodes ({@code getConnection}) keep Lettuce's behaviour: they
- *       resend every unanswered command after a reconnect.
- *   <li>After {@code setAutoFlushCommands(false)}, commands that a node rejects are not retried.
+ *       resend every unanswered command after a reconnect. If the node is unreachable, another node answers
+ *       {@code CLUSTER INFO}, so that health checks pass during a failover.
+ *   <li>After {@code setAutoFlushCommands(false)}, a retry also sends the commands that have not been flushed yet.
  * </ul>
  */
 public final class FollowingClusterClient extends RedisClusterClient {
     private static final Logger LOG = LoggerFactory.getLogger(FollowingClusterClient.class);
-
-    /**
-     * The time that a former primary has to reply if it is still alive. Closing its connections immediately would leave
-     * writes with an unknown outcome.
-     */
-    private static final long GRACE_MILLIS = 100;
 
     private static final long PRECONNECT_INTERVAL_MILLIS = 2000;
     private static final long DISCOVERY_TIMEOUT_MILLIS = 1000;
@@ -77,9 +75,12 @@ public final class FollowingClusterClient extends RedisClusterClient {
     private final UnsubscribedChannels unsubscribed;
     private final List<ShardSubscriptions<?, ?>> subscriptions = new CopyOnWriteArrayList<>();
     private final Optional<ClientResources> owned;
-    private final Consumer<SlotMap> mapListener = this::onMap;
+    private final TopologyUpdater topology;
+    private final Consumer<SlotMap> mapListener;
     private final Future<?> preconnectTask;
-    private final Subscription reconnections;
+    private final LongAdder retries = new LongAdder();
+    private final LongAdder unknownOutcomes = new LongAdder();
+    private volatile boolean shutDown;
     /** The latest topology query to the nodes. While a map is pushed, a single query is enough. */
     private final AtomicReference<CompletableFuture<Partitions>> discovery = new AtomicReference<>();
 
@@ -96,7 +97,8 @@ public final class FollowingClusterClient extends RedisClusterClient {
         this.slots = slots;
         this.policy = policy;
         this.feed = new PartitionConverter(nodes.get(0));
-        this.reconnections = getResources().eventBus().subscribe(ReconnectFailedEvent.class, this::onReconnectFailed);
+        this.topology = new TopologyUpdater(this, slots, feed);
+        this.mapListener = map -> topology.applyLatestMap();
         this.preconnectTask = getResources()
                 .eventExecutorGroup()
                 .scheduleWithFixedDelay(
@@ -113,8 +115,10 @@ public final class FollowingClusterClient extends RedisClusterClient {
      * @param nodes one or more seed nodes, which identify the cluster and are used for discovery while no coordinator
      *     is reachable; the credentials, TLS settings and timeout of the first URI apply to all nodes
      * @param policy the retry policy
+     * @throws IllegalStateException if Lettuce is older than 6.6
      */
     public static FollowingClusterClient create(SlotMapSubscription slots, List<RedisURI> nodes, RetryPolicy policy) {
+        LettuceVersion.check();
         ClientResources own = ClientResources.create();
         return create(slots, own, Optional.of(own), nodes, policy);
     }
@@ -127,9 +131,11 @@ public final class FollowingClusterClient extends RedisClusterClient {
      * @param nodes one or more seed nodes, which identify the cluster and are used for discovery while no coordinator
      *     is reachable; the credentials, TLS settings and timeout of the first URI apply to all nodes
      * @param policy the retry policy
+     * @throws IllegalStateException if Lettuce is older than 6.6
      */
     public static FollowingClusterClient create(
             SlotMapSubscription slots, ClientResources resources, List<RedisURI> nodes, RetryPolicy policy) {
+        LettuceVersion.check();
         return create(slots, resources, Optional.empty(), nodes, policy);
     }
 
@@ -139,7 +145,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
             Optional<ClientResources> owned,
             List<RedisURI> nodes,
             RetryPolicy policy) {
-        UnsubscribedChannels unsubscribed = new UnsubscribedChannels();
+        ChannelHandlers handlers = new ChannelHandlers(resources.nettyCustomizer());
         // Components that are passed explicitly still belong to the given resources, and keep running when the derived
         // resources are shut down.
         ClientResources derived = resources
@@ -148,11 +154,13 @@ public final class FollowingClusterClient extends RedisClusterClient {
                 .eventExecutorGroup(resources.eventExecutorGroup())
                 .timer(resources.timer())
                 .commandLatencyRecorder(resources.commandLatencyRecorder())
-                .nettyCustomizer(new UnansweredCommands.Installer(resources.nettyCustomizer(), unsubscribed))
+                .nettyCustomizer(handlers)
                 .build();
-        FollowingClusterClient client = new FollowingClusterClient(slots, derived, owned, unsubscribed, nodes, policy);
+        FollowingClusterClient client =
+                new FollowingClusterClient(slots, derived, owned, handlers.unsubscribed(), nodes, policy);
+        handlers.onConnectFailure(client.topology::onConnectFailure);
         slots.addListener(client.mapListener);
-        client.onMap(slots.map());
+        client.topology.applyLatestMap();
         return client;
     }
 
@@ -172,72 +180,42 @@ public final class FollowingClusterClient extends RedisClusterClient {
         return policy;
     }
 
-    private void onMap(SlotMap map) {
-        if (map.version() == 0) {
-            return;
-        }
-        boolean routingChanged = feed.changesRouting(map);
-        PartitionConverter.ReplacedPrimaries losses = feed.update(map);
-        if (routingChanged) {
-            reroute(map);
-        }
-        if (!losses.failed().isEmpty()) {
-            refreshLater();
-        }
-        if (!losses.doubtful().isEmpty()) {
-            Future<?> unused = getResources()
-                    .eventExecutorGroup()
-                    .schedule(() -> excludeFormerPrimaries(losses.doubtful()), GRACE_MILLIS, TimeUnit.MILLISECONDS);
-        }
+    boolean isShutDown() {
+        return shutDown;
     }
 
-    private void reroute(SlotMap map) {
-        refresh();
+    void renewSubscriptions() {
         subscriptions.removeIf(ShardSubscriptions::isClosed);
-        subscriptions.forEach(channels -> channels.onMap(map));
+        subscriptions.forEach(channels -> channels.onMap(slots.map()));
     }
 
-    private void excludeFormerPrimaries(List<Node> formerPrimaries) {
-        feed.exclude(formerPrimaries);
-        reroute(slots.map());
-        refreshLater();
+    void onRetry() {
+        retries.increment();
+        topology.discoverIfNoMapIsPushed();
+    }
+
+    void onUnknownOutcome() {
+        unknownOutcomes.increment();
     }
 
     /**
-     * Excludes a replica to which Lettuce cannot reconnect. No map reports the death of a replica, so reads in flight
-     * would wait for it until their timeout.
+     * Returns how often this client has retried a command after a transient error or a failed connection. Redirections,
+     * and commands that only waited in Lettuce's queue, do not count.
      */
-    private void onReconnectFailed(ReconnectFailedEvent event) {
-        if (slots.live()
-                && event.remoteAddress() instanceof InetSocketAddress node
-                && feed.excludeReplica(node.getHostString(), node.getPort())) {
-            refresh();
-            refreshLater();
-        }
+    public long retryCount() {
+        return retries.sum();
     }
 
-    /** Schedules a refresh for the time when the current exclusions expire. */
-    private void refreshLater() {
-        Future<?> unused = getResources()
-                .eventExecutorGroup()
-                .schedule(this::refresh, PartitionConverter.EXCLUSION_TIME.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    private void refresh() {
-        refreshPartitionsAsync().exceptionally(failure -> {
-            LOG.warn(
-                    "Failed to apply version {} of the slot map to Lettuce.",
-                    slots.map().version(),
-                    failure);
-            return null;
-        });
+    /** Returns how many commands have failed with {@link OutcomeUnknownException}. */
+    public long unknownOutcomeCount() {
+        return unknownOutcomes.sum();
     }
 
     /** Keeps a connection open to each replica, so that a newly promoted primary can be used immediately. */
     private void preconnectReplicas() {
         if (slots.live()) {
             List<Node> replicas = slots.map().shards().stream()
-                    .flatMap(shard -> shard.replicas().stream())
+                    .flatMap(shard -> shard.liveReplicas().stream())
                     .toList();
             forEachClusterConnection(connection -> replicas.forEach(replica -> connect(connection, replica)));
         }
@@ -295,6 +273,16 @@ public final class FollowingClusterClient extends RedisClusterClient {
         return new RetryingConnection<>(this, writer, pushes, codec, timeout, json);
     }
 
+    @Override
+    protected <K, V> StatefulRedisConnectionImpl<K, V> newStatefulRedisConnection(
+            RedisChannelWriter writer,
+            PushHandler pushes,
+            RedisCodec<K, V> codec,
+            Duration timeout,
+            Supplier<JsonParser> json) {
+        return new NodeConnection<>(writer, pushes, codec, timeout, json);
+    }
+
     /**
      * Opens a Pub/Sub connection whose sharded subscriptions ({@code SSUBSCRIBE}) are renewed after a slot migration or
      * a failover. Messages that are published between two subscriptions are lost, as always with Redis Pub/Sub.
@@ -331,14 +319,24 @@ public final class FollowingClusterClient extends RedisClusterClient {
      * @param zone the zone of this application, as in {@link Node#zone}
      */
     public ReadFrom readFromZone(String zone) {
-        return new ZoneReads(slots, zone);
+        return readFromZone(zone, ReadFrom.REPLICA_PREFERRED);
+    }
+
+    /**
+     * Returns a read preference that tries the nodes in a zone first, among those that another preference selects.
+     *
+     * @param zone the zone of this application, as in {@link Node#zone}
+     * @param candidates selects the nodes that may be read from, and their order within and outside the zone
+     */
+    public ReadFrom readFromZone(String zone, ReadFrom candidates) {
+        return new ZoneReads(slots, zone, candidates);
     }
 
     @Override
     public CompletableFuture<Void> shutdownAsync(long quietPeriod, long timeout, TimeUnit unit) {
+        shutDown = true;
         slots.removeListener(mapListener);
         preconnectTask.cancel(false);
-        reconnections.close();
         return super.shutdownAsync(quietPeriod, timeout, unit).thenCompose(none -> {
             CompletableFuture<Void> done = new CompletableFuture<>();
             // Shut down the derived resources, or Lettuce warns that they were leaked.

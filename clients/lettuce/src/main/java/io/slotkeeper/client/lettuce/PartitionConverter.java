@@ -4,12 +4,15 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.models.partitions.Partitions;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode.NodeFlag;
+import io.netty.util.NetUtil;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.core.slot.SlotSet;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -19,9 +22,12 @@ import java.util.stream.Collectors;
 /**
  * Converts the slot map to Lettuce's {@link Partitions}. Thread-safe.
  *
- * <p>A failed primary is briefly excluded from the partitions. Lettuce then closes its connections and sends the queued
- * commands to the new primary, instead of waiting for the old one to return. A replica that no longer accepts
- * connections is excluded in the same way.
+ * <p>Replicas that the map marks as down are left out. A failed primary is also excluded briefly, because its mark
+ * follows the failover. Lettuce then closes its connections and sends the queued commands to the new primary, instead
+ * of waiting for the old one to return. A replica that no longer accepts connections is excluded in the same way.
+ *
+ * <p>A primary that is down but has no successor stays, so that a command for all primaries fails instead of returning
+ * an incomplete result.
  */
 final class PartitionConverter {
     static final Duration EXCLUSION_TIME = Duration.ofSeconds(1);
@@ -87,21 +93,33 @@ final class PartitionConverter {
      *
      * @return false if there is no such replica, or it is already excluded
      */
-    synchronized boolean excludeReplica(String host, int port) {
+    synchronized boolean excludeReplica(InetSocketAddress address) {
         return map.shards().stream()
-                .flatMap(shard -> shard.replicas().stream())
-                .filter(replica -> replica.host().equals(host) && replica.port() == port)
+                .flatMap(shard -> shard.liveReplicas().stream())
+                .filter(replica -> hasAddress(replica, address))
                 .findFirst()
                 .map(replica -> excludedAt.putIfAbsent(replica.id(), System.nanoTime()) == null)
                 .orElse(false);
     }
 
-    /** Returns whether a node is excluded, so that its connections are closed or about to be closed. */
-    synchronized boolean isExcluded(Node node) {
-        return excludedAt.containsKey(node.id());
+    /** Compares IP addresses as bytes, because an IPv6 address has several spellings. */
+    private static boolean hasAddress(Node node, InetSocketAddress address) {
+        byte[] ip = NetUtil.createByteArrayFromIpAddressString(node.host());
+        boolean sameHost = (ip == null || address.isUnresolved())
+                ? node.host().equals(address.getHostString())
+                : Arrays.equals(ip, address.getAddress().getAddress());
+        return sameHost && node.port() == address.getPort();
     }
 
-    /** Returns the partitions of the latest map, without the excluded replicas. */
+    /** Returns whether a node is excluded, so that its connections are closed or about to be closed. */
+    synchronized boolean isExcluded(Node node) {
+        return excludedAt.containsKey(node.id())
+                || map.shards().stream()
+                        .anyMatch(
+                                shard -> shard.isDown(node) && shard.replicas().contains(node));
+    }
+
+    /** Returns the partitions of the latest map, without the replicas that are down or excluded. */
     synchronized Partitions partitions() {
         long now = System.nanoTime();
         excludedAt.values().removeIf(since -> now - since >= EXCLUSION_TIME.toNanos());
@@ -111,7 +129,7 @@ final class PartitionConverter {
             shard.primary().ifPresent(primary -> {
                 RedisClusterNode owner = owners.computeIfAbsent(shard.slots(), PartitionConverter::owning);
                 nodes.add(describe(owner.clone(), primary, null, NodeFlag.UPSTREAM));
-                shard.replicas().stream()
+                shard.liveReplicas().stream()
                         .filter(replica -> !excludedAt.containsKey(replica.id()))
                         .forEach(replica ->
                                 nodes.add(describe(new RedisClusterNode(), replica, primary.id(), NodeFlag.REPLICA)));

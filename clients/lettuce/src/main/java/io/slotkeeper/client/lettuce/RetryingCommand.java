@@ -7,12 +7,11 @@ import io.lettuce.core.cluster.PartitionException;
 import io.lettuce.core.output.CommandOutput;
 import io.lettuce.core.output.ValueOutput;
 import io.lettuce.core.protocol.CommandWrapper;
-import io.lettuce.core.protocol.ReadOnlyCommands;
 import io.lettuce.core.protocol.RedisCommand;
 import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
 import io.slotkeeper.client.ErrorReply;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -25,6 +24,9 @@ import java.util.concurrent.CompletionException;
 final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     private static final long INITIAL_BACKOFF_MILLIS = 10;
     private static final long MAX_BACKOFF_MILLIS = 100;
+
+    /** Marks a channel whose node has announced that it closes the connection. The node runs no later command. */
+    private static final AttributeKey<Boolean> CLOSING = AttributeKey.valueOf(RetryingCommand.class, "closing");
 
     private final RetryingConnection<K, V> connection;
 
@@ -50,11 +52,18 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
         partialReply = false;
     }
 
-    /** Records the access, because Lettuce fetches the output when the reply starts to arrive. */
+    /**
+     * Records the access, because Lettuce fetches the output when the reply starts to arrive. This is also the only
+     * call that a command receives when Lettuce follows a redirection.
+     */
     @Override
     public CommandOutput<K, V, T> getOutput() {
         outputTaken = true;
-        return super.getOutput();
+        CommandOutput<K, V, T> output = super.getOutput();
+        if (output != null && output.hasError() && isRedirection(output.getError())) {
+            replyChannel = null;
+        }
+        return output;
     }
 
     /**
@@ -70,9 +79,27 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
         return channel.equals(replyChannel);
     }
 
+    /** Returns whether the command has been sent on a connection that is still open, and has no reply yet. */
+    boolean isInFlight() {
+        Channel channel = replyChannel;
+        return channel != null && channel.isActive();
+    }
+
+    /** Returns whether the command has completed, timed out or been cancelled. */
+    boolean isFinished() {
+        return isDone() || isCancelled();
+    }
+
     /** Handles the loss of the connection before the reply has arrived. Fails the command unless it can be retried. */
     void onConnectionLost() {
-        if (replyChannel != null && !isDone() && (partialReply || !mayRunTwice())) {
+        Channel channel = replyChannel;
+        boolean mayHaveRun = channel != null && !channel.hasAttr(CLOSING);
+        if (mayHaveRun
+                && !isDone()
+                && (partialReply
+                        || !Commands.mayRunTwice(
+                                this, connection.client().policy().resend()))) {
+            connection.client().onUnknownOutcome();
             super.completeExceptionally(new OutcomeUnknownException("the connection broke before the reply to "
                     + getType() + " arrived: the command may or may not have run"));
         }
@@ -81,11 +108,15 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     /** Called when a reply has arrived, including an error reply. */
     @Override
     public void complete() {
+        Channel channel = replyChannel;
         replyChannel = null;
         String error = getOutput() == null ? null : getOutput().getError();
         if (ErrorReply.endsConnection(error)) {
             // The command was blocked on that node until now, so earlier failures no longer count.
             failingSince = 0;
+            if (channel != null) {
+                channel.attr(CLOSING).set(true);
+            }
         }
         if (error != null && isTransient(error) && tryRetry()) {
             return;
@@ -131,7 +162,11 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
 
     private static boolean isTransient(String error) {
         // A redirection gets here only if Lettuce's limit is exceeded, which means that the nodes briefly disagree.
-        return ErrorReply.isPassing(error) || error.startsWith("MOVED ") || error.startsWith("ASK ");
+        return ErrorReply.isPassing(error) || isRedirection(error);
+    }
+
+    private static boolean isRedirection(String error) {
+        return error.startsWith("MOVED ") || error.startsWith("ASK ");
     }
 
     private static boolean isConnectionFailure(Throwable failure) {
@@ -144,7 +179,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     private boolean tryRetry() {
         long now = System.nanoTime();
         failingSince = failingSince == 0 ? now : failingSince;
-        if (now - failingSince >= connection.policy().patience().toNanos() || !connection.canRetry()) {
+        if (now - failingSince >= connection.client().policy().patience().toNanos() || connection.isClosed()) {
             return false;
         }
         if (getOutput() != null) {
@@ -154,16 +189,6 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
         connection.dispatchLater(this, backoffMillis);
         backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
         return true;
-    }
-
-    private boolean mayRunTwice() {
-        String arguments = getArgs() == null ? "" : getArgs().toCommandString();
-        return connection
-                .policy()
-                .resend()
-                .allows(getType().toString(), ReadOnlyCommands.isReadOnlyCommand(getType()), word -> Arrays.stream(
-                                arguments.split(" "))
-                        .anyMatch(word::equalsIgnoreCase));
     }
 
     /**

@@ -1,12 +1,16 @@
 package io.slotkeeper.client.lettuce;
 
 import io.lettuce.core.RedisChannelWriter;
+import io.lettuce.core.RedisException;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.cluster.ClusterPushHandler;
 import io.lettuce.core.cluster.StatefulRedisClusterConnectionImpl;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.json.JsonParser;
+import io.lettuce.core.protocol.ConnectionIntent;
+import io.lettuce.core.protocol.DefaultEndpoint;
 import io.lettuce.core.protocol.RedisCommand;
-import io.slotkeeper.client.RetryPolicy;
+import io.slotkeeper.client.Node;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import java.time.Duration;
@@ -14,12 +18,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** A Lettuce cluster connection that wraps every command in a {@link RetryingCommand}. Thread-safe. */
 final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<K, V> {
     private final FollowingClusterClient client;
+    private final ManualFlush manualFlush;
     private volatile boolean autoFlush = true;
 
     RetryingConnection(
@@ -31,18 +38,27 @@ final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<
             Supplier<JsonParser> json) {
         super(writer, pushes, codec, timeout, json);
         this.client = client;
+        this.manualFlush = new ManualFlush(this, client.getResources().eventExecutorGroup());
     }
 
     @Override
     public <T> RedisCommand<K, V, T> dispatch(RedisCommand<K, V, T> command) {
-        return super.dispatch(new RetryingCommand<>(this, command));
+        return super.dispatch(wrap(command));
     }
 
     @Override
     public Collection<RedisCommand<K, V, ?>> dispatch(Collection<? extends RedisCommand<K, V, ?>> commands) {
         List<RedisCommand<K, V, ?>> wrapped = new ArrayList<>(commands.size());
-        commands.forEach(command -> wrapped.add(new RetryingCommand<>(this, command)));
+        commands.forEach(command -> wrapped.add(wrap(command)));
         return super.dispatch(wrapped);
+    }
+
+    private <T> RetryingCommand<K, V, T> wrap(RedisCommand<K, V, T> command) {
+        RetryingCommand<K, V, T> retrying = new RetryingCommand<>(this, command);
+        if (!autoFlush) {
+            manualFlush.onBuffered(retrying);
+        }
+        return retrying;
     }
 
     @Override
@@ -51,20 +67,69 @@ final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<
         super.setAutoFlushCommands(autoFlush);
     }
 
-    /**
-     * Returns whether commands can be retried. With manual flushing they cannot, because the application waits for its
-     * replies before it flushes again.
-     */
-    boolean canRetry() {
-        return autoFlush && !isClosed();
+    @Override
+    public void flushCommands() {
+        flushNodes();
+        manualFlush.onFlushed();
     }
 
-    RetryPolicy policy() {
-        return client.policy();
+    void flushNodes() {
+        super.flushCommands();
+    }
+
+    /** Spring's blocking API reaches a single node through this method. */
+    @Override
+    public StatefulRedisConnection<K, V> getConnection(String host, int port, ConnectionIntent intent) {
+        try {
+            return withFallback(super.getConnection(host, port, intent));
+        } catch (RedisException e) {
+            return unreachable(node -> node.host().equals(host) && node.port() == port, e);
+        }
+    }
+
+    /** Spring's reactive API reaches a single node through this method. */
+    @Override
+    public CompletableFuture<StatefulRedisConnection<K, V>> getConnectionAsync(String nodeId, ConnectionIntent intent) {
+        Predicate<Node> wanted = node -> node.id().equals(nodeId);
+        try {
+            return super.getConnectionAsync(nodeId, intent)
+                    .thenApply(this::withFallback)
+                    .exceptionally(failure -> {
+                        if (failure.getCause() instanceof RedisException cause) {
+                            return unreachable(wanted, cause);
+                        }
+                        throw new CompletionException(failure.getCause());
+                    });
+        } catch (RedisException e) {
+            return CompletableFuture.completedFuture(unreachable(wanted, e));
+        }
+    }
+
+    private StatefulRedisConnection<K, V> withFallback(StatefulRedisConnection<K, V> connection) {
+        if (connection instanceof NodeConnection<K, V> node) {
+            node.fallBackTo(this);
+        }
+        return connection;
+    }
+
+    /** Returns a stand-in for a node of the slot map, and throws the failure for any other node. */
+    private StatefulRedisConnection<K, V> unreachable(Predicate<Node> wanted, RedisException failure) {
+        if (client.slots().map().nodes().noneMatch(wanted)) {
+            throw failure;
+        }
+        UnreachableNode<K, V> node = new UnreachableNode<>(
+                new DefaultEndpoint(getOptions(), getResources()), codec, getTimeout(), parser, failure);
+        node.setOptions(getOptions());
+        return withFallback(node);
+    }
+
+    FollowingClusterClient client() {
+        return client;
     }
 
     /** Retries a command when a newer map arrives or the backoff has passed. */
     <T> void dispatchLater(RetryingCommand<K, V, T> command, long backoffMillis) {
+        client.onRetry();
         SlotMapSubscription slots = client.slots();
         SlotMap known = slots.map();
         CompletableFuture<Void> unused = slots.after(known)
@@ -78,7 +143,7 @@ final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<
      * application.
      */
     private <T> void dispatchAgain(RetryingCommand<K, V, T> command) {
-        if (!command.isDone() && !command.isCancelled()) {
+        if (!command.isFinished()) {
             super.dispatch(command);
         }
     }

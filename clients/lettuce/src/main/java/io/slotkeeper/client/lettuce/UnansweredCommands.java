@@ -3,8 +3,6 @@ package io.slotkeeper.client.lettuce;
 import io.lettuce.core.protocol.CommandHandler;
 import io.lettuce.core.protocol.CommandWrapper;
 import io.lettuce.core.protocol.RedisCommand;
-import io.lettuce.core.resource.NettyCustomizer;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -31,32 +29,9 @@ final class UnansweredCommands extends ChannelDuplexHandler {
         }
     }
 
-    private UnansweredCommands(UnsubscribedChannels unsubscribed, CommandHandler lettuce) {
+    UnansweredCommands(UnsubscribedChannels unsubscribed, CommandHandler lettuce) {
         this.lettuce = lettuce;
         this.unsubscribed = unsubscribed;
-    }
-
-    /** Installs the handlers on every connection, after the application's own customizer has run. */
-    record Installer(NettyCustomizer delegate, UnsubscribedChannels unsubscribed) implements NettyCustomizer {
-        @Override
-        public void afterBootstrapInitialized(Bootstrap bootstrap) {
-            delegate.afterBootstrapInitialized(bootstrap);
-        }
-
-        @Override
-        public void afterChannelInitialized(Channel channel) {
-            delegate.afterChannelInitialized(channel);
-            ChannelHandlerContext commands = channel.pipeline().context(CommandHandler.class);
-            if (commands != null) {
-                channel.pipeline().addAfter(commands.name(), "slotkeeper-ended", new CompletedCommandFilter());
-                // Closer to the socket, so that this handler sees the disconnect before Lettuce requeues its commands.
-                channel.pipeline()
-                        .addBefore(
-                                commands.name(),
-                                "slotkeeper-unanswered",
-                                new UnansweredCommands(unsubscribed, (CommandHandler) commands.handler()));
-            }
-        }
     }
 
     @Override

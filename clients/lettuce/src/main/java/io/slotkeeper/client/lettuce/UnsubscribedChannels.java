@@ -2,10 +2,7 @@ package io.slotkeeper.client.lettuce;
 
 import io.lettuce.core.protocol.CommandType;
 import io.lettuce.core.protocol.RedisCommand;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -23,13 +20,11 @@ final class UnsubscribedChannels {
     /** Inspects an outgoing command for {@code SUNSUBSCRIBE} and {@code SSUBSCRIBE}. */
     void onSent(RedisCommand<?, ?, ?> command) {
         boolean unsubscribes = command.getType() == CommandType.SUNSUBSCRIBE;
-        if ((unsubscribes || command.getType() == CommandType.SSUBSCRIBE) && command.getArgs() != null) {
+        if (unsubscribes || command.getType() == CommandType.SSUBSCRIBE) {
             long now = System.nanoTime();
             unsubscribedAt.values().removeIf(nanos -> now - nanos > RETENTION_NANOS);
-            ByteBuf encoded = Unpooled.buffer();
-            command.getArgs().encode(encoded);
-            while (encoded.isReadable()) {
-                ByteBuffer name = readBulkString(encoded);
+            for (byte[] argument : Commands.arguments(command)) {
+                ByteBuffer name = ByteBuffer.wrap(argument);
                 if (unsubscribes) {
                     unsubscribedAt.put(name, now);
                 } else {
@@ -37,15 +32,6 @@ final class UnsubscribedChannels {
                 }
             }
         }
-    }
-
-    /** Reads the next bulk string: {@code $LENGTH\r\nBYTES\r\n}. */
-    private static ByteBuffer readBulkString(ByteBuf encoded) {
-        int end = encoded.bytesBefore((byte) '\r');
-        String head = encoded.readCharSequence(end, StandardCharsets.US_ASCII).toString();
-        byte[] bytes = new byte[Integer.parseInt(head.substring(1))];
-        encoded.skipBytes(2).readBytes(bytes).skipBytes(2);
-        return ByteBuffer.wrap(bytes);
     }
 
     boolean contains(ByteBuffer name) {

@@ -9,14 +9,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A read preference that orders nodes first by zone, and then puts replicas before the primary. Thread-safe. */
+/** A read preference that moves the nodes in one zone to the front of another preference's selection. Thread-safe. */
 final class ZoneReads extends ReadFrom {
     private final SlotMapSubscription slots;
     private final String zone;
+    private final ReadFrom candidates;
 
-    ZoneReads(SlotMapSubscription slots, String zone) {
+    ZoneReads(SlotMapSubscription slots, String zone, ReadFrom candidates) {
         this.slots = slots;
         this.zone = zone;
+        this.candidates = candidates;
     }
 
     @Override
@@ -26,10 +28,9 @@ final class ZoneReads extends ReadFrom {
                 .filter(node -> node.zone().equals(zone))
                 .map(Node::address)
                 .collect(Collectors.toSet());
-        return nodes.getNodes().stream()
+        return candidates.select(nodes).stream()
                 .sorted(Comparator.comparing((RedisNodeDescription node) -> !near.contains(
-                                node.getUri().getHost() + ":" + node.getUri().getPort()))
-                        .thenComparing(node -> node.getRole().isUpstream()))
+                        node.getUri().getHost() + ":" + node.getUri().getPort())))
                 .toList();
     }
 

@@ -1,0 +1,71 @@
+package io.slotkeeper.client.lettuce;
+
+import io.lettuce.core.protocol.CommandHandler;
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.function.Consumer;
+
+/** Installs the adapter's handlers on every connection, after the application's own customizer has run. */
+final class ChannelHandlers implements NettyCustomizer {
+    private final NettyCustomizer delegate;
+    private final UnsubscribedChannels unsubscribed = new UnsubscribedChannels();
+    private volatile Consumer<InetSocketAddress> connectFailureListener = address -> {};
+
+    ChannelHandlers(NettyCustomizer delegate) {
+        this.delegate = delegate;
+    }
+
+    UnsubscribedChannels unsubscribed() {
+        return unsubscribed;
+    }
+
+    /**
+     * Sets the listener for failed connection attempts, which is called on an event loop. Lettuce's event bus reports
+     * them too, but it has no subscription method that all supported releases keep.
+     */
+    void onConnectFailure(Consumer<InetSocketAddress> listener) {
+        connectFailureListener = listener;
+    }
+
+    @Override
+    public void afterBootstrapInitialized(Bootstrap bootstrap) {
+        delegate.afterBootstrapInitialized(bootstrap);
+    }
+
+    @Override
+    public void afterChannelInitialized(Channel channel) {
+        delegate.afterChannelInitialized(channel);
+        ChannelHandlerContext commands = channel.pipeline().context(CommandHandler.class);
+        if (commands != null) {
+            channel.pipeline().addAfter(commands.name(), "slotkeeper-connect", new ConnectObserver());
+            channel.pipeline().addAfter(commands.name(), "slotkeeper-ended", new CompletedCommandFilter());
+            // Closer to the socket, so that this handler sees the disconnect before Lettuce requeues its commands.
+            channel.pipeline()
+                    .addBefore(
+                            commands.name(),
+                            "slotkeeper-unanswered",
+                            new UnansweredCommands(unsubscribed, (CommandHandler) commands.handler()));
+        }
+    }
+
+    private final class ConnectObserver extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void connect(
+                ChannelHandlerContext ctx, SocketAddress remote, SocketAddress local, ChannelPromise promise)
+                throws Exception {
+            ChannelFuture unused = promise.addListener(attempt -> {
+                if (!attempt.isSuccess() && !attempt.isCancelled() && remote instanceof InetSocketAddress address) {
+                    connectFailureListener.accept(address);
+                }
+            });
+            super.connect(ctx, remote, local, promise);
+        }
+    }
+}
