@@ -33,6 +33,7 @@
     <module>clients/jedis</module>
     <module>clients/lettuce</module>
     <module>clients/vertx</module>
+    <module>clients/spring-boot-starter</module>
     <module>clients/bom</module>
     <module>testing/proptest</module>
     <module>testing/testkit</module>
