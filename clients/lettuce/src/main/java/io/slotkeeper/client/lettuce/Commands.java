@@ -33,6 +33,15 @@ final class Commands {
                 && matches(arguments(command).get(0), "INFO");
     }
 
+    /**
+     * Returns whether only the node that a command was sent to can answer it. That is so for a command without a key,
+     * except for {@code CLUSTER INFO}. Lettuce takes the pattern of {@code KEYS} for a key.
+     */
+    static boolean concernsNode(RedisCommand<?, ?, ?> command) {
+        boolean keyless = command.getArgs() == null || command.getArgs().getFirstEncodedKey() == null;
+        return command.getType() == CommandType.KEYS || (keyless && !isClusterInfo(command));
+    }
+
     /** Returns the encoded arguments, without the command's name. */
     static List<byte[]> arguments(RedisCommand<?, ?, ?> command) {
         List<byte[]> arguments = new ArrayList<>();

@@ -1,21 +1,31 @@
 package io.slotkeeper.client.lettuce;
 
 import io.lettuce.core.RedisChannelWriter;
+import io.lettuce.core.RedisException;
 import io.lettuce.core.StatefulRedisConnectionImpl;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.json.JsonParser;
 import io.lettuce.core.protocol.PushHandler;
 import io.lettuce.core.protocol.RedisCommand;
 import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
 /**
- * A connection to a single node, on which another node answers {@code CLUSTER INFO} if this node cannot. Thread-safe.
+ * A connection to a single node. Thread-safe. It differs from Lettuce's in what happens when the node is lost:
  *
- * <p>Spring's health check sends that command to a random node. It can pick a node that has just died, before any map
- * reports the failure. All other commands concern this node only, and keep Lettuce's behaviour.
+ * <ul>
+ *   <li>Another node answers {@code CLUSTER INFO}. Spring's health check sends that command to a random node, which may
+ *       have died before any map reports it.
+ *   <li>Other commands that concern the node itself, such as {@code KEYS} or {@code FLUSHALL}, fail when the connection
+ *       is closed. Lettuce would send them to an arbitrary node, and return a wrong result.
+ * </ul>
  */
 class NodeConnection<K, V> extends StatefulRedisConnectionImpl<K, V> {
+    private final Queue<RedisCommand<K, V, ?>> nodeCommands = new ConcurrentLinkedQueue<>();
+
     /** The connection from which the application has obtained this one; null while only Lettuce uses this one. */
     private volatile RetryingConnection<K, V> cluster;
 
@@ -42,6 +52,23 @@ class NodeConnection<K, V> extends StatefulRedisConnectionImpl<K, V> {
     }
 
     <T> RedisCommand<K, V, T> sendToNode(RedisCommand<K, V, T> command) {
+        if (Commands.concernsNode(command)) {
+            nodeCommands.add(command);
+            for (var oldest = nodeCommands.peek(); oldest != null && oldest.isDone(); oldest = nodeCommands.peek()) {
+                nodeCommands.remove(oldest);
+            }
+        }
         return super.dispatch(command);
+    }
+
+    @Override
+    public final CompletableFuture<Void> closeAsync() {
+        for (var command = nodeCommands.poll(); command != null; command = nodeCommands.poll()) {
+            if (!command.isDone()) {
+                command.completeExceptionally(new RedisException(
+                        "the connection to the node was closed before the reply to " + command.getType() + " arrived"));
+            }
+        }
+        return super.closeAsync();
     }
 }
