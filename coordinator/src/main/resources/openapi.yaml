@@ -1006,6 +1006,9 @@ components:
         host: {type: string}
         port: {type: integer, minimum: 1, maximum: 65535}
         zone: {type: string, description: Failure domain; empty when unknown}
+        down:
+          type: boolean
+          description: In the slot map, true if the node is down, hung or unreachable. Absent otherwise
         outside:
           type: object
           description: The address at which outside clients reach the node, if it differs from the node's own address

@@ -87,7 +87,9 @@ public final class ClientConnection implements NodeCommands {
                     .compose(this::connect)
                     .compose(connection -> {
                         connection.endHandler(end -> abandon()).exceptionHandler(failure -> abandon());
-                        return logIn(connection).map(connection);
+                        return logIn(connection)
+                                .compose(loggedIn -> ClientMessages.exchange(connection, NodeRequests.SET_NAME))
+                                .map(connection);
                     });
             ready = TimeLimit.within(vertx, options.timing().answerTimeout().toMillis(), opened)
                     .onFailure(failure -> close());

@@ -22,6 +22,12 @@ public final class NodeRequests {
      */
     public static final Request MARK_AS_ELECTED = configSet(SyncGuard.SETTING, SyncGuard.ELECTED.value());
 
+    /** The start of the name of every connection that Slotkeeper keeps open when it disconnects a node's clients. */
+    public static final String CONNECTION_NAME_PREFIX = "slotkeeper-";
+
+    /** Names a connection of the agent. A failure is harmless: the connection may then be closed, and is reopened. */
+    static final Request SET_NAME = of("CLIENT", "SETNAME", CONNECTION_NAME_PREFIX + "agent");
+
     private NodeRequests() {}
 
     /** Builds a request from a command and its arguments. */

@@ -91,7 +91,10 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     @Override
     public void onConnected() {
         Promise<Void> currentReady = ready;
-        logIn().onSuccess(answered -> currentReady.tryComplete());
+        NodeConnection current = connection.orElseThrow();
+        Future<?> loggedIn = logIn();
+        current.run(NodeRequests.SET_NAME);
+        loggedIn.onSuccess(answered -> currentReady.tryComplete());
     }
 
     private Future<?> logIn() {

@@ -58,7 +58,8 @@ enum RequestCodec {
                     MaintenanceRequest.Drain.class,
                     MaintenanceRequest.Reassign.class,
                     MaintenanceRequest.Declare.class,
-                    MaintenanceRequest.Undrain.class)) {
+                    MaintenanceRequest.Undrain.class,
+                    MaintenanceRequest.SentinelLookup.class)) {
         /**
          * The label for a dry run. A leader of release 0.2 ignores unknown fields and would execute the request, but it
          * refuses this unknown label.

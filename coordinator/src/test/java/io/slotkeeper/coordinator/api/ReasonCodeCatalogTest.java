@@ -49,7 +49,7 @@ class ReasonCodeCatalogTest {
     /** Codes that appear only in logs or as the cause of a slot map update. */
     private static final Set<String> NOT_IN_HISTORY = words("SETTINGS_IGNORED SPARES_USED SPARES_WAIT KEYS_LEFT"
             + " MIGRATION_STARTED SLOTS_MOVED MIGRATION_TAKEN_BACK SHARD_ADDED REPLICA_ADDED REPLICA_REMOVED"
-            + " NODE_FORGOTTEN");
+            + " NODE_FORGOTTEN NODE_DOWN NODE_UP");
 
     /** The refusals that a failed automatic switchover records, in addition to those of an {@link AbortCode}. */
     private static final Set<RefusalCode> RECORDED_REFUSALS =

@@ -63,6 +63,10 @@ class RequestCodecTest {
                         "{'drain':'a1','timeoutMillis':2000,'dryRun':true}"),
                 Arguments.of("upkeep", new MaintenanceRequest.Undrain("a1"), "{'undrain':'a1'}"),
                 Arguments.of(
+                        "upkeep",
+                        new MaintenanceRequest.SentinelLookup(new NodeId("a".repeat(40))),
+                        "{'sentinellookup':'" + "a".repeat(40) + "'}"),
+                Arguments.of(
                         "custody",
                         new ManagementRequest(ManagementAction.ADOPT, true),
                         "{'wish':'ADOPT','dryRun':true}"),

@@ -1,8 +1,12 @@
 package io.slotkeeper.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
@@ -133,6 +137,49 @@ class TopologyPortIT {
             assertThat(client.getCurrentMaster())
                     .isEqualTo(cluster.server(cluster.primary("s1")).address());
         }
+    }
+
+    /**
+     * The probe stands for the Sentinel clients that look up the primary once and ignore {@code MOVED}. The cluster
+     * client does not resend writes, so it would fail if its connection closed with a command in flight.
+     */
+    @Test
+    void aSwitchoverDisconnectsSentinelClientsButFailsNoClusterClient(SystemCluster cluster) {
+        String key = keyOf(cluster, "s2") + ":counter";
+        String follower = cluster.coordinators().ids().stream()
+                .filter(id -> !id.equals(cluster.coordinators().leader()))
+                .findFirst()
+                .orElse("c1");
+        try (RedisProbe sentinel = new RedisProbe(cluster.coordinators().topology(follower));
+                RedisProbe oldPrimary = new RedisProbe(sentinelLookup(sentinel, "s2"));
+                SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("http://127.0.0.1:" + cluster.httpPort()));
+                UnifiedJedis client = JedisAdapter.following(slots, Set.copyOf(cluster.addresses())).builder().build()) {
+            oldPrimary.command("DEL", key);
+            AtomicBoolean writing = new AtomicBoolean(true);
+            CompletableFuture<Long> increments = CompletableFuture.supplyAsync(
+                    () -> {
+                        long count = 0;
+                        for (; writing.get(); count++) {
+                            client.incr(key);
+                        }
+                        return count;
+                    },
+                    task -> new Thread(task).start());
+            try {
+                Promote.bySwitchover(cluster.rest(), "s2");
+                Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> oldPrimary.command("PING"))
+                        .isInstanceOf(JedisConnectionException.class));
+            } finally {
+                writing.set(false);
+            }
+
+            assertThat(increments.join()).isEqualTo(Long.parseLong(client.get(key)));
+        }
+    }
+
+    private static HostAndPort sentinelLookup(RedisProbe sentinel, String shard) {
+        List<?> address = (List<?>) sentinel.command("SENTINEL", "GET-MASTER-ADDR-BY-NAME", shard);
+        return new HostAndPort((String) address.get(0), Integer.parseInt((String) address.get(1)));
     }
 
     @Test

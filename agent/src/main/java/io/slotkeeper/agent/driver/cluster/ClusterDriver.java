@@ -104,6 +104,7 @@ public final class ClusterDriver implements NodeDriver {
         registry.on(CommandType.LOOK, AgentCommand.ProbeNode.class, new ProbeAddressHandler(addressProbe));
         registry.on(CommandType.SURVEY, AgentCommand.CheckMembers.class, forget::survey);
         registry.on(CommandType.FORGET, AgentCommand.Forget.class, forget);
+        registry.on(CommandType.DISCONNECT_CLIENTS, AgentCommand.DisconnectClients.class, new DisconnectClientsHandler(node));
         registry.on(CommandType.YIELD, AgentCommand.Yield.class, new YieldHandler(node, unfenced));
         registry.on(CommandType.RETIRE, AgentCommand.Retire.class, new RetireHandler(node, unfenced));
         registry.on(CommandType.DISCLAIM, AgentCommand.DropSlotClaims.class, new DisclaimHandler(node));

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.control;
 
+import io.slotkeeper.core.failover.SentinelClients;
 import io.slotkeeper.core.membership.DownNodes;
 import io.slotkeeper.core.adopt.Adoption;
 import io.slotkeeper.core.context.Effect;
@@ -71,6 +72,7 @@ final class Leadership {
     private final ReplicaAdmission replicaAdmission;
     private final RetiredNodes retiredNodes;
     private final DownNodes downNodes;
+    private final SentinelClients sentinelClients;
     private final Leases leases;
     private final StrictWrites strictWrites;
     private final WriteFailureSwitchover writeFailures;
@@ -109,6 +111,7 @@ final class Leadership {
         leases = new Leases(context);
         retiredNodes = new RetiredNodes(context, leases);
         downNodes = new DownNodes(context);
+        sentinelClients = new SentinelClients(context);
         strictWrites = new StrictWrites(context);
         promotions = new Promotions(context, leases);
         failovers = new Failovers(context, promotions, leases);
@@ -184,6 +187,7 @@ final class Leadership {
             // This also runs during a maintenance pause, because the operator has requested the removal of these nodes.
             retiredNodes.tick();
             slotRepairs.tick();
+            sentinelClients.tick();
         }
         if (context.isManaging() && !context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
             spares.tick();
@@ -327,6 +331,8 @@ final class Leadership {
             operations.onRequest(id, operation);
         } else if (request instanceof MaintenanceRequest.Declare declare) {
             declarations.onRequest(id, declare);
+        } else if (request instanceof MaintenanceRequest.SentinelLookup lookup) {
+            sentinelClients.onLookup(id, lookup.node());
         } else if (request instanceof MaintenanceRequest maintenance) {
             maintenanceRequests.onRequest(id, maintenance);
         } else if (request instanceof DrillRequest drill) {

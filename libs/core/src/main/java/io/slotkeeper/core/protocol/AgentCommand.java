@@ -38,6 +38,7 @@ public sealed interface AgentCommand
                 AgentCommand.ReadLocalConfig,
                 AgentCommand.CheckUser,
                 AgentCommand.StopScript,
+                AgentCommand.DisconnectClients,
                 SlotCommand {
     default CommandType type() {
         return CommandType.of(this);
@@ -346,4 +347,11 @@ public sealed interface AgentCommand
      * exceeded {@code busy-reply-threshold}.
      */
     record StopScript() implements AgentCommand {}
+
+    /**
+     * Closes the ordinary client connections of a former primary, so that Sentinel clients look up the new one. Fails
+     * on a primary that owns slots. If the server does not allow the agent to close connections, the agent logs a
+     * warning and replies DONE. Sent only to agents of {@link FeatureLevel#V0_3} or later.
+     */
+    record DisconnectClients() implements AgentCommand {}
 }

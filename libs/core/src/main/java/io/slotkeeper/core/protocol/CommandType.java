@@ -48,7 +48,8 @@ public enum CommandType {
     DISCLAIM(AgentCommand.DropSlotClaims.class),
     DISOWN_SLOTS(SlotCommand.DisownSlots.class),
     STOP_SCRIPT(AgentCommand.StopScript.class),
-    CHECK_USER(AgentCommand.CheckUser.class);
+    CHECK_USER(AgentCommand.CheckUser.class),
+    DISCONNECT_CLIENTS(AgentCommand.DisconnectClients.class);
 
     private static final Map<Class<?>, CommandType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.command, Function.identity()));

@@ -1,5 +1,8 @@
 package io.slotkeeper.core.record;
 
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.Collection;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.protocol.Declared;
@@ -24,6 +27,7 @@ import java.util.TreeMap;
  * @param membership the nodes that are joining or leaving shards
  * @param leases the maximum lease duration of each shard in milliseconds, if it differs from the configured duration
  * @param declared the managed users, settings and functions
+ * @param sentinelTargets the nodes that Sentinel clients were directed to, and may still be connected to
  */
 public record Maintenance(
         SortedMap<String, Long> requiredReplicas,
@@ -34,7 +38,8 @@ public record Maintenance(
         Operations operations,
         Membership membership,
         SortedMap<String, Long> leases,
-        Declared declared) {
+        Declared declared,
+        SortedSet<NodeId> sentinelTargets) {
     /** The shard key that stands for all shards. */
     public static final String CLUSTER = "";
 
@@ -52,6 +57,7 @@ public record Maintenance(
         unclaimedSlots = Collections.unmodifiableSortedMap(new TreeMap<>(unclaimedSlots));
         drained = Collections.unmodifiableSortedMap(new TreeMap<>(drained));
         leases = Collections.unmodifiableSortedMap(new TreeMap<>(leases));
+        sentinelTargets = Collections.unmodifiableSortedSet(new TreeSet<>(sentinelTargets));
     }
 
     /** Returns the initial state, without any decisions. */
@@ -65,7 +71,8 @@ public record Maintenance(
                 Operations.none(),
                 Membership.none(),
                 new TreeMap<>(),
-                Declared.NONE);
+                Declared.NONE,
+                new TreeSet<>());
     }
 
     /** Returns how many replicas a write to the shard needs, or empty if Slotkeeper does not control that setting. */
@@ -93,7 +100,7 @@ public record Maintenance(
                 ? SortedMaps.with(requiredReplicas, shard, required.getAsLong())
                 : SortedMaps.without(requiredReplicas, shard);
         return new Maintenance(
-                next, pauses, unclaimedSlots, drained, management, operations, membership, leases, declared);
+                next, pauses, unclaimedSlots, drained, management, operations, membership, leases, declared, sentinelTargets);
     }
 
     /** Returns the maximum lease duration of a shard's primary in milliseconds, or 0 for the configured duration. */
@@ -103,7 +110,12 @@ public record Maintenance(
 
     Maintenance withDeclared(Declared next) {
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, leases, next);
+                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, leases, next, sentinelTargets);
+    }
+
+    Maintenance withSentinelTargets(Collection<NodeId> nodes) {
+        return new Maintenance(
+                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, leases, declared, new TreeSet<>(nodes));
     }
 
     Maintenance withLeases(Map<String, Long> all) {
@@ -116,26 +128,26 @@ public record Maintenance(
                 operations,
                 membership,
                 new TreeMap<>(all),
-                declared);
+                declared, sentinelTargets);
     }
 
     Maintenance withLease(String shard, long millis) {
         SortedMap<String, Long> next =
                 millis > 0 ? SortedMaps.with(leases, shard, millis) : SortedMaps.without(leases, shard);
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, next, declared);
+                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, next, declared, sentinelTargets);
     }
 
     Maintenance withPause(String shard, Pause pause) {
         SortedMap<String, Pause> next = SortedMaps.with(pauses, shard, pause);
         return new Maintenance(
-                requiredReplicas, next, unclaimedSlots, drained, management, operations, membership, leases, declared);
+                requiredReplicas, next, unclaimedSlots, drained, management, operations, membership, leases, declared, sentinelTargets);
     }
 
     Maintenance withoutPause(String shard) {
         SortedMap<String, Pause> next = SortedMaps.without(pauses, shard);
         return new Maintenance(
-                requiredReplicas, next, unclaimedSlots, drained, management, operations, membership, leases, declared);
+                requiredReplicas, next, unclaimedSlots, drained, management, operations, membership, leases, declared, sentinelTargets);
     }
 
     /** Removes all decisions about a shard, because a new shard may reuse its id. */
@@ -158,33 +170,33 @@ public record Maintenance(
                 ? SortedMaps.without(unclaimedSlots, shard)
                 : SortedMaps.with(unclaimedSlots, shard, slots);
         return new Maintenance(
-                requiredReplicas, pauses, next, drained, management, operations, membership, leases, declared);
+                requiredReplicas, pauses, next, drained, management, operations, membership, leases, declared, sentinelTargets);
     }
 
     Maintenance withDrained(NodeId node, String runId) {
         SortedMap<NodeId, String> next = SortedMaps.with(drained, node, runId);
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, next, management, operations, membership, leases, declared);
+                requiredReplicas, pauses, unclaimedSlots, next, management, operations, membership, leases, declared, sentinelTargets);
     }
 
     Maintenance withoutDrained(NodeId node) {
         SortedMap<NodeId, String> next = SortedMaps.without(drained, node);
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, next, management, operations, membership, leases, declared);
+                requiredReplicas, pauses, unclaimedSlots, next, management, operations, membership, leases, declared, sentinelTargets);
     }
 
     Maintenance withMembership(Membership next) {
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, next, leases, declared);
+                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, next, leases, declared, sentinelTargets);
     }
 
     Maintenance withOperations(Operations next) {
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, management, next, membership, leases, declared);
+                requiredReplicas, pauses, unclaimedSlots, drained, management, next, membership, leases, declared, sentinelTargets);
     }
 
     Maintenance withManagement(ManagementState next) {
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, next, operations, membership, leases, declared);
+                requiredReplicas, pauses, unclaimedSlots, drained, next, operations, membership, leases, declared, sentinelTargets);
     }
 }

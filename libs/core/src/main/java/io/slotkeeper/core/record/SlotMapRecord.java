@@ -49,7 +49,8 @@ public sealed interface SlotMapRecord
                 ForeignChangeHandled,
                 ExternalAddressChanged,
                 DeclarationChanged,
-                DownNodesChanged {
+                DownNodesChanged,
+                SentinelTargetChanged {
     default RecordType type() {
         return RecordType.of(this);
     }

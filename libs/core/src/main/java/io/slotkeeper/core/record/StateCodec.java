@@ -1,5 +1,6 @@
 package io.slotkeeper.core.record;
 
+import java.util.TreeSet;
 import io.slotkeeper.core.codec.BinaryInput;
 import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.FieldCodec;
@@ -134,17 +135,17 @@ public final class StateCodec {
     }
 
     /** The part of the state that exists only for the benefit of clients. */
-    private record ClientState(List<NodeId> downNodes) {
+    private record ClientState(List<NodeId> downNodes, List<NodeId> sentinelTargets) {
         static ClientState of(ClusterState state) {
-            return new ClientState(List.copyOf(state.map().downNodes()));
+            return new ClientState(List.copyOf(state.map().downNodes()), List.copyOf(state.maintenance().sentinelTargets()));
         }
 
         boolean isEmpty() {
-            return downNodes.isEmpty();
+            return downNodes.isEmpty() && sentinelTargets.isEmpty();
         }
 
         ClusterState addTo(ClusterState state) {
-            return state.withDownNodes(downNodes);
+            return state.withDownNodes(downNodes).withMaintenance(state.maintenance().withSentinelTargets(sentinelTargets));
         }
     }
 
@@ -210,7 +211,8 @@ public final class StateCodec {
                             new Operations(operations, nextOperation, List.of()),
                             membership,
                             new TreeMap<>(),
-                            Declared.NONE));
+                            Declared.NONE,
+                            new TreeSet<>()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.request;
 
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.record.Maintenance;
 import java.util.Objects;
 import java.util.Optional;
@@ -113,6 +114,17 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
         @Override
         public String toString() {
             return "Declare[name=" + name + "]";
+        }
+    }
+
+    /**
+     * Reports that a coordinator has directed a Sentinel client to a node. Only the topology port sends this request.
+     *
+     * @param node the node that was named as a primary
+     */
+    record SentinelLookup(NodeId node) implements MaintenanceRequest {
+        public SentinelLookup {
+            Objects.requireNonNull(node);
         }
     }
 }

@@ -42,10 +42,10 @@ public final class KeySlot {
         if (open >= 0) {
             int close = indexOf(key, (byte) '}', open + 1);
             if (close > open + 1) {
-                return crc16(key, open + 1, close) & (SLOTS - 1);
+                return crc16(0, key, open + 1, close) & (SLOTS - 1);
             }
         }
-        return crc16(key, 0, key.length) & (SLOTS - 1);
+        return crc16(0, key, 0, key.length) & (SLOTS - 1);
     }
 
     private static int indexOf(byte[] bytes, byte wanted, int from) {
@@ -61,8 +61,8 @@ public final class KeySlot {
      * Computes the CRC eight bytes at a time ("slicing-by-8", Kounavis and Berry 2005). A CRC is linear, so the CRC of
      * eight bytes is the XOR of the CRC of each byte, shifted by the number of bytes that follow it.
      */
-    private static int crc16(byte[] b, int from, int to) {
-        int crc = 0;
+    static int crc16(int initial, byte[] b, int from, int to) {
+        int crc = initial;
         int i = from;
         for (; i + SLICE <= to; i += SLICE) {
             crc = TABLES[7 * 256 + ((crc >>> 8) ^ (b[i] & 0xff))]

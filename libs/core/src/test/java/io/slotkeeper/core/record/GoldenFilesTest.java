@@ -161,6 +161,8 @@ class GoldenFilesTest {
                 new NodeDropped(id(4), AT),
                 new ExternalAddressChanged("a1", Optional.of(new Address("redis.example", 31_000)), AT),
                 new DeclarationChanged(1, "user:app", Optional.of("on ~* +@all"), AT),
+                new DownNodesChanged("s1", List.of(id(2), id(3))),
+                new SentinelTargetChanged(id(1), true),
                 new ForeignChangeHandled(
                         Optional.of(new ManagementModeChanged(
                                 3,
@@ -229,7 +231,8 @@ class GoldenFilesTest {
                 new AgentCommand.DropSlotClaims(List.of(id(1), id(2))),
                 new SlotCommand.DisownSlots(SlotSet.parse("100-399")),
                 new AgentCommand.CheckUser("app", "on nopass ~* +get"),
-                new AgentCommand.StopScript());
+                new AgentCommand.StopScript(),
+                new AgentCommand.DisconnectClients());
     }
 
     private static String releasedName(Class<?> type) {
@@ -266,6 +269,14 @@ class GoldenFilesTest {
                                 Samples.formed(),
                                 new DeclarationChanged(1, "setting:save", Optional.of(""), AT),
                                 new DeclarationChanged(2, "user:app", Optional.of("on ~* +@all"), AT)),
+                        v -> StateCodec.encode((ClusterState) v),
+                        StateCodec::decode),
+                new Golden(
+                        "state-clients",
+                        Samples.after(
+                                Samples.formed(),
+                                new DownNodesChanged("s1", List.of(id(2))),
+                                new SentinelTargetChanged(id(1), true)),
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(

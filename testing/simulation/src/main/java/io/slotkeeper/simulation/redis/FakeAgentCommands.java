@@ -34,6 +34,7 @@ public final class FakeAgentCommands {
             case PROMOTE -> promote((AgentCommand.Promote) command, node, redis);
             case PAUSE_WRITES -> pause((AgentCommand.PauseWrites) command, node, time);
             case RESUME_WRITES -> resume((AgentCommand.ResumeWrites) command, node);
+            case DISCONNECT_CLIENTS -> node.isPrimary() && !node.slots.isEmpty() ? Result.FAILED : Result.DONE;
             case FENCE -> done(() -> node.fenced = true);
             case UNFENCE -> done(() -> node.fenced = false);
             case TAKE_SLOTS -> take((SlotCommand.TakeSlots) command, node, redis);
