@@ -89,6 +89,11 @@
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-proptest</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-testkit</artifactId>
       <scope>test</scope>
     </dependency>

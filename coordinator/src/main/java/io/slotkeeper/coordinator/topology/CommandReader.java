@@ -1,27 +1,36 @@
 package io.slotkeeper.coordinator.topology;
 
+import static io.slotkeeper.coordinator.topology.emulation.ClientCommand.MAX_COMMAND_BYTES;
+import static io.slotkeeper.coordinator.topology.emulation.ClientCommand.MAX_WORD_BYTES;
+
+import io.slotkeeper.coordinator.topology.emulation.ClientCommand;
+import io.slotkeeper.core.slot.StreamingKeySlot;
 import io.slotkeeper.resp.CommandScanner;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Parses the commands of one connection, one at a time: RESP arrays of bulk strings, or inline commands. Keeps only as
  * much of each command as a reply may need, because a cluster client may send large values here by mistake.
  */
 final class CommandReader implements CommandScanner.Listener {
-    /** The maximum length of an argument. Longer arguments are truncated. */
-    private static final int MAX_WORD_BYTES = 8 * 1024;
-    /** The maximum total size of a command's arguments. Further arguments are dropped. */
-    private static final int MAX_COMMAND_BYTES = 32 * 1024;
-
     private final CommandScanner scanner = new CommandScanner(this);
     private final ByteArrayOutputStream word = new ByteArrayOutputStream(32);
     private final ByteArrayOutputStream line = new ByteArrayOutputStream(0);
-    private List<String> words = new ArrayList<>();
+    private final List<String> words = new ArrayList<>();
+    private final Map<Integer, Integer> truncatedSlots = new HashMap<>();
+
+    /** Present while a word is read that is too long to keep. */
+    private Optional<StreamingKeySlot> longWord = Optional.empty();
+
     private int kept;
-    private List<String> complete = List.of();
+    private boolean dropping;
+    private Optional<ClientCommand> complete = Optional.empty();
 
     /**
      * Consumes bytes up to the end of a command, or all available bytes.
@@ -30,17 +39,14 @@ final class CommandReader implements CommandScanner.Listener {
      * @throws IllegalArgumentException if the bytes violate the protocol
      */
     int read(byte[] bytes, int from) {
-        complete = List.of();
+        complete = Optional.empty();
         return scanner.isBetweenCommands() && (line.size() > 0 || bytes[from] != '*')
                 ? readLine(bytes, from)
                 : scanner.scan(bytes, from);
     }
 
-    /**
-     * Returns the name and arguments of the command that has just been read, with one character per byte. The list is
-     * empty if no command is complete.
-     */
-    List<String> command() {
+    /** Returns the command that the last call of {@link #read} has completed, if any. */
+    Optional<ClientCommand> command() {
         return complete;
     }
 
@@ -50,7 +56,9 @@ final class CommandReader implements CommandScanner.Listener {
             byte next = bytes[at++];
             if (next == '\n') {
                 String text = line.toString(StandardCharsets.ISO_8859_1).strip();
-                complete = text.isEmpty() ? List.of() : List.of(text.split("\\s+", -1));
+                if (!text.isEmpty()) {
+                    complete = Optional.of(ClientCommand.of(List.of(text.split("\\s+", -1))));
+                }
                 line.reset();
                 return at;
             }
@@ -64,21 +72,23 @@ final class CommandReader implements CommandScanner.Listener {
 
     @Override
     public void onArgumentStart(int index, long length) {
-        if (index == 0) {
-            words = new ArrayList<>();
-            kept = 0;
-        }
+        dropping = kept >= MAX_COMMAND_BYTES;
+        longWord = !dropping && length > MAX_WORD_BYTES ? Optional.of(new StreamingKeySlot()) : Optional.empty();
         word.reset();
     }
 
     @Override
     public void onArgumentBytes(byte[] bytes, int from, int count) {
-        word.write(bytes, from, Math.min(count, Math.min(MAX_WORD_BYTES - word.size(), MAX_COMMAND_BYTES - kept)));
+        if (!dropping) {
+            word.write(bytes, from, Math.min(count, MAX_WORD_BYTES - word.size()));
+            longWord.ifPresent(key -> key.update(bytes, from, count));
+        }
     }
 
     @Override
     public void onArgumentEnd() {
-        if (kept < MAX_COMMAND_BYTES) {
+        if (!dropping) {
+            longWord.ifPresent(key -> truncatedSlots.put(words.size(), key.slot()));
             words.add(word.toString(StandardCharsets.ISO_8859_1));
             // Count an overhead per argument, because empty arguments also use memory.
             kept += word.size() + Long.BYTES;
@@ -87,7 +97,9 @@ final class CommandReader implements CommandScanner.Listener {
 
     @Override
     public void onCommandEnd() {
-        complete = words;
-        words = new ArrayList<>();
+        complete = Optional.of(new ClientCommand(words, truncatedSlots, dropping));
+        words.clear();
+        truncatedSlots.clear();
+        kept = 0;
     }
 }

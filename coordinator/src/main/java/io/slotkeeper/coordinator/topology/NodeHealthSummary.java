@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /**
  * The part of the agents' node reports that topology clients need.
  *
- * @param down the nodes that are considered down
+ * @param down the nodes that are considered down; used only while the slot map cannot list them
  * @param serverVersion the oldest server version among the nodes, or a default that every client supports
  */
 record NodeHealthSummary(Set<NodeId> down, String serverVersion) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.topology;
 
+import java.util.Optional;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.vertx.core.net.SocketAddress;
@@ -11,10 +12,12 @@ final class PasswordAuthenticator implements ClientSession.Authenticator {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordAuthenticator.class);
 
     private final Access access;
+    private final AdminAccess admin;
     private final SocketAddress client;
     private boolean logged;
 
-    PasswordAuthenticator(Access access, SocketAddress client) {
+    PasswordAuthenticator(Access access, AdminAccess admin, SocketAddress client) {
+        this.admin = admin;
         this.access = access;
         this.client = client;
     }
@@ -26,11 +29,16 @@ final class PasswordAuthenticator implements ClientSession.Authenticator {
 
     @Override
     public boolean accepts(String password) {
-        boolean valid = access.acceptsPassword(password);
+        boolean valid = access.acceptsPassword(password) || admin.isAdminToken(password);
         if (!valid && !logged) {
             logged = true;
             LOG.info("{} sent a wrong password to the topology port; see --topology-passwords.", client);
         }
         return valid;
+    }
+
+    @Override
+    public boolean allowsChanges(Optional<String> password) {
+        return admin.allowsChanges(password);
     }
 }

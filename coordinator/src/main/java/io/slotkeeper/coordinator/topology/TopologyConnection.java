@@ -1,5 +1,7 @@
 package io.slotkeeper.coordinator.topology;
 
+import io.slotkeeper.coordinator.topology.emulation.ClientCommand;
+import io.vertx.core.Future;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.slotkeeper.coordinator.topology.emulation.SentinelEvents;
 import io.slotkeeper.coordinator.topology.emulation.TopologyView;
@@ -27,6 +29,9 @@ final class TopologyConnection {
     private final CommandReader reader = new CommandReader();
     private byte[] chunk = EMPTY;
     private int position;
+
+    /** Whether a reply is pending. Later commands wait, so that the replies stay in order. */
+    private boolean waiting;
 
     /**
      * Creates the handler without reading from the socket.
@@ -57,18 +62,19 @@ final class TopologyConnection {
 
     private void answerAll() {
         try {
-            while (position < chunk.length && !socket.writeQueueFull()) {
+            while (position < chunk.length && !waiting && !socket.writeQueueFull()) {
                 position = reader.read(chunk, position);
-                if (!reader.command().isEmpty()) {
-                    answer(reader.command());
-                }
+                reader.command().ifPresent(this::answer);
             }
         } catch (IllegalArgumentException e) {
             LOG.debug("Redis protocol error from {}: {}", socket.remoteAddress(), e.getMessage());
             end(Reply.error("ERR Protocol error: " + e.getMessage()));
             return;
+        } catch (RuntimeException e) {
+            fail(e);
+            return;
         }
-        if (position < chunk.length) {
+        if (position < chunk.length || waiting) {
             socket.pause();
         } else {
             chunk = EMPTY;
@@ -76,8 +82,26 @@ final class TopologyConnection {
         }
     }
 
-    private void answer(List<String> command) {
-        session.answer(command, topology.get()).forEach(this::write);
+    /** Closes the connection, because the client would otherwise wait for its reply forever. */
+    private void fail(Throwable failure) {
+        LOG.error("Failed to answer a command from {} on the topology port", socket.remoteAddress(), failure);
+        end(Reply.error("ERR internal error; see the coordinator's log"));
+    }
+
+    private void onLateReplies(List<Reply> replies) {
+        replies.forEach(this::write);
+        waiting = false;
+        answerAll();
+    }
+
+    private void answer(ClientCommand command) {
+        Future<List<Reply>> replies = session.answer(command, topology.get());
+        if (replies.succeeded()) {
+            replies.result().forEach(this::write);
+        } else {
+            waiting = true;
+            replies.onSuccess(this::onLateReplies).onFailure(this::fail);
+        }
         commandListener.run();
         if (session.isEnded()) {
             discardInput();

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.topology;
 
+import java.util.Optional;
 import io.slotkeeper.bus.access.AccessOptions;
 import java.util.Objects;
 
@@ -11,8 +12,10 @@ import java.util.Objects;
  * @param optional whether the coordinator starts without the port if it is in use; true if the port was not configured
  *     explicitly
  * @param access the passwords and the TLS certificate
+ * @param apiAccess the access settings of the REST API, which decide who may change the cluster; if empty, the port is
+ *     read-only
  */
-public record TopologyOptions(int port, int outsidePort, boolean optional, AccessOptions access) {
+public record TopologyOptions(int port, int outsidePort, boolean optional, AccessOptions access, Optional<AccessOptions> apiAccess) {
     /** The default port of Redis Sentinel. */
     private static final int DEFAULT_PORT = 26_379;
 
@@ -21,6 +24,12 @@ public record TopologyOptions(int port, int outsidePort, boolean optional, Acces
 
     public TopologyOptions {
         Objects.requireNonNull(access);
+        Objects.requireNonNull(apiAccess);
+    }
+
+    /** Creates the options of a read-only port. */
+    public TopologyOptions(int port, int outsidePort, boolean optional, AccessOptions access) {
+        this(port, outsidePort, optional, access, Optional.empty());
     }
 
     /**
@@ -34,16 +43,21 @@ public record TopologyOptions(int port, int outsidePort, boolean optional, Acces
 
     /** Returns a copy with a different port. */
     public TopologyOptions withPort(int other) {
-        return new TopologyOptions(other, outsidePort, optional, access);
+        return new TopologyOptions(other, outsidePort, optional, access, apiAccess);
     }
 
     /** Returns a copy with a different port for outside clients; 0 disables that port. */
     public TopologyOptions withOutsidePort(int other) {
-        return new TopologyOptions(port, other, optional, access);
+        return new TopologyOptions(port, other, optional, access, apiAccess);
     }
 
     /** Returns a copy with different access settings. */
     public TopologyOptions withAccess(AccessOptions other) {
-        return new TopologyOptions(port, outsidePort, optional, other);
+        return new TopologyOptions(port, outsidePort, optional, other, apiAccess);
+    }
+
+    /** Returns a copy that allows {@code SENTINEL FAILOVER} to those who may request a switchover from the REST API. */
+    public TopologyOptions withApiAccess(AccessOptions api) {
+        return new TopologyOptions(port, outsidePort, optional, access, Optional.of(api));
     }
 }

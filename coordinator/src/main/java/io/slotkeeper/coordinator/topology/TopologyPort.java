@@ -61,7 +61,9 @@ public final class TopologyPort {
             return Future.succeededFuture();
         }
         return Access.open(vertx, options.access())
-                .compose(access -> vertx.deployVerticle(new TopologyVerticle(address, outside, access, sources))
+                .compose(access -> AdminAccess.load(vertx, options.apiAccess(), outside)
+                        .compose(admin -> vertx.deployVerticle(new TopologyVerticle(address, outside, access, admin, sources))
+                                .onFailure(refused -> admin.close()))
                         .onFailure(refused -> access.close()))
                 .onSuccess(deployments::add)
                 .<Void>mapEmpty()

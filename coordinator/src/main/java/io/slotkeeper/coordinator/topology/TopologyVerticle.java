@@ -48,13 +48,22 @@ final class TopologyVerticle extends VerticleBase {
     private final Address address;
     private final boolean outside;
     private final Access access;
+    private final AdminAccess admin;
     private final TopologyPort.Sources sources;
     private final ConnectedClients clients = new ConnectedClients(maxClients());
     private CommandTable commands;
+    private CoordinatorBackend backend;
     private Optional<PeerAddresses> peerAddresses = Optional.empty();
     private NetServer server;
     private SlotMap map = SlotMap.empty();
     private NodeHealthSummary health = NodeHealthSummary.NONE;
+
+    /**
+     * Whether the slot map has ever listed a node as down. It cannot while a coordinator of release 0.2 is in the group,
+     * and only the leader knows the feature level. Until the first such node, the agents' reports are used instead.
+     */
+    private boolean mapListsDownNodes;
+
     private Future<?> refreshing = Future.succeededFuture();
     private long refreshedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(REFRESH_MILLIS);
     private long lastClientId;
@@ -65,17 +74,19 @@ final class TopologyVerticle extends VerticleBase {
      *
      * @param outside whether the port serves clients that reach nodes at their outside addresses
      */
-    TopologyVerticle(Address address, boolean outside, Access access, TopologyPort.Sources sources) {
+    TopologyVerticle(Address address, boolean outside, Access access, AdminAccess admin, TopologyPort.Sources sources) {
         this.address = address;
         this.outside = outside;
         this.access = access;
+        this.admin = admin;
         this.sources = sources;
     }
 
     @Override
     public Future<?> start() {
         commands = CommandTable.parse(resource("commands.txt"));
-        map = sources.publisher().current();
+        backend = new CoordinatorBackend(vertx, sources.operations(), new Address(sources.advertisedHost(), address.port()));
+        changed(sources.publisher().current(), health);
         server = vertx.createNetServer(serverOptions()).connectHandler(this::connected);
         return server.listen(address.port(), address.host()).onSuccess(listening -> {
             unsubscribe = sources.publisher()
@@ -89,7 +100,7 @@ final class TopologyVerticle extends VerticleBase {
                         sources.lines(),
                         AddressNames.TOPOLOGY,
                         sources.operations().id(),
-                        new Address(sources.advertisedHost(), address.port())));
+                        backend.advertisedAddress()));
                 peerAddresses.get().start();
             }
             vertx.setPeriodic(REFRESH_MILLIS, tick -> {
@@ -128,9 +139,9 @@ final class TopologyVerticle extends VerticleBase {
         Address here =
                 new Address(socket.localAddress().host(), socket.localAddress().port());
         ClientSession session =
-                new ClientSession(++lastClientId, commands, new PasswordAuthenticator(access, socket.remoteAddress()));
+                new ClientSession(++lastClientId, commands, new PasswordAuthenticator(access, admin, socket.remoteAddress()), backend);
         TopologyConnection client =
-                new TopologyConnection(socket, session, () -> topologyView(map, health, here, socket.isSsl()));
+                new TopologyConnection(socket, session, () -> topologyView(here, socket.isSsl()));
         client.onCommand(() -> clients.markActive(client));
         clients.add(client);
         socket.closeHandler(closed -> clients.remove(client));
@@ -140,10 +151,10 @@ final class TopologyVerticle extends VerticleBase {
         refresh().onComplete(refreshed -> client.listen());
     }
 
-    private TopologyView topologyView(SlotMap slotMap, NodeHealthSummary nodeHealth, Address here, boolean encrypted) {
+    private TopologyView topologyView(Address here, boolean encrypted) {
         List<Address> others = peerAddresses.map(PeerAddresses::addresses).orElse(List.of());
         return new TopologyView(
-                slotMap, nodeHealth.down(), nodeHealth.serverVersion(), here, others, outside, encrypted);
+                map, mapListsDownNodes ? map.downNodes() : health.down(), health.serverVersion(), here, others, outside, encrypted);
     }
 
     // --- topology state ------------------------------------------------------------------------------------------
@@ -160,12 +171,13 @@ final class TopologyVerticle extends VerticleBase {
     }
 
     private void changed(SlotMap nextMap, NodeHealthSummary next) {
-        TopologyView before = topologyView(map, health, address, false);
+        TopologyView before = topologyView(address, false);
         map = nextMap;
         health = next;
+        mapListsDownNodes |= !map.downNodes().isEmpty();
         List<TopologyConnection> subscribers = clients.subscribers();
         if (!subscribers.isEmpty()) {
-            SentinelEvents.between(before, topologyView(map, health, address, false))
+            SentinelEvents.between(before, topologyView(address, false))
                     .forEach(event -> subscribers.forEach(client -> client.sendEvent(event)));
         }
     }
@@ -176,6 +188,7 @@ final class TopologyVerticle extends VerticleBase {
         peerAddresses.ifPresent(PeerAddresses::stop);
         clients.closeAll();
         access.close();
+        admin.close();
         return server.close();
     }
 }

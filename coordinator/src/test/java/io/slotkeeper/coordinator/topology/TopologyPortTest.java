@@ -3,6 +3,8 @@ package io.slotkeeper.coordinator.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.core.record.DownNodesChanged;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.Series;
@@ -219,6 +221,51 @@ class TopologyPortTest {
         Socket socket = connect();
         send(socket, "PING|AUTH 0123456789abcdef0123|PING|");
         assertThat(readUntil(socket, "+PONG|")).isEqualTo("-NOAUTH Authentication required.|+OK|+PONG|");
+    }
+
+    @Test
+    void aFailoverNeedsAnAdminTokenIfTheApiHasTokens() throws IOException {
+        Path tokens = Files.writeString(dir.resolve("tokens"), "read read-456789abcdef\nadmin admin-56789abcdef\n");
+        Path passwords = Files.writeString(dir.resolve("passwords"), "secret");
+        start(TopologyOptions.forPort(port)
+                .withAccess(new AccessOptions(Optional.empty(), Optional.empty(), Optional.of(passwords)))
+                .withApiAccess(new AccessOptions(Optional.of(tokens), Optional.empty())));
+        Socket socket = connect();
+
+        send(socket, "SENTINEL FAILOVER s1|AUTH read-456789abcdef|AUTH secret|SENTINEL FAILOVER s1|GET bar|");
+        assertThat(readUntil(socket, ":7000|")).containsSubsequence("-NOAUTH ", "|-WRONGPASS ", "|+OK|-NOPERM ");
+
+        send(socket, "AUTH admin-56789abcdef|SENTINEL FAILOVER s1|PING|");
+        assertThat(readUntil(socket, "+PONG|")).isEqualTo("+OK|+OK|+PONG|");
+        assertThat(api.operations.state().map().shard("s1").orElseThrow().epoch()).isEqualTo(2);
+    }
+
+    @Test
+    void withoutTokensOnlyTheInsidePortAllowsAFailover() throws IOException {
+        int outsidePort = FreePorts.reserve();
+        start(TopologyOptions.forPort(port).withOutsidePort(outsidePort).withApiAccess(AccessOptions.OPEN));
+        Socket outside = connect(outsidePort);
+        send(outside, "SENTINEL FAILOVER s1|");
+        assertThat(readUntil(outside, "|")).startsWith("-NOPERM ");
+
+        Socket inside = connect();
+        send(inside, "SENTINEL FAILOVER s1|");
+        assertThat(readUntil(inside, "|")).isEqualTo("+OK|");
+    }
+
+    @Test
+    void subscribersAreNotifiedWhenTheSlotMapMarksANode() throws IOException {
+        startOpen();
+        Socket socket = connect();
+        send(socket, "PSUBSCRIBE ?sdown|");
+        readUntil(socket, ":1|");
+        Node replica = api.operations.state().map().shard("s1").orElseThrow().replicas().get(0);
+
+        api.operations.apply(new DownNodesChanged("s1", List.of(replica.id())));
+        assertThat(readUntil(socket, "7000|")).contains("|+sdown|", "|slave 127.0.0.1:7001 ");
+
+        api.operations.apply(new DownNodesChanged("s1", List.of()));
+        assertThat(readUntil(socket, "7000|")).contains("|-sdown|");
     }
 
     @Test

@@ -14,6 +14,9 @@ public sealed interface Reply {
     /** The nil reply. */
     Reply NIL = new Nil();
 
+    /** The nil reply of a command that otherwise returns an array. */
+    Reply NIL_ARRAY = new NilArray();
+
     /** A simple string, such as {@code OK}. */
     record Status(String text) implements Reply {}
 
@@ -28,6 +31,9 @@ public sealed interface Reply {
 
     /** Nil. */
     record Nil() implements Reply {}
+
+    /** Nil in place of an array. Only RESP2 distinguishes it from {@link Nil}. */
+    record NilArray() implements Reply {}
 
     /** An array. */
     record ArrayReply(List<Reply> items) implements Reply {

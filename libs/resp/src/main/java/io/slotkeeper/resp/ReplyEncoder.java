@@ -34,6 +34,8 @@ public final class ReplyEncoder {
             out.bulkString(text.bytes().getBytes(StandardCharsets.ISO_8859_1));
         } else if (reply instanceof Reply.Nil) {
             out.line(resp3 ? '_' : '$', resp3 ? "" : "-1");
+        } else if (reply instanceof Reply.NilArray) {
+            out.line(resp3 ? '_' : '*', resp3 ? "" : "-1");
         } else if (reply instanceof Reply.ArrayReply items) {
             put('*', items.items(), items.items().size());
         } else if (reply instanceof Reply.MapReply fields) {

@@ -1,5 +1,10 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
+import java.time.temporal.ChronoField;
+import java.util.Set;
+import java.util.OptionalInt;
+import java.time.Instant;
+import io.vertx.core.Future;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.resp.Reply;
 import java.util.List;
@@ -11,10 +16,20 @@ import java.util.Optional;
  *
  * <pre>
  * connection setup         HELLO, AUTH, CLIENT, SELECT 0, RESET, QUIT
- * topology queries         CLUSTER, SENTINEL, INFO, ROLE, COMMAND
+ * topology queries         CLUSTER, SENTINEL, INFO, ROLE, COMMAND, TIME
+ * a switchover             SENTINEL FAILOVER
  * change notifications     SUBSCRIBE, PSUBSCRIBE, UNSUBSCRIBE, PUNSUBSCRIBE
  * any command with a key   a MOVED redirection to the node that owns the key
  * any other command        an error
+ * </pre>
+ *
+ * <p>One port serves both kinds of clients, so the server mode that a client sees follows its own commands:
+ *
+ * <pre>
+ * latest of SENTINEL and CLUSTER   HELLO and INFO   ROLE
+ * neither                          cluster          sentinel
+ * SENTINEL                         sentinel         sentinel
+ * CLUSTER                          cluster          master
  * </pre>
  *
  * <p>Not thread-safe.
@@ -22,12 +37,24 @@ import java.util.Optional;
 public final class ClientSession {
     private static final Reply NO_AUTH = Reply.error("NOAUTH Authentication required.");
 
+    /** The words that start a line of an HTTP request. A web page could otherwise send commands in a request body. */
+    private static final Set<String> HTTP_WORDS = Set.of("post", "host:");
+
+    private enum ClientKind {
+        UNKNOWN,
+        CLUSTER,
+        SENTINEL
+    }
+
     private final long clientId;
     private final CommandTable commands;
     private final Authenticator authenticator;
+    private final SessionBackend backend;
     private final Subscriptions subscriptions = new Subscriptions();
     private int protocol = 2;
     private boolean authenticated;
+    private Optional<String> password = Optional.empty();
+    private ClientKind kind = ClientKind.UNKNOWN;
     private boolean ended;
     private String name = "";
 
@@ -38,6 +65,13 @@ public final class ClientSession {
 
         /** Returns whether the password is valid. */
         boolean accepts(String password);
+
+        /**
+         * Returns whether an authenticated client may change the cluster.
+         *
+         * @param password the password that the client has sent, if any
+         */
+        boolean allowsChanges(Optional<String> password);
     }
 
     /**
@@ -45,10 +79,11 @@ public final class ClientSession {
      *
      * @param clientId the connection ID that {@code CLIENT ID} returns
      */
-    public ClientSession(long clientId, CommandTable commands, Authenticator authenticator) {
+    public ClientSession(long clientId, CommandTable commands, Authenticator authenticator, SessionBackend backend) {
         this.clientId = clientId;
         this.commands = commands;
         this.authenticator = authenticator;
+        this.backend = backend;
     }
 
     /** Returns the RESP version that the client has chosen: 2 or 3. */
@@ -56,7 +91,7 @@ public final class ClientSession {
         return protocol;
     }
 
-    /** Returns whether the client has sent {@code QUIT}. */
+    /** Returns whether the client has sent {@code QUIT} or an HTTP request, so the connection must be closed. */
     public boolean isEnded() {
         return ended;
     }
@@ -77,20 +112,35 @@ public final class ClientSession {
     /**
      * Executes a command.
      *
-     * @param words the command name and its arguments, with one character per byte; must not be empty
      * @param topology the current topology
-     * @return usually one reply; a subscription command has one reply per channel
+     * @return usually one reply; a subscription command has one reply per channel. The future is already complete,
+     *     except for {@code SENTINEL FAILOVER}. The next command must wait for it
      */
-    public List<Reply> answer(List<String> words, TopologyView topology) {
-        String command = words.get(0).toLowerCase(Locale.ROOT);
-        Optional<Reply> setupReply = handleBeforeAuth(command, words, topology);
+    public Future<List<Reply>> answer(ClientCommand command, TopologyView topology) {
+        String keyword = command.keyword(0);
+        if (HTTP_WORDS.contains(keyword)) {
+            ended = true;
+            return Future.succeededFuture(List.of());
+        }
+        Optional<Reply> setupReply = command.isComplete() ? handleBeforeAuth(keyword, command.words(), topology) : Optional.empty();
         if (setupReply.isPresent()) {
-            return List.of(setupReply.get());
+            return reply(setupReply.get());
         }
         if (authenticator.isPasswordRequired() && !authenticated) {
-            return List.of(NO_AUTH);
+            return reply(NO_AUTH);
         }
-        return subscriptions.handle(command, words).orElseGet(() -> List.of(handleQuery(command, words, topology)));
+        if (!command.isComplete()) {
+            return reply(handleLongCommand(command, topology));
+        }
+        if (keyword.equals("sentinel")) {
+            return sentinel(command, topology).map(only -> List.of(only));
+        }
+        return Future.succeededFuture(
+                subscriptions.handle(keyword, command.words()).orElseGet(() -> List.of(handleQuery(command, topology))));
+    }
+
+    private static Future<List<Reply>> reply(Reply only) {
+        return Future.succeededFuture(List.of(only));
     }
 
     // --- connection setup ----------------------------------------------------------------------------------------
@@ -111,6 +161,8 @@ public final class ClientSession {
             case "reset" -> {
                 protocol = 2;
                 authenticated = false;
+                password = Optional.empty();
+                kind = ClientKind.UNKNOWN;
                 name = "";
                 subscriptions.clear();
                 yield Optional.of(new Reply.Status("RESET"));
@@ -119,12 +171,10 @@ public final class ClientSession {
         };
     }
 
-    /**
-     * Checks a password, and returns the error reply if it is wrong. The user name is ignored, because this port is
-     * read-only for all users.
-     */
-    private Optional<Reply> authenticate(String password) {
-        authenticated = !authenticator.isPasswordRequired() || authenticator.accepts(password);
+    /** Checks a password, and returns the error reply if it is wrong. The user name is ignored. */
+    private Optional<Reply> authenticate(String given) {
+        authenticated = !authenticator.isPasswordRequired() || authenticator.accepts(given);
+        password = Optional.of(given);
         return authenticated
                 ? Optional.empty()
                 : Optional.of(Reply.error("WRONGPASS invalid username-password pair or user is disabled."));
@@ -167,7 +217,7 @@ public final class ClientSession {
                 Reply.text("id"),
                 Reply.number(clientId),
                 Reply.text("mode"),
-                Reply.text("cluster"),
+                Reply.text(mode()),
                 Reply.text("role"),
                 Reply.text("master"),
                 Reply.text("modules"),
@@ -176,15 +226,45 @@ public final class ClientSession {
 
     // --- queries -------------------------------------------------------------------------------------------------
 
-    private Reply handleQuery(String command, List<String> words, TopologyView topology) {
+    private String mode() {
+        return kind == ClientKind.SENTINEL ? "sentinel" : "cluster";
+    }
+
+    /** Answers a command of which a part is missing. That is possible only if the reply depends on nothing but a slot. */
+    private Reply handleLongCommand(ClientCommand command, TopologyView topology) {
+        if (command.keyword(0).equals("cluster") && command.keyword(1).equals("keyslot")) {
+            return ClusterReplies.answer(command, topology);
+        }
+        // The command table does not list SENTINEL, and an unknown command is assumed to have a key.
+        return command.keyword(0).equals("sentinel")
+                ? ClientCommand.TOO_LONG
+                : redirect(command, topology).orElse(ClientCommand.TOO_LONG);
+    }
+
+    private Future<Reply> sentinel(ClientCommand command, TopologyView topology) {
+        kind = ClientKind.SENTINEL;
+        SentinelReplies replies = new SentinelReplies(command, topology, backend);
+        return command.keyword(1).equals("failover")
+                ? replies.failover(authenticator.allowsChanges(password))
+                : Future.succeededFuture(replies.answer());
+    }
+
+    private Reply handleQuery(ClientCommand query, TopologyView topology) {
+        String command = query.keyword(0);
+        List<String> words = query.words();
         return switch (command) {
             case "ping" -> ping(words.size() > 1 ? words.get(1) : "");
             case "echo" -> words.size() == 2 ? Reply.text(words.get(1)) : wrongArity(command);
-            case "cluster" -> ClusterReplies.answer(words, topology);
-            case "sentinel" -> SentinelReplies.answer(words, topology);
-            case "info" -> Reply.text(ServerInfo.of(words, topology));
+            case "cluster" -> {
+                kind = ClientKind.CLUSTER;
+                yield ClusterReplies.answer(query, topology);
+            }
+            case "info" -> Reply.text(ServerInfo.of(words, mode(), topology, backend));
             case "command" -> command(words);
-            case "role" -> Reply.items(Reply.text("master"), Reply.number(0), Reply.items());
+            case "role" -> role(topology);
+            case "time" -> words.size() == 1 ? time(backend.now()) : wrongArity(command);
+            case "acl" -> query.keyword(1).equals("whoami") ? Reply.text("default") : notANodeError(command);
+            case "module" -> query.keyword(1).equals("list") ? Reply.items() : notANodeError(command);
             case "readonly", "readwrite", "asking" -> Reply.OK;
             case "select" ->
                 words.size() == 2 && words.get(1).equals("0")
@@ -194,8 +274,20 @@ public final class ClientSession {
             case "config" ->
                 words.size() > 2 && words.get(1).equalsIgnoreCase("get") ? Reply.fields() : notANodeError(command);
             case "client" -> client(words);
-            default -> redirect(command, words, topology);
+            default -> redirect(query, topology).orElseGet(() -> notANodeError(command));
         };
+    }
+
+    private Reply role(TopologyView topology) {
+        return kind == ClientKind.CLUSTER
+                ? Reply.items(Reply.text("master"), Reply.number(0), Reply.items())
+                : Reply.items(
+                        Reply.text("sentinel"),
+                        Reply.texts(topology.map().shards().stream().map(Shard::id).toList()));
+    }
+
+    private static Reply time(Instant now) {
+        return Reply.texts(List.of(Long.toString(now.getEpochSecond()), Integer.toString(now.get(ChronoField.MICRO_OF_SECOND))));
     }
 
     private Reply ping(String text) {
@@ -263,16 +355,16 @@ public final class ClientSession {
         };
     }
 
-    /** Redirects a command like a cluster node that does not own the key's slot. */
-    private Reply redirect(String command, List<String> words, TopologyView topology) {
-        List<String> keys = commands.keysOf(words);
-        if (keys.isEmpty()) {
-            return notANodeError(command);
+    /** Redirects a command like a cluster node that does not own the key's slot. Returns empty if it has no key. */
+    private Optional<Reply> redirect(ClientCommand command, TopologyView topology) {
+        OptionalInt firstKey = commands.keyPositions(command.words()).findFirst();
+        if (firstKey.isEmpty()) {
+            return Optional.empty();
         }
-        int slot = ClusterReplies.slotOf(keys.get(0));
+        int slot = command.slotAt(firstKey.getAsInt());
         Optional<Shard> owner = topology.map().ownerOf(slot);
-        return owner.map(shard -> Reply.error("MOVED " + slot + " " + topology.addressOf(shard.primary())))
-                .orElseGet(() -> Reply.error("CLUSTERDOWN Hash slot not served"));
+        return Optional.of(owner.map(shard -> Reply.error("MOVED " + slot + " " + topology.addressOf(shard.primary())))
+                .orElseGet(() -> Reply.error("CLUSTERDOWN Hash slot not served")));
     }
 
     private static Reply notANodeError(String command) {
@@ -280,7 +372,7 @@ public final class ClientSession {
                 "ERR this is a coordinator, which stores no keys: send '" + command + "' to a node, see CLUSTER NODES");
     }
 
-    private static Reply wrongArity(String command) {
+    static Reply wrongArity(String command) {
         return Reply.error("ERR wrong number of arguments for '" + command + "' command");
     }
 }

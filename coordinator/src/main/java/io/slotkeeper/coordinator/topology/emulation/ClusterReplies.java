@@ -5,14 +5,11 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
-import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.resp.Reply;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,9 +23,9 @@ final class ClusterReplies {
 
     private ClusterReplies() {}
 
-    static Reply answer(List<String> words, TopologyView topology) {
-        String subcommand = words.size() > 1 ? words.get(1).toLowerCase(Locale.ROOT) : "";
-        return switch (subcommand) {
+    static Reply answer(ClientCommand command, TopologyView topology) {
+        List<String> words = command.words();
+        return switch (command.keyword(1)) {
             case "slots" -> slots(topology);
             case "shards" -> shards(topology);
             case "nodes" -> Reply.text(nodes(topology));
@@ -37,17 +34,14 @@ final class ClusterReplies {
                 Reply.text(topology.myself().map(node -> node.id().hex()).orElse(NO_NODE_ID));
             case "keyslot" ->
                 words.size() == 3
-                        ? Reply.number(slotOf(words.get(2)))
+                        ? Reply.number(command.slotAt(2))
                         : Reply.error("ERR CLUSTER KEYSLOT requires exactly one key");
+            case "links" -> Reply.items();
             case "replicas", "slaves" -> replicas(words, topology);
             default ->
                 Reply.error("ERR a coordinator supports only CLUSTER SLOTS, SHARDS, NODES, INFO, MYID, KEYSLOT and"
                         + " REPLICAS; use the slotkeeper command to change the cluster");
         };
-    }
-
-    static int slotOf(String key) {
-        return KeySlot.of(key.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     // --- CLUSTER SLOTS -------------------------------------------------------------------------------------------
@@ -184,7 +178,10 @@ final class ClusterReplies {
                 "cluster_known_nodes:" + map.nodeCount(),
                 "cluster_size:" + map.shards().size(),
                 "cluster_current_epoch:" + epoch,
-                "cluster_my_epoch:" + epoch);
+                "cluster_my_epoch:" + epoch,
+                "cluster_stats_messages_sent:0",
+                "cluster_stats_messages_received:0",
+                "total_cluster_links_buffer_limit_exceeded:0");
     }
 
     static String lines(String... lines) {

@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
+import java.util.stream.IntStream;
 import io.slotkeeper.resp.Reply;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -81,14 +81,19 @@ public final class CommandTable {
         return Optional.ofNullable(commands.get(name.toLowerCase(Locale.ROOT)));
     }
 
-    /**
-     * Returns the keys of a command, as far as its arguments identify them. An unknown command is assumed to come from
-     * a module or a later Redis version, and to have its key as the first argument.
-     */
+    /** Returns the keys of a command, as far as its arguments identify them. */
     public List<String> keysOf(List<String> words) {
+        return keyPositions(words).mapToObj(words::get).toList();
+    }
+
+    /**
+     * Returns the positions of a command's keys. An unknown command is assumed to come from a module or a later Redis
+     * version, and to have its key as the first argument.
+     */
+    IntStream keyPositions(List<String> words) {
         Optional<Command> known = named(words.get(0));
         if (known.isEmpty()) {
-            return words.subList(Math.min(1, words.size()), Math.min(2, words.size()));
+            return IntStream.range(1, Math.min(2, words.size()));
         }
         Command command = known.get();
         if (command.movable().startsWith("count:")) {
@@ -97,32 +102,28 @@ public final class CommandTable {
         if (command.movable().startsWith("after:")) {
             return following(words, command.movable().substring("after:".length()));
         }
-        return command.first() == 0 ? List.of() : ranged(words, command);
+        return command.first() == 0 ? IntStream.empty() : ranged(words, command);
     }
 
-    private static List<String> ranged(List<String> words, Command command) {
+    private static IntStream ranged(List<String> words, Command command) {
         int last = command.last() < 0 ? words.size() + command.last() : Math.min(command.last(), words.size() - 1);
-        List<String> keys = new ArrayList<>();
-        for (int i = command.first(); i <= last; i += command.step()) {
-            keys.add(words.get(i));
-        }
-        return keys;
+        return IntStream.iterate(command.first(), i -> i <= last, i -> i + command.step());
     }
 
-    private static List<String> counted(List<String> words, int position) {
-        if (position >= words.size() || !words.get(position).matches("\\d{1,6}")) {
-            return List.of();
+    private static IntStream counted(List<String> words, int position) {
+        if (position >= words.size() || !words.get(position).matches("\\d{1,9}")) {
+            return IntStream.empty();
         }
         int first = position + 1;
-        return words.subList(first, Math.min(words.size(), first + Integer.parseInt(words.get(position))));
+        return IntStream.range(first, Math.min(words.size(), first + Integer.parseInt(words.get(position))));
     }
 
-    private static List<String> following(List<String> words, String marker) {
+    private static IntStream following(List<String> words, String marker) {
         for (int i = 1; i < words.size(); i++) {
             if (words.get(i).equalsIgnoreCase(marker)) {
-                return words.subList(i + 1, i + 1 + (words.size() - i - 1) / 2);
+                return IntStream.range(i + 1, i + 1 + (words.size() - i - 1) / 2);
             }
         }
-        return List.of();
+        return IntStream.empty();
     }
 }

@@ -1,149 +1,186 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Address;
-import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.request.PromotionResult;
+import io.slotkeeper.core.request.Result;
 import io.slotkeeper.resp.Reply;
+import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Answers {@code SENTINEL} subcommands. Each shard appears as a monitored master, with the shard ID as the master name.
- * Stateless.
+ * Answers one {@code SENTINEL} command. Each shard appears as a monitored master, with the shard ID as the master name.
  */
 final class SentinelReplies {
-    private SentinelReplies() {}
+    private static final Reply NO_SUCH_MASTER = Reply.error("ERR No such master with that name");
 
-    static Reply answer(List<String> words, TopologyView topology) {
-        String subcommand = words.size() > 1 ? words.get(1).toLowerCase(Locale.ROOT) : "";
-        return switch (subcommand) {
-            case "get-master-addr-by-name" -> address(words, topology);
-            case "masters" ->
-                new Reply.ArrayReply(topology.map().shards().stream()
-                        .map(shard -> master(shard, topology))
-                        .toList());
-            case "master" -> ofShard(words, topology, shard -> master(shard, topology));
+    private static final String HELP = """
+            SENTINEL <subcommand> [<arg> ...]. A master name is a shard ID. Subcommands are:
+            CKQUORUM <master-name>
+            CONFIG GET <pattern>
+            FAILOVER <master-name>
+                Run a switchover, which loses no acknowledged write.
+            GET-MASTER-ADDR-BY-NAME <master-name>
+            INFO-CACHE [<master-name> ...]
+            IS-MASTER-DOWN-BY-ADDR <ip> <port> <current-epoch> <runid>
+            MASTER <master-name>
+            MASTERS
+            MYID
+            PENDING-SCRIPTS
+            REPLICAS <master-name>
+            RESET <pattern>
+                Count the matching masters. A coordinator has nothing to reset.
+            SENTINELS <master-name>
+            """;
+
+    /** The global settings of a Sentinel with their defaults, as alternating names and values. */
+    private static final List<String> SETTINGS = List.of(
+            "resolve-hostnames", "no",
+            "announce-hostnames", "no",
+            "announce-ip", "",
+            "announce-port", "0",
+            "sentinel-user", "",
+            "sentinel-pass", "");
+
+    private final ClientCommand command;
+    private final List<String> words;
+    private final TopologyView topology;
+    private final SessionBackend backend;
+
+    SentinelReplies(ClientCommand command, TopologyView topology, SessionBackend backend) {
+        this.command = command;
+        this.words = command.words();
+        this.topology = topology;
+        this.backend = backend;
+    }
+
+    /** Answers every subcommand except {@code FAILOVER}. Valkey's names are accepted too. */
+    Reply answer() {
+        return switch (command.keyword(1)) {
+            case "" -> ClientSession.wrongArity("sentinel");
+            case "get-master-addr-by-name", "get-primary-addr-by-name" ->
+                withArguments(1, () -> shard().map(this::address).orElse(Reply.NIL_ARRAY));
+            case "masters", "primaries" -> withArguments(0, () -> array(shards().map(this::master)));
+            case "master", "primary" -> ofShard(this::master);
             case "replicas", "slaves" ->
-                ofShard(
-                        words,
-                        topology,
-                        shard -> new Reply.ArrayReply(shard.replicas().stream()
-                                .map(replica -> replica(replica, shard, topology))
-                                .toList()));
-            case "sentinels" ->
-                ofShard(
-                        words,
-                        topology,
-                        shard -> new Reply.ArrayReply(topology.otherCoordinators().stream()
-                                .map(SentinelReplies::sentinel)
-                                .toList()));
+                ofShard(shard -> array(
+                        shard.replicas().stream().map(replica -> SentinelFields.replica(replica, shard, topology))));
+            case "sentinels" -> ofShard(shard -> array(topology.otherCoordinators().stream().map(SentinelFields::sentinel)));
             case "ckquorum" ->
-                ofShard(words, topology, shard -> new Reply.Status("OK " + sentinels(topology) + " usable Sentinels."));
-            default ->
-                Reply.error(
-                        "ERR a coordinator supports only SENTINEL GET-MASTER-ADDR-BY-NAME, MASTERS, MASTER, REPLICAS,"
-                                + " SENTINELS and CKQUORUM; use the slotkeeper command to change the cluster");
+                ofShard(shard -> new Reply.Status("OK " + topology.coordinatorCount()
+                        + " usable Sentinels. Quorum and failover authorization can be reached"));
+            case "myid" -> withArguments(0, () -> Reply.text(SentinelFields.idOf(backend.advertisedAddress())));
+            case "reset" ->
+                withArguments(1, () -> Reply.number(shards().filter(shard -> Glob.matches(words.get(2), shard.id())).count()));
+            case "is-master-down-by-addr", "is-primary-down-by-addr" -> withArguments(4, this::isDown);
+            case "info-cache" -> infoCache();
+            case "pending-scripts" -> withArguments(0, Reply::items);
+            case "config" -> command.keyword(2).equals("get") && words.size() > 3 ? settings() : unsupported();
+            case "set", "monitor", "remove", "flushconfig", "simulate-failure", "debug" -> unsupported();
+            case "help" -> array(HELP.lines().map(Reply.Status::new));
+            default -> Reply.error("ERR unknown subcommand '" + words.get(1) + "'. Try SENTINEL HELP.");
         };
     }
 
-    private static Reply address(List<String> words, TopologyView topology) {
+    /**
+     * Answers {@code FAILOVER} when the switchover has ended. A Sentinel replies when the failover starts.
+     *
+     * @param allowed whether the client may change the cluster
+     */
+    Future<Reply> failover(boolean allowed) {
         if (words.size() != 3) {
-            return Reply.error("ERR SENTINEL GET-MASTER-ADDR-BY-NAME requires the name of a shard, e.g. s1");
+            return Future.succeededFuture(wrongArity());
         }
-        return topology.map()
-                .shard(words.get(2))
-                .map(shard -> topology.addressOf(shard.primary()))
-                .map(address -> Reply.texts(List.of(address.host(), Integer.toString(address.port()))))
-                .orElse(Reply.NIL);
+        if (!allowed) {
+            return Future.succeededFuture(Reply.error("NOPERM SENTINEL FAILOVER requires AUTH with an admin token"));
+        }
+        return shard().map(shard -> backend.switchOver(shard.id()).map(SentinelReplies::failoverReply))
+                .orElseGet(() -> Future.succeededFuture(NO_SUCH_MASTER));
     }
 
-    private static Reply ofShard(List<String> words, TopologyView topology, Function<Shard, Reply> answer) {
-        String name = words.size() > 2 ? words.get(2) : "";
-        return topology.map()
-                .shard(name)
-                .map(answer)
-                .orElseGet(() -> Reply.error(
-                        "ERR No such master with that name: " + topology.map().unknownShardMessage(name)));
+    private static Reply failoverReply(PromotionResult result) {
+        if (!(result instanceof Result.Refused refused)) {
+            return Reply.OK;
+        }
+        return Reply.error(
+                switch (refused.code()) {
+                    case OPERATION_IN_PROGRESS -> "INPROG Failover already in progress";
+                    case NO_ELIGIBLE_REPLICA, REPLICA_DOWN, REPLICA_NOT_IN_SYNC, NODE_DRAINED ->
+                        "NOGOODSLAVE No suitable replica to promote";
+                    default -> "ERR " + refused.code() + ": " + refused.text();
+                });
     }
 
-    private static int sentinels(TopologyView topology) {
-        return 1 + topology.otherCoordinators().size();
-    }
-
-    private static Reply master(Shard shard, TopologyView topology) {
+    private Reply address(Shard shard) {
+        backend.onSentinelLookup(shard.primary());
         Address address = topology.addressOf(shard.primary());
-        boolean down = topology.isDown(shard.primary()) || shard.state() == ShardState.LOST;
-        return Reply.fields(
-                "name",
-                shard.id(),
-                "ip",
-                address.host(),
-                "port",
-                Integer.toString(address.port()),
-                "runid",
-                shard.primary().id().hex(),
-                "flags",
-                down ? "master,s_down,o_down" : "master",
-                "last-ping-sent",
-                "0",
-                "last-ok-ping-reply",
-                "0",
-                "last-ping-reply",
-                "0",
-                "down-after-milliseconds",
-                "1000",
-                "role-reported",
-                "master",
-                "config-epoch",
-                Long.toString(shard.epoch()),
-                "num-slaves",
-                Integer.toString(shard.replicas().size()),
-                "num-other-sentinels",
-                Integer.toString(topology.otherCoordinators().size()),
-                "quorum",
-                Integer.toString(sentinels(topology) / 2 + 1),
-                "failover-timeout",
-                "1000",
-                "parallel-syncs",
-                "1");
+        return Reply.texts(List.of(address.host(), Integer.toString(address.port())));
     }
 
-    private static Reply replica(Node replica, Shard shard, TopologyView topology) {
-        Address address = topology.addressOf(replica);
-        Address primary = topology.addressOf(shard.primary());
-        boolean down = topology.isDown(replica);
-        return Reply.fields(
-                "name", address.toString(),
-                "ip", address.host(),
-                "port", Integer.toString(address.port()),
-                "runid", replica.id().hex(),
-                "flags", down ? "slave,s_down,disconnected" : "slave",
-                "last-ping-sent", "0",
-                "last-ok-ping-reply", "0",
-                "last-ping-reply", "0",
-                "down-after-milliseconds", "1000",
-                "role-reported", "slave",
-                "master-link-down-time", "0",
-                "master-link-status", down ? "err" : "ok",
-                "master-host", primary.host(),
-                "master-port", Integer.toString(primary.port()),
-                "slave-priority", "100",
-                "slave-repl-offset", "0",
-                "replica-announced", "1");
+    private Reply master(Shard shard) {
+        backend.onSentinelLookup(shard.primary());
+        return SentinelFields.master(shard, topology);
     }
 
-    private static Reply sentinel(Address address) {
-        return Reply.fields(
-                "name", address.toString(),
-                "ip", address.host(),
-                "port", Integer.toString(address.port()),
-                "runid", "",
-                "flags", "sentinel",
-                "last-ping-sent", "0",
-                "last-ok-ping-reply", "0",
-                "last-ping-reply", "0",
-                "down-after-milliseconds", "1000");
+    /** Reports the state of a primary. A coordinator never votes for a Sentinel. */
+    private Reply isDown() {
+        boolean down = shards().filter(topology::isPrimaryDown)
+                .map(shard -> topology.addressOf(shard.primary()))
+                .anyMatch(address -> address.host().equals(words.get(2))
+                        && Integer.toString(address.port()).equals(words.get(3)));
+        return Reply.items(Reply.number(down ? 1 : 0), Reply.text("*"), Reply.number(0));
+    }
+
+    /** Replies like a Sentinel that has not received {@code INFO} from any node yet. */
+    private Reply infoCache() {
+        List<String> names = words.subList(2, words.size());
+        return array(shards().filter(shard -> names.isEmpty() || names.contains(shard.id()))
+                .flatMap(shard -> Stream.of(
+                        Reply.text(shard.id()), array(shard.nodes().map(node -> Reply.items(Reply.number(0), Reply.NIL))))));
+    }
+
+    private Reply settings() {
+        List<Reply> fields = new ArrayList<>();
+        for (int i = 0; i < SETTINGS.size(); i += 2) {
+            String name = SETTINGS.get(i);
+            if (words.stream().skip(3).anyMatch(pattern -> Glob.matches(pattern, name))) {
+                fields.add(Reply.text(name));
+                fields.add(Reply.text(SETTINGS.get(i + 1)));
+            }
+        }
+        return new Reply.MapReply(fields);
+    }
+
+    private Stream<Shard> shards() {
+        return topology.map().shards().stream();
+    }
+
+    private Optional<Shard> shard() {
+        return topology.map().shard(words.get(2));
+    }
+
+    private Reply ofShard(Function<Shard, Reply> answer) {
+        return withArguments(1, () -> shard().map(answer).orElse(NO_SUCH_MASTER));
+    }
+
+    private Reply withArguments(int count, Supplier<Reply> answer) {
+        return words.size() == 2 + count ? answer.get() : wrongArity();
+    }
+
+    private Reply wrongArity() {
+        return ClientSession.wrongArity("sentinel|" + command.keyword(1));
+    }
+
+    private static Reply unsupported() {
+        return Reply.error("ERR a coordinator cannot be configured like a Sentinel; use the slotkeeper command");
+    }
+
+    private static Reply array(Stream<Reply> items) {
+        return new Reply.ArrayReply(items.toList());
     }
 }

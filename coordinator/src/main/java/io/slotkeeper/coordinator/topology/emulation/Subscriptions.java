@@ -3,21 +3,21 @@ package io.slotkeeper.coordinator.topology.emulation;
 import io.slotkeeper.resp.Reply;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Tracks the Pub/Sub subscriptions of one client. Not thread-safe. */
 final class Subscriptions {
     /** The subscription limit, which exceeds the number of channels that a Sentinel has. */
     private static final int MAX_SUBSCRIPTIONS = 256;
 
+    /** Limits the memory of a connection, and the time to match an event. */
+    private static final int MAX_NAME_BYTES = 256;
+
     private final Set<String> channels = new LinkedHashSet<>();
-    private final Map<String, Pattern> patterns = new LinkedHashMap<>();
+    private final Set<String> patterns = new LinkedHashSet<>();
 
     boolean isEmpty() {
         return channels.isEmpty() && patterns.isEmpty();
@@ -34,7 +34,7 @@ final class Subscriptions {
         return switch (command) {
             case "subscribe", "psubscribe" -> Optional.of(add(command, names));
             case "unsubscribe" -> Optional.of(remove(command, names, channels));
-            case "punsubscribe" -> Optional.of(remove(command, names, patterns.keySet()));
+            case "punsubscribe" -> Optional.of(remove(command, names, patterns));
             default -> Optional.empty();
         };
     }
@@ -47,12 +47,16 @@ final class Subscriptions {
             return List.of(Reply.error(
                     "ERR more than " + MAX_SUBSCRIPTIONS + " subscriptions are not allowed on a coordinator"));
         }
+        if (names.stream().anyMatch(name -> name.length() > MAX_NAME_BYTES)) {
+            return List.of(Reply.error(
+                    "ERR channels and patterns longer than " + MAX_NAME_BYTES + " bytes are not allowed on a coordinator"));
+        }
         List<Reply> answers = new ArrayList<>();
         for (String name : names) {
             if (command.equals("subscribe")) {
                 channels.add(name);
             } else {
-                patterns.put(name, Glob.compile(name));
+                patterns.add(name);
             }
             answers.add(confirmed(command, Reply.text(name)));
         }
@@ -87,8 +91,8 @@ final class Subscriptions {
             messages.add(new Reply.PushReply(
                     List.of(Reply.text("message"), Reply.text(event.channel()), Reply.text(event.text()))));
         }
-        patterns.forEach((name, pattern) -> {
-            if (pattern.matcher(event.channel()).matches()) {
+        patterns.forEach(name -> {
+            if (Glob.matches(name, event.channel())) {
                 messages.add(new Reply.PushReply(List.of(
                         Reply.text("pmessage"),
                         Reply.text(name),

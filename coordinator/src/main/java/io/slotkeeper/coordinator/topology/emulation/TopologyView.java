@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
+import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -46,6 +47,14 @@ public record TopologyView(
 
     boolean isDown(Node node) {
         return down.contains(node.id());
+    }
+
+    boolean isPrimaryDown(Shard shard) {
+        return isDown(shard.primary()) || shard.state() == ShardState.LOST;
+    }
+
+    int coordinatorCount() {
+        return 1 + otherCoordinators.size();
     }
 
     /**

@@ -2,6 +2,8 @@ package io.slotkeeper.coordinator.topology.emulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.request.Result;
+import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.resp.Reply;
 import io.slotkeeper.resp.ReplyEncoder;
@@ -28,7 +30,8 @@ class ClientSessionTest {
 
     private static final String ID1 = Samples.id(1).hex();
 
-    private ClientSession session = new ClientSession(9, COMMANDS, authenticator(Optional.empty()));
+    private final FakeBackend backend = new FakeBackend();
+    private ClientSession session = new ClientSession(9, COMMANDS, backend, backend);
     private TopologyView topology = Clusters.standard();
 
     private static ClientSession.Authenticator authenticator(Optional<String> password) {
@@ -42,11 +45,16 @@ class ClientSessionTest {
             public boolean accepts(String given) {
                 return password.filter(given::equals).isPresent();
             }
+
+            @Override
+            public boolean allowsChanges(Optional<String> given) {
+                return false;
+            }
         };
     }
 
     private String execute(String words) {
-        return lines(session.answer(Arrays.asList(words.split(" ", -1)), topology));
+        return lines(session.answer(ClientCommand.of(Arrays.asList(words.split(" ", -1))), topology).result());
     }
 
     private String lines(List<Reply> replies) {
@@ -90,6 +98,18 @@ class ClientSessionTest {
                 "CLIENT GETNAME; $-1|",
                 "CLIENT SETNAME me; +OK|",
                 "CLIENT SETINFO LIB-NAME x; +OK|",
+                "TIME; *2|$10|1790000000|$6|555219|",
+                "ACL WHOAMI; $7|default|",
+                "MODULE LIST; *0|",
+                "CLUSTER LINKS; *0|",
+                "SENTINEL RESET s*; :2|",
+                "SENTINEL RESET x; :0|",
+                "SENTINEL FAILOVER s1; +OK|",
+                "SENTINEL FAILOVER x; -ERR No such master with that name|",
+                "SENTINEL PENDING-SCRIPTS; *0|",
+                "SENTINEL CONFIG GET resolve-*; *2|$17|resolve-hostnames|$2|no|",
+                "SENTINEL IS-MASTER-DOWN-BY-ADDR 10.0.0.1 6379 0 *; *3|:0|$1|*|:0|",
+                "SENTINEL CKQUORUM s1; +OK 2 usable Sentinels. Quorum and failover authorization can be reached|",
                 "CONFIG GET save; *0|"
             })
     void answers(String command, String answer) {
@@ -104,7 +124,7 @@ class ClientSessionTest {
         "PUBLISH",
         "SELECT 1",
         "CLUSTER FAILOVER",
-        "SENTINEL RESET x"
+        "SENTINEL REMOVE s1"
     })
     void rejectsCommandsThatTheSlotMapCannotAnswer(String command) {
         assertThat(execute(command)).startsWith("-ERR ").endsWith("|");
@@ -176,7 +196,7 @@ class ClientSessionTest {
     @Test
     void eachShardIsASentinelMaster() {
         assertThat(execute("SENTINEL GET-MASTER-ADDR-BY-NAME s2")).isEqualTo("*2|$8|10.0.0.4|$4|6379|");
-        assertThat(execute("SENTINEL get-master-addr-by-name mymaster")).isEqualTo("$-1|");
+        assertThat(execute("SENTINEL get-master-addr-by-name mymaster")).isEqualTo("*-1|");
         assertThat(execute("SENTINEL MASTERS"))
                 .startsWith("*2|*")
                 .contains("|$4|name|$2|s1|")
@@ -184,7 +204,44 @@ class ClientSessionTest {
         assertThat(execute("SENTINEL SLAVES s1")).startsWith("*2|").contains("slave,s_down,disconnected");
         assertThat(execute("SENTINEL SENTINELS s1")).startsWith("*1|").contains("10.0.1.2");
         assertThat(execute("SENTINEL REPLICAS mymaster"))
-                .isEqualTo("-ERR No such master with that name: there is no shard 'mymaster'; shards are s1, s2|");
+                .isEqualTo("-ERR No such master with that name|");
+    }
+
+    @Test
+    void onlyRepliesThatNameAPrimaryCountAsLookups() {
+        List.of("SENTINEL REPLICAS s1", "SENTINEL MASTER x", "INFO", "CLUSTER SLOTS").forEach(this::execute);
+        assertThat(backend.lookups).isEmpty();
+
+        List.of("SENTINEL GET-MASTER-ADDR-BY-NAME s2", "SENTINEL MASTER s1", "SENTINEL MASTERS").forEach(this::execute);
+        assertThat(backend.lookups).containsExactly("a4", "a1", "a1", "a4");
+    }
+
+    @Test
+    void theModeFollowsTheClientsCommands() {
+        assertThat(execute("INFO")).contains("redis_mode:cluster|");
+        assertThat(execute("ROLE")).isEqualTo("*2|$8|sentinel|*2|$2|s1|$2|s2|");
+
+        assertThat(execute("SENTINEL MYID")).matches("\\$40\\|[0-9a-f]{40}\\|");
+        assertThat(execute("INFO"))
+                .contains("redis_mode:sentinel|", "master0:name=s1,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=2|");
+        assertThat(execute("HELLO")).contains("|mode|$8|sentinel|");
+
+        execute("CLUSTER NODES");
+        assertThat(execute("HELLO")).contains("|mode|$7|cluster|");
+        assertThat(execute("ROLE")).startsWith("*3|$6|master|");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OPERATION_IN_PROGRESS,-INPROG", "NO_ELIGIBLE_REPLICA,-NOGOODSLAVE", "TIMED_OUT,-ERR TIMED_OUT: why"})
+    void aRefusedSwitchoverHasTheErrorOfASentinel(RefusalCode code, String error) {
+        backend.switchover = new Result.Refused(code, "why");
+        assertThat(execute("SENTINEL FAILOVER s1")).startsWith(error);
+    }
+
+    @Test
+    void anHttpRequestEndsTheSession() {
+        assertThat(execute("POST / HTTP/1.1")).isEmpty();
+        assertThat(session.isEnded()).isTrue();
     }
 
     @Test
@@ -213,7 +270,7 @@ class ClientSessionTest {
 
     @Test
     void commandsRequireAuthentication() {
-        session = new ClientSession(9, COMMANDS, authenticator(Optional.of("secret")));
+        session = new ClientSession(9, COMMANDS, authenticator(Optional.of("secret")), backend);
         for (String command : List.of("PING", "CLUSTER SLOTS", "GET foo", "SUBSCRIBE x", "INFO", "HELLO 3")) {
             assertThat(execute(command)).as(command).startsWith("-NOAUTH ");
         }

@@ -1,0 +1,26 @@
+package io.slotkeeper.coordinator.topology.emulation;
+
+import java.time.Duration;
+import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.request.PromotionResult;
+import io.vertx.core.Future;
+import java.time.Instant;
+
+/** What a {@link ClientSession} needs from its coordinator besides the topology. Called on the port's event loop. */
+public interface SessionBackend {
+    /** Returns the address under which the other coordinators list this one. */
+    Address advertisedAddress();
+
+    /** Returns the wall-clock time. */
+    Instant now();
+
+    /** Returns how long the port has been open. */
+    Duration uptime();
+
+    /** Called when a reply directs a Sentinel client to a primary. */
+    void onSentinelLookup(Node primary);
+
+    /** Runs a switchover of a shard. The future completes on the caller's event loop. */
+    Future<PromotionResult> switchOver(String shard);
+}
