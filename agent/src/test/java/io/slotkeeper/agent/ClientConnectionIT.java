@@ -49,7 +49,7 @@ class ClientConnectionIT {
                 NodeRequests.of("ECHO", "größer\r\n"),
                 NodeRequests.of("ECHO", ""),
                 NodeRequests.of("DBSIZE"),
-                NodeRequests.of("CLIENT", "GETNAME"),
+                NodeRequests.of("RANDOMKEY"),
                 NodeRequests.configGet("maxmemory"),
                 NodeRequests.of("NO-SUCH-COMMAND", "secret"));
 

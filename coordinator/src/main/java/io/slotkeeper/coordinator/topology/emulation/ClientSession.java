@@ -260,7 +260,7 @@ public final class ClientSession {
                 yield ClusterReplies.answer(query, topology);
             }
             case "info" -> Reply.text(ServerInfo.of(words, mode(), topology, backend));
-            case "command" -> command(words);
+            case "command" -> CommandReplies.answer(words, commands);
             case "role" -> role(topology);
             case "time" -> words.size() == 1 ? time(backend.now()) : wrongArity(command);
             case "acl" -> query.keyword(1).equals("whoami") ? Reply.text("default") : notANodeError(command);
@@ -327,32 +327,6 @@ public final class ClientSession {
         return choice.equalsIgnoreCase(one) || choice.equalsIgnoreCase(other)
                 ? Reply.OK
                 : Reply.error("ERR syntax error");
-    }
-
-    private Reply command(List<String> words) {
-        String subcommand = words.size() > 1 ? words.get(1).toLowerCase(Locale.ROOT) : "";
-        return switch (subcommand) {
-            case "" ->
-                new Reply.ArrayReply(commands.all().stream()
-                        .map(CommandTable.Command::describe)
-                        .toList());
-            case "count" -> Reply.number(commands.all().size());
-            case "list" ->
-                Reply.texts(
-                        commands.all().stream().map(CommandTable.Command::name).toList());
-            case "info" ->
-                new Reply.ArrayReply(words.subList(2, words.size()).stream()
-                        .map(commands::named)
-                        .map(known -> known.map(CommandTable.Command::describe).orElse(Reply.NIL))
-                        .toList());
-            case "docs" -> Reply.fields();
-            case "getkeys" ->
-                words.size() > 2
-                        ? Reply.texts(commands.keysOf(words.subList(2, words.size())))
-                        : wrongArity("command|getkeys");
-            default ->
-                Reply.error("ERR unknown subcommand '" + subcommand + "'. Try COMMAND COUNT, LIST, INFO or GETKEYS.");
-        };
     }
 
     /** Redirects a command like a cluster node that does not own the key's slot. Returns empty if it has no key. */
