@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-client-vertx</artifactId>
   <name>Slotkeeper client for the Vert.x Redis client</name>
-  <description>A Vert.x Redis client adapter that routes commands by the live slot map.</description>
+  <description>A Vert.x Redis client adapter that routes commands by the live slot map, and a client for the TCP bridge.</description>
 
   <properties>
     <layer.shared>io.slotkeeper:slotkeeper-client</layer.shared>
@@ -32,6 +32,10 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-redis-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

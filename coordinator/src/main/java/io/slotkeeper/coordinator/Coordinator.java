@@ -242,7 +242,7 @@ public final class Coordinator {
                     parts.addImmediate(peerAddresses::stop);
                     return busApi.start();
                 })
-                .compose(v -> startBridge(vertx))
+                .compose(v -> startBridge(vertx, publisher))
                 .compose(v -> startTopologyPort(bus, publisher))
                 .onSuccess(v -> LOG.info(
                         "Coordinator {} is listening at {}://{}:{}.",
@@ -318,10 +318,10 @@ public final class Coordinator {
         return caughtUp.future();
     }
 
-    private Future<Void> startBridge(Vertx vertx) {
+    private Future<Void> startBridge(Vertx vertx, SlotMapPublisher publisher) {
         return options.bridgePort() == 0
                 ? Future.succeededFuture()
-                : TcpBridge.start(vertx, options.host(), options.bridgePort(), access)
+                : TcpBridge.start(vertx, options.host(), options.bridgePort(), access, publisher::hasLeaderContact)
                         .onSuccess(bridge -> parts.add(bridge::close))
                         .mapEmpty();
     }

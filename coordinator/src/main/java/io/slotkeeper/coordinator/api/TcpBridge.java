@@ -15,6 +15,7 @@ import io.vertx.ext.eventbus.bridge.tcp.TcpEventBusBridge;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Exposes the public event-bus addresses over TCP, so that programs in any language can use them. Internal addresses
@@ -35,17 +36,19 @@ public final class TcpBridge {
      * @param host the address to bind to
      * @param port 1 to 65535
      * @param access authentication and TLS settings; frames carry their token in the header {@code authorization}
+     * @param hasLeader whether this coordinator is in contact with a leader; if not, a ping with {@code requireLeader}
+     *     is rejected
      * @return a future that fails with an {@link IOException} if the port cannot be bound; the message names the port
      *     and the remedy
      */
-    public static Future<TcpBridge> start(Vertx vertx, String host, int port, Access access) {
+    public static Future<TcpBridge> start(Vertx vertx, String host, int port, Access access, BooleanSupplier hasLeader) {
         BridgeOptions permitted = new BridgeOptions();
         EventBusApi.REQUESTS.forEach(
                 address -> permitted.addInboundPermitted(new PermittedOptions().setAddress(address)));
         PUBLISHED.forEach(address -> permitted.addOutboundPermitted(new PermittedOptions().setAddress(address)));
         NetServerOptions server = new NetServerOptions();
         access.secure(server);
-        return TcpEventBusBridge.create(vertx, permitted, server, event -> event.complete(isAllowed(event, access)))
+        return TcpEventBusBridge.create(vertx, permitted, server, event -> event.complete(isAllowed(event, access, hasLeader)))
                 .listen(port, host)
                 .map(TcpBridge::new)
                 .recover(e -> Future.failedFuture(new IOException(
@@ -54,7 +57,7 @@ public final class TcpBridge {
                         e)));
     }
 
-    private static boolean isAllowed(BridgeEvent event, Access access) {
+    private static boolean isAllowed(BridgeEvent event, Access access, BooleanSupplier hasLeader) {
         return switch (event.type()) {
             case SEND, PUBLISH, REGISTER -> {
                 JsonObject frame = event.getRawMessage();
@@ -67,6 +70,7 @@ public final class TcpBridge {
                         : Role.READ;
                 yield access.check(authorization, needed) == Access.Verdict.ALLOWED;
             }
+            case SOCKET_PING -> !event.getRawMessage().containsKey("requireLeader") || hasLeader.getAsBoolean();
             default -> true;
         };
     }

@@ -178,6 +178,11 @@ public final class SlotMapPublisher {
         }
     }
 
+    /** Returns whether this coordinator is in contact with a leader, so that its map is current. */
+    public boolean hasLeaderContact() {
+        return hasLeaderContact;
+    }
+
     /** Returns the newest published map. */
     public SlotMap current() {
         return current;

@@ -34,7 +34,7 @@ class TcpBridgeTest {
     void connect() throws IOException {
         RunningApi.await(bus.start());
         port = FreePorts.reserve();
-        bridge = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", port, api.access));
+        bridge = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", port, api.access, api.publisher::hasLeaderContact));
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(10_000);
     }
@@ -90,6 +90,18 @@ class TcpBridgeTest {
     }
 
     @Test
+    void aPingCanRequireALeader() throws IOException {
+        JsonObject probe = new JsonObject().put("type", "ping").put("requireLeader", true);
+        send(probe);
+        assertThat(read().getString("type")).isEqualTo("pong");
+        api.publisher.setLeaderContact(false);
+        send(probe);
+        assertThat(read().getString("type")).isEqualTo("err");
+        send(new JsonObject().put("type", "ping"));
+        assertThat(read().getString("type")).isEqualTo("pong");
+    }
+
+    @Test
     void everyPublicRequestIsOpen() throws IOException {
         for (String address : EventBusApi.REQUESTS) {
             send(request(address, new JsonObject().put("no such field", 1)));
@@ -121,7 +133,7 @@ class TcpBridgeTest {
         Access access =
                 RunningApi.await(Access.open(api.vertx, new AccessOptions(Optional.of(tokens), Optional.empty())));
         int securedPort = FreePorts.reserve();
-        TcpBridge other = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", securedPort, access));
+        TcpBridge other = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", securedPort, access, api.publisher::hasLeaderContact));
         socket.close();
         socket = new Socket(InetAddress.getLoopbackAddress(), securedPort);
         JsonObject getSlots = request("slotkeeper.slots.get", new JsonObject());
@@ -156,7 +168,7 @@ class TcpBridgeTest {
 
     @Test
     void theErrorForAPortInUseNamesTheFlag() {
-        assertThatThrownBy(() -> RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", api.http.port(), api.access)))
+        assertThatThrownBy(() -> RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", api.http.port(), api.access, api.publisher::hasLeaderContact)))
                 .cause()
                 .cause()
                 .isInstanceOf(IOException.class)
