@@ -14,8 +14,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /**
- * Provides operations that Hazelcast's public API lacks. Only this class, {@link MemberFactory} and {@link BackoffJoiner}
- * use Hazelcast's internal classes.
+ * Provides operations that Hazelcast's public API lacks. Only this class, {@link MemberFactory},
+ * {@link BackoffJoiner} and {@link JoinVersionCheck} use Hazelcast's internal classes.
  */
 final class HazelcastInternals {
     private static final String FUTURE_POLLING_TASK = "CompletableFutureTask{}";

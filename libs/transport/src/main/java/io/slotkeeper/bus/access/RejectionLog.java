@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * Logs why connections were rejected. A rejected process retries ten times per second, so each reason is logged only
  * once per minute. Thread-safe.
  */
-final class RejectionLog {
+public final class RejectionLog {
     private static final Logger LOG = LoggerFactory.getLogger(RejectionLog.class);
     private static final long SUPPRESS_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** Limits the number of remembered reasons, because an attacker could present endless new names. */
@@ -22,7 +22,7 @@ final class RejectionLog {
     private final Map<String, Long> loggedAt = new HashMap<>();
 
     /** Logs a reason. Control characters are replaced, so that remote input cannot forge log lines. */
-    synchronized void log(String reason) {
+    public synchronized void log(String reason) {
         String text = CONTROL.matcher(reason).replaceAll("?");
         long now = System.nanoTime();
         loggedAt.values().removeIf(since -> now - since > SUPPRESS_NANOS);
