@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- This POM has no parent, so importing it sets only the versions of Slotkeeper's modules. -->
+<!-- This POM has no parent, so importing it sets only the versions of Slotkeeper's modules and of Hazelcast. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -42,6 +42,18 @@
         <groupId>io.slotkeeper</groupId>
         <artifactId>slotkeeper-client-vertx</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- A member of the coordinators' event bus needs their minor version of Hazelcast, and vertx-hazelcast depends
+           on an older one. Keep this equal to hazelcast.version in the root POM. -->
+      <dependency>
+        <groupId>com.hazelcast</groupId>
+        <artifactId>hazelcast</artifactId>
+        <version>5.7.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -1,0 +1,19 @@
+// Writes with Valkey GLIDE. Arguments: the topology ports of all coordinators, as HOST:PORT.
+import { setTimeout } from 'node:timers/promises';
+import { GlideClusterClient } from '@valkey/valkey-glide';
+
+const addresses = process.argv.slice(2).map(argument => {
+  const [host, port] = argument.split(':');
+  return { host, port: Number(port) };
+});
+const client = await GlideClusterClient.createClient({ addresses });
+
+for (let i = 0; ; i++) {
+  try {
+    await client.set(`greeting:${i % 10}`, 'hello');
+    console.log('ok');
+  } catch (error) {
+    console.log('err', error.message);
+  }
+  await setTimeout(20);
+}
