@@ -39,6 +39,8 @@
     <module>testing/simulation</module>
     <module>testing/system-tests</module>
     <module>testing/bench</module>
+    <module>testing/compatibility</module>
+    <module>examples</module>
   </modules>
 
   <properties>
