@@ -133,15 +133,16 @@ final class BusStarter {
     }
 
     private Joined joinWithClusteredEventBus(Config config) throws ExecutionException, InterruptedException {
-        RepublishingClusterManager manager = new RepublishingClusterManager(config);
+        HazelcastInstance member = RepublishingClusterManager.startMember(config);
         try {
             Vertx vertx = await(build(VertxConfiguration.ofCoordinator(options))
-                    .withClusterManager(manager)
+                    .withClusterManager(new RepublishingClusterManager(member))
                     .buildClustered());
-            HazelcastInternals.cancelIdleTasks(manager.getHazelcastInstance());
-            membership.track(manager.getHazelcastInstance());
-            return new Joined(vertx, manager.getHazelcastInstance(), vertx::close);
-        } catch (ExecutionException e) {
+            HazelcastInternals.cancelIdleTasks(member);
+            membership.track(member);
+            return new Joined(vertx, member, vertx::close);
+        } catch (ExecutionException | InterruptedException e) {
+            member.getLifecycleService().terminate();
             if (e.getCause() instanceof IllegalStateException rejected) {
                 throw rejected;
             }

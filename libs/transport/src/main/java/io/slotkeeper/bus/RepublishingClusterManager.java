@@ -3,17 +3,22 @@ package io.slotkeeper.bus;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.vertx.core.Completable;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,8 +45,35 @@ final class RepublishingClusterManager extends HazelcastClusterManager {
     private RegistrationListener registrations;
     private Vertx vertx;
 
-    RepublishingClusterManager(Config config) {
-        super(config);
+    /** Takes over a member from {@link #startMember}, and shuts it down when Vert.x leaves the cluster. */
+    RepublishingClusterManager(HazelcastInstance member) {
+        super(member);
+    }
+
+    /** Starts a member with a Vert.x node ID. The superclass could start one, but not through {@link MemberFactory}. */
+    static HazelcastInstance startMember(Config config) {
+        config.getMemberAttributeConfig()
+                .setAttribute(VERTX_MEMBER, UUID.randomUUID().toString());
+        return MemberFactory.start(config, Optional.empty());
+    }
+
+    @Override
+    public void leave(Completable<Void> promise) {
+        Promise<Void> left = Promise.promise();
+        super.leave(left);
+        left.future()
+                .eventually(() -> vertx.executeBlocking(this::shutDownMember, false))
+                .onComplete(promise);
+    }
+
+    private Void shutDownMember() {
+        try {
+            getHazelcastInstance().shutdown();
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The graceful shutdown failed; terminating the member", e);
+            getHazelcastInstance().getLifecycleService().terminate();
+        }
+        return null;
     }
 
     @Override

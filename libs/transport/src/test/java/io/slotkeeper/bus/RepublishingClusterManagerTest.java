@@ -2,10 +2,11 @@ package io.slotkeeper.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.vertx.core.Vertx;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,9 @@ class RepublishingClusterManagerTest {
     @Test
     void aMergeCompletesWhileTheMemberLeaves() {
         Vertx vertx = Vertx.vertx();
-        RepublishingClusterManager manager = new RepublishingClusterManager(new Config());
+        HazelcastInstance unusedMember = (HazelcastInstance) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {HazelcastInstance.class}, (proxy, method, args) -> null);
+        RepublishingClusterManager manager = new RepublishingClusterManager(unusedMember);
         manager.init(vertx);
         try {
             synchronized (manager) {
