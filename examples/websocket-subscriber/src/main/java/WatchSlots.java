@@ -14,7 +14,8 @@ public class WatchSlots {
             while (true) {
                 for (Shard shard : map.shards()) {
                     String primary = shard.primary().map(Node::address).orElse("none");
-                    System.out.printf("version %d: %s is %s at %s%n", map.version(), shard.id(), shard.state(), primary);
+                    System.out.printf(
+                            "version %d: %s is %s at %s%n", map.version(), shard.id(), shard.state(), primary);
                 }
                 map = slots.after(map).get();
             }

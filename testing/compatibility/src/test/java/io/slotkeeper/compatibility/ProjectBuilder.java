@@ -123,7 +123,8 @@ final class ProjectBuilder {
 
     private static List<String> mavenCommand() {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("slotkeeper.maven.home"), "bin", "mvn").toString(),
+                Path.of(System.getProperty("slotkeeper.maven.home"), "bin", "mvn")
+                        .toString(),
                 "--batch-mode",
                 "--no-transfer-progress",
                 "--file=" + WORK.resolve("pom.xml"),

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** Keeps the docs equal to the examples. A code block after {@code <!-- examples/FILE -->} quotes from that file. */
 @Tag("full")
 class QuotedExamplesTest {
-    private static final Pattern QUOTE = Pattern.compile("<!-- (examples/\\S+) -->\\s*```\\w*\\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern QUOTE =
+            Pattern.compile("<!-- (examples/\\S+) -->\\s*```\\w*\\n(.*?)```", Pattern.DOTALL);
 
     @Test
     void eachQuoteIsAPartOfItsExample() throws IOException {
