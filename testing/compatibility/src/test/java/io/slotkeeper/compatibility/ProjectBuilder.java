@@ -96,13 +96,13 @@ final class ProjectBuilder {
                 Files.copy(file, copy.resolve(project.source().relativize(file)));
             }
         }
-        String pom = withStagedVersion(Files.readString(project.source().resolve("pom.xml")))
-                .replace("<groupId>com.example<", "<groupId>com.example." + project.name() + "<");
+        String pom = withStagedVersion(Files.readString(project.source().resolve("pom.xml")));
         for (Map.Entry<String, String> edit : project.edits().entrySet()) {
             assertThat(pom).as("the POM of " + project).containsOnlyOnce(edit.getKey());
             pom = pom.replace(edit.getKey(), edit.getValue());
         }
-        Files.writeString(copy.resolve("pom.xml"), pom);
+        String uniqueGroup = "<groupId>com.example." + project.name() + "<";
+        Files.writeString(copy.resolve("pom.xml"), pom.replace("<groupId>com.example<", uniqueGroup));
     }
 
     /** Replaces the first occurrence of Slotkeeper's version, which is the module's, its parent's or the BOM's. */
