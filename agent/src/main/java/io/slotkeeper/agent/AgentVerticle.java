@@ -12,7 +12,7 @@ import io.slotkeeper.agent.health.AgentMetrics;
 import io.slotkeeper.agent.health.ConditionReporter;
 import io.slotkeeper.agent.health.HealthServer;
 import io.slotkeeper.agent.health.LoadReporter;
-import io.slotkeeper.agent.lineage.ReplicationHistoryWatch;
+import io.slotkeeper.agent.history.ReplicationHistoryWatch;
 import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.InitialSyncAck;
 import io.slotkeeper.agent.node.NodeSettings;

@@ -18,12 +18,15 @@ class DisconnectClientsIT {
             harness.formPair();
             harness.expectDone(1, new AgentCommand.ReadLocalConfig());
             try (RedisProbe ordinary = new RedisProbe(harness.redis.addresses().get(1));
-                    RedisProbe subscriber = new RedisProbe(harness.redis.addresses().get(1));
+                    RedisProbe subscriber =
+                            new RedisProbe(harness.redis.addresses().get(1));
                     RedisProbe reader = new RedisProbe(harness.redis.addresses().get(1))) {
                 String ordinaryId = "id=" + ordinary.command("CLIENT", "ID");
                 subscriber.command("SUBSCRIBE", "news");
                 reader.command("READONLY");
-                List<String> others = clients(reader).stream().filter(id -> !id.equals(ordinaryId)).toList();
+                List<String> others = clients(reader).stream()
+                        .filter(id -> !id.equals(ordinaryId))
+                        .toList();
 
                 assertThat(harness.execute(0, DISCONNECT).result()).isEqualTo(CommandReply.Result.FAILED);
                 harness.expectDone(1, DISCONNECT);
@@ -49,6 +52,9 @@ class DisconnectClientsIT {
     }
 
     private static List<String> clients(RedisProbe probe) {
-        return ((String) probe.command("CLIENT", "LIST")).lines().map(line -> line.substring(0, line.indexOf(' '))).toList();
+        return ((String) probe.command("CLIENT", "LIST"))
+                .lines()
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .toList();
     }
 }

@@ -328,7 +328,8 @@ public final class Coordinator {
 
     private Future<Void> startTopologyPort(ClusterBus bus, SlotMapPublisher publisher) {
         var sources = new TopologyPort.Sources(control, publisher, bus.transport(), advertisedHost());
-        return TopologyPort.start(bus.vertx(), options.host(), options.topology(), sources)
+        return TopologyPort.start(
+                        bus.vertx(), options.host(), options.topology().withApiAccess(options.access()), sources)
                 .onSuccess(port -> parts.add(port::close))
                 .mapEmpty();
     }

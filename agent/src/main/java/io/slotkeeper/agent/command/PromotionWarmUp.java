@@ -1,13 +1,13 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.lease.LeaseEvent;
 import io.slotkeeper.core.lease.LeaseKeeper;
 import io.slotkeeper.core.lease.PeerLeaseGranter;

@@ -1,10 +1,10 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.order.Retry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;

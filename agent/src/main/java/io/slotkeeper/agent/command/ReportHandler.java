@@ -1,10 +1,10 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.driver.PendingTakeovers;
+import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.CommandHandler;
-import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,11 +1,11 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.driver.ClientPause;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.List;

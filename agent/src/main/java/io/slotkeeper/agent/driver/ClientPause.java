@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.driver;
 
-import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 

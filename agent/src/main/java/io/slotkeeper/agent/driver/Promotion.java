@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.driver;
 
+import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.order.Outcome;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
 import java.util.Optional;

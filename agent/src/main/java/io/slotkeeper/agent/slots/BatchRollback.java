@@ -1,11 +1,11 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.copy.MigrationTarget;
+import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;

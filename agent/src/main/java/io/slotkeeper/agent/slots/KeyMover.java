@@ -2,13 +2,13 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.MigrationTarget;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.agent.order.Permit;
-import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;

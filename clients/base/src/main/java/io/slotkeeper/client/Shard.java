@@ -1,10 +1,10 @@
 package io.slotkeeper.client;
 
-import java.util.Set;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +20,14 @@ import java.util.stream.Stream;
  * @param replicas the other nodes of the shard, including those that are down
  * @param downNodes the IDs of the nodes that are down, hung or unreachable; coordinators before 0.3 report none
  */
-public record Shard(String id, long epoch, SlotSet slots, String state, Optional<Node> primary, List<Node> replicas, Set<String> downNodes) {
+public record Shard(
+        String id,
+        long epoch,
+        SlotSet slots,
+        String state,
+        Optional<Node> primary,
+        List<Node> replicas,
+        Set<String> downNodes) {
     private static final String FAILING_OVER = "failing-over";
     private static final String SWITCHING_OVER = "switching-over";
 
@@ -75,7 +82,10 @@ public record Shard(String id, long epoch, SlotSet slots, String state, Optional
      * Returns whether another shard has the same primary, replicas, down nodes and slots. The ID, epoch and state are not compared.
      */
     public boolean servesAs(Shard other) {
-        return primary.equals(other.primary) && replicas.equals(other.replicas) && downNodes.equals(other.downNodes) && slots.equals(other.slots);
+        return primary.equals(other.primary)
+                && replicas.equals(other.replicas)
+                && downNodes.equals(other.downNodes)
+                && slots.equals(other.slots);
     }
 
     /** Returns all nodes of the shard, with the primary first. */

@@ -41,14 +41,16 @@ public final class TcpBridge {
      * @return a future that fails with an {@link IOException} if the port cannot be bound; the message names the port
      *     and the remedy
      */
-    public static Future<TcpBridge> start(Vertx vertx, String host, int port, Access access, BooleanSupplier hasLeader) {
+    public static Future<TcpBridge> start(
+            Vertx vertx, String host, int port, Access access, BooleanSupplier hasLeader) {
         BridgeOptions permitted = new BridgeOptions();
         EventBusApi.REQUESTS.forEach(
                 address -> permitted.addInboundPermitted(new PermittedOptions().setAddress(address)));
         PUBLISHED.forEach(address -> permitted.addOutboundPermitted(new PermittedOptions().setAddress(address)));
         NetServerOptions server = new NetServerOptions();
         access.secure(server);
-        return TcpEventBusBridge.create(vertx, permitted, server, event -> event.complete(isAllowed(event, access, hasLeader)))
+        return TcpEventBusBridge.create(
+                        vertx, permitted, server, event -> event.complete(isAllowed(event, access, hasLeader)))
                 .listen(port, host)
                 .map(TcpBridge::new)
                 .recover(e -> Future.failedFuture(new IOException(

@@ -30,7 +30,8 @@ record AdminAccess(Optional<Access> tokens, boolean open) {
     }
 
     boolean isAdminToken(String password) {
-        return tokens.filter(access -> access.check(Optional.of("Bearer " + password), Role.ADMIN) == Access.Verdict.ALLOWED)
+        return tokens.filter(
+                        access -> access.check(Optional.of("Bearer " + password), Role.ADMIN) == Access.Verdict.ALLOWED)
                 .isPresent();
     }
 

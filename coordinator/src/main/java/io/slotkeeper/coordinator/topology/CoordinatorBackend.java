@@ -1,6 +1,5 @@
 package io.slotkeeper.coordinator.topology;
 
-import java.time.Duration;
 import io.slotkeeper.coordinator.api.CoordinatorOperations;
 import io.slotkeeper.coordinator.topology.emulation.SessionBackend;
 import io.slotkeeper.core.map.Address;
@@ -13,6 +12,7 @@ import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.slotkeeper.coordinator.topology;
 
-import java.util.Optional;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.vertx.core.net.SocketAddress;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,12 +1,12 @@
 package io.slotkeeper.coordinator.topology;
 
 import io.slotkeeper.coordinator.topology.emulation.ClientCommand;
-import io.vertx.core.Future;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.slotkeeper.coordinator.topology.emulation.SentinelEvents;
 import io.slotkeeper.coordinator.topology.emulation.TopologyView;
 import io.slotkeeper.resp.Reply;
 import io.slotkeeper.resp.ReplyEncoder;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.List;

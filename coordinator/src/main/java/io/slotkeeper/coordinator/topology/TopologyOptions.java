@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.topology;
 
-import java.util.Optional;
 import io.slotkeeper.bus.access.AccessOptions;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The settings of the topology port.
@@ -15,7 +15,8 @@ import java.util.Objects;
  * @param apiAccess the access settings of the REST API, which decide who may change the cluster; if empty, the port is
  *     read-only
  */
-public record TopologyOptions(int port, int outsidePort, boolean optional, AccessOptions access, Optional<AccessOptions> apiAccess) {
+public record TopologyOptions(
+        int port, int outsidePort, boolean optional, AccessOptions access, Optional<AccessOptions> apiAccess) {
     /** The default port of Redis Sentinel. */
     private static final int DEFAULT_PORT = 26_379;
 

@@ -62,7 +62,8 @@ public final class TopologyPort {
         }
         return Access.open(vertx, options.access())
                 .compose(access -> AdminAccess.load(vertx, options.apiAccess(), outside)
-                        .compose(admin -> vertx.deployVerticle(new TopologyVerticle(address, outside, access, admin, sources))
+                        .compose(admin -> vertx.deployVerticle(
+                                        new TopologyVerticle(address, outside, access, admin, sources))
                                 .onFailure(refused -> admin.close()))
                         .onFailure(refused -> access.close()))
                 .onSuccess(deployments::add)

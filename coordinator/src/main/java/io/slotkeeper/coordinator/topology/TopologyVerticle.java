@@ -85,7 +85,8 @@ final class TopologyVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         commands = CommandTable.parse(resource("commands.txt"));
-        backend = new CoordinatorBackend(vertx, sources.operations(), new Address(sources.advertisedHost(), address.port()));
+        backend = new CoordinatorBackend(
+                vertx, sources.operations(), new Address(sources.advertisedHost(), address.port()));
         changed(sources.publisher().current(), health);
         server = vertx.createNetServer(serverOptions()).connectHandler(this::connected);
         return server.listen(address.port(), address.host()).onSuccess(listening -> {
@@ -138,10 +139,9 @@ final class TopologyVerticle extends VerticleBase {
         socket.pause();
         Address here =
                 new Address(socket.localAddress().host(), socket.localAddress().port());
-        ClientSession session =
-                new ClientSession(++lastClientId, commands, new PasswordAuthenticator(access, admin, socket.remoteAddress()), backend);
-        TopologyConnection client =
-                new TopologyConnection(socket, session, () -> topologyView(here, socket.isSsl()));
+        ClientSession session = new ClientSession(
+                ++lastClientId, commands, new PasswordAuthenticator(access, admin, socket.remoteAddress()), backend);
+        TopologyConnection client = new TopologyConnection(socket, session, () -> topologyView(here, socket.isSsl()));
         client.onCommand(() -> clients.markActive(client));
         clients.add(client);
         socket.closeHandler(closed -> clients.remove(client));
@@ -154,7 +154,13 @@ final class TopologyVerticle extends VerticleBase {
     private TopologyView topologyView(Address here, boolean encrypted) {
         List<Address> others = peerAddresses.map(PeerAddresses::addresses).orElse(List.of());
         return new TopologyView(
-                map, mapListsDownNodes ? map.downNodes() : health.down(), health.serverVersion(), here, others, outside, encrypted);
+                map,
+                mapListsDownNodes ? map.downNodes() : health.down(),
+                health.serverVersion(),
+                here,
+                others,
+                outside,
+                encrypted);
     }
 
     // --- topology state ------------------------------------------------------------------------------------------

@@ -34,7 +34,8 @@ class TcpBridgeTest {
     void connect() throws IOException {
         RunningApi.await(bus.start());
         port = FreePorts.reserve();
-        bridge = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", port, api.access, api.publisher::hasLeaderContact));
+        bridge = RunningApi.await(
+                TcpBridge.start(api.vertx, "127.0.0.1", port, api.access, api.publisher::hasLeaderContact));
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(10_000);
     }
@@ -133,7 +134,8 @@ class TcpBridgeTest {
         Access access =
                 RunningApi.await(Access.open(api.vertx, new AccessOptions(Optional.of(tokens), Optional.empty())));
         int securedPort = FreePorts.reserve();
-        TcpBridge other = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", securedPort, access, api.publisher::hasLeaderContact));
+        TcpBridge other = RunningApi.await(
+                TcpBridge.start(api.vertx, "127.0.0.1", securedPort, access, api.publisher::hasLeaderContact));
         socket.close();
         socket = new Socket(InetAddress.getLoopbackAddress(), securedPort);
         JsonObject getSlots = request("slotkeeper.slots.get", new JsonObject());
@@ -168,7 +170,8 @@ class TcpBridgeTest {
 
     @Test
     void theErrorForAPortInUseNamesTheFlag() {
-        assertThatThrownBy(() -> RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", api.http.port(), api.access, api.publisher::hasLeaderContact)))
+        assertThatThrownBy(() -> RunningApi.await(TcpBridge.start(
+                        api.vertx, "127.0.0.1", api.http.port(), api.access, api.publisher::hasLeaderContact)))
                 .cause()
                 .cause()
                 .isInstanceOf(IOException.class)

@@ -107,7 +107,8 @@ class CommandFuzzTest {
             int count = input.draw("commands", ints(1, 5));
             StringBuilder stream = new StringBuilder();
             for (int i = 0; i < count; i++) {
-                stream.append(encode(command(input.draw("name", NAMES), input.draw("arguments", lists(ARGUMENTS, 0, 5)))));
+                stream.append(
+                        encode(command(input.draw("name", NAMES), input.draw("arguments", lists(ARGUMENTS, 0, 5)))));
             }
             assertThat(answers(stream.toString(), input.draw("chunk", ints(1, 200))))
                     .hasSize(count)
@@ -119,7 +120,8 @@ class CommandFuzzTest {
     void damagedInputHasTheSameOutcomeHoweverItIsSplit() {
         Property.check(2000, input -> {
             StringBuilder stream = new StringBuilder(
-                    encode(command(input.draw("name", NAMES), input.draw("arguments", lists(ARGUMENTS, 0, 3)))) + "ping\r\n");
+                    encode(command(input.draw("name", NAMES), input.draw("arguments", lists(ARGUMENTS, 0, 3))))
+                            + "ping\r\n");
             for (int left = input.draw("changes", ints(1, 3)); left > 0; left--) {
                 int at = input.draw("position", ints(0, stream.length()));
                 String noise = new String(input.draw("noise", byteArrays(0, 2)), ISO_8859_1);
@@ -134,7 +136,8 @@ class CommandFuzzTest {
     @Test
     void longCommandsAreRedirectedToTheRightSlotOrRefused() {
         Property.check(40, input -> {
-            String key = "k".repeat(input.draw("length", ints(0, 40_000))) + input.draw("end", oneOf(words(" {tag} {} {")));
+            String key =
+                    "k".repeat(input.draw("length", ints(0, 40_000))) + input.draw("end", oneOf(words(" {tag} {} {")));
             List<String> rest = Collections.nCopies(input.draw("more", ints(0, 2000)), "v".repeat(40));
             int slot = KeySlot.of(key);
             List<String> answers = answers(
@@ -148,7 +151,8 @@ class CommandFuzzTest {
             assertThat(answers.subList(0, 2)).allMatch(answer -> answer.startsWith("-MOVED " + slot + " "));
             assertThat(answers.get(2)).isEqualTo(":" + slot + "\r\n");
             assertThat(answers.get(3))
-                    .startsWith(key.length() > ClientCommand.MAX_WORD_BYTES ? "-ERR command too long" : "$" + key.length());
+                    .startsWith(
+                            key.length() > ClientCommand.MAX_WORD_BYTES ? "-ERR command too long" : "$" + key.length());
         });
     }
 

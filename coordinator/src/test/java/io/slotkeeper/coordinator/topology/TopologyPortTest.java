@@ -3,13 +3,13 @@ package io.slotkeeper.coordinator.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.core.record.DownNodesChanged;
-import io.slotkeeper.core.map.Node;
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.Series;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.record.DownNodesChanged;
 import io.slotkeeper.core.record.ExternalAddressChanged;
 import io.slotkeeper.local.FreePorts;
 import io.vertx.core.Future;
@@ -237,7 +237,8 @@ class TopologyPortTest {
 
         send(socket, "AUTH admin-56789abcdef|SENTINEL FAILOVER s1|PING|");
         assertThat(readUntil(socket, "+PONG|")).isEqualTo("+OK|+OK|+PONG|");
-        assertThat(api.operations.state().map().shard("s1").orElseThrow().epoch()).isEqualTo(2);
+        assertThat(api.operations.state().map().shard("s1").orElseThrow().epoch())
+                .isEqualTo(2);
     }
 
     @Test
@@ -259,7 +260,13 @@ class TopologyPortTest {
         Socket socket = connect();
         send(socket, "PSUBSCRIBE ?sdown|");
         readUntil(socket, ":1|");
-        Node replica = api.operations.state().map().shard("s1").orElseThrow().replicas().get(0);
+        Node replica = api.operations
+                .state()
+                .map()
+                .shard("s1")
+                .orElseThrow()
+                .replicas()
+                .get(0);
 
         api.operations.apply(new DownNodesChanged("s1", List.of(replica.id())));
         assertThat(readUntil(socket, "7000|")).contains("|+sdown|", "|slave 127.0.0.1:7001 ");

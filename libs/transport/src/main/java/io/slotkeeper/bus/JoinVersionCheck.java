@@ -40,9 +40,11 @@ final class JoinVersionCheck {
     /** Passes a received packet on to Hazelcast, or refuses its sender. Called on an I/O thread. */
     void dispatch(Packet packet) {
         readJoinAttempt(packet)
-                .filter(attempt -> !attempt.version.asVersion().equals(node.getVersion().asVersion()))
+                .filter(attempt ->
+                        !attempt.version.asVersion().equals(node.getVersion().asVersion()))
                 .ifPresentOrElse(
-                        this::refuse, () -> node.getNodeEngine().getPacketDispatcher().accept(packet));
+                        this::refuse,
+                        () -> node.getNodeEngine().getPacketDispatcher().accept(packet));
     }
 
     private void refuse(JoinAttempt attempt) {

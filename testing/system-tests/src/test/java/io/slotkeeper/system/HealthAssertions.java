@@ -22,6 +22,9 @@ final class HealthAssertions {
                 .ids()
                 .forEach(id -> assertHealthy(id, cluster.rest(id).get("/v1/status")));
         cluster.agents().names().forEach(this::assertKnowsAll);
+        assertThat(cluster.rest().get("/v1/slots").findValues("down"))
+                .as("nodes that the slot map marks as down")
+                .isEmpty();
         assertThat(cluster.coordinators().ids())
                 .as("versions of the coordinators")
                 .extracting(

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import redis.clients.jedis.exceptions.JedisConnectionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
@@ -23,13 +20,16 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Tests clients that are configured with only the topology port of a coordinator. */
 @OnSharedCluster
@@ -152,8 +152,11 @@ class TopologyPortIT {
                 .orElse("c1");
         try (RedisProbe sentinel = new RedisProbe(cluster.coordinators().topology(follower));
                 RedisProbe oldPrimary = new RedisProbe(sentinelLookup(sentinel, "s2"));
-                SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("http://127.0.0.1:" + cluster.httpPort()));
-                UnifiedJedis client = JedisAdapter.following(slots, Set.copyOf(cluster.addresses())).builder().build()) {
+                SlotMapSubscription slots =
+                        SlotMapSubscription.to(Coordinators.at("http://127.0.0.1:" + cluster.httpPort()));
+                UnifiedJedis client = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
+                        .builder()
+                        .build()) {
             oldPrimary.command("DEL", key);
             AtomicBoolean writing = new AtomicBoolean(true);
             CompletableFuture<Long> increments = CompletableFuture.supplyAsync(

@@ -1,12 +1,12 @@
 package io.slotkeeper.agent.driver.cluster;
 
+import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.node.EpochReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.order.CommandHandler;
-import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;

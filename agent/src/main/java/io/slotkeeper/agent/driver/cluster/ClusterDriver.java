@@ -5,6 +5,8 @@ import io.slotkeeper.agent.copy.SlotCutovers;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.Promotion;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
@@ -13,8 +15,6 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.AtomicSlotsHandler;
 import io.slotkeeper.agent.slots.DisownSlotsHandler;
 import io.slotkeeper.agent.slots.FencedImportCleaner;
@@ -104,7 +104,10 @@ public final class ClusterDriver implements NodeDriver {
         registry.on(CommandType.LOOK, AgentCommand.ProbeNode.class, new ProbeAddressHandler(addressProbe));
         registry.on(CommandType.SURVEY, AgentCommand.CheckMembers.class, forget::survey);
         registry.on(CommandType.FORGET, AgentCommand.Forget.class, forget);
-        registry.on(CommandType.DISCONNECT_CLIENTS, AgentCommand.DisconnectClients.class, new DisconnectClientsHandler(node));
+        registry.on(
+                CommandType.DISCONNECT_CLIENTS,
+                AgentCommand.DisconnectClients.class,
+                new DisconnectClientsHandler(node));
         registry.on(CommandType.YIELD, AgentCommand.Yield.class, new YieldHandler(node, unfenced));
         registry.on(CommandType.RETIRE, AgentCommand.Retire.class, new RetireHandler(node, unfenced));
         registry.on(CommandType.DISCLAIM, AgentCommand.DropSlotClaims.class, new DisclaimHandler(node));

@@ -2,14 +2,14 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.StaleReplica;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.agent.order.Retry;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.driver.cluster.Takeover;
 import io.slotkeeper.core.map.NodeId;

@@ -1,10 +1,10 @@
 package io.slotkeeper.agent.driver.cluster;
 
+import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.CommandHandler;
-import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.slot.SlotSet;

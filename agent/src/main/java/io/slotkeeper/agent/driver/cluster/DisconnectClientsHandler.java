@@ -1,13 +1,13 @@
 package io.slotkeeper.agent.driver.cluster;
 
+import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.order.CommandHandler;
-import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.agent.order.Permit;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.vertx.core.Future;
@@ -62,7 +62,10 @@ final class DisconnectClientsHandler implements CommandHandler<AgentCommand.Disc
 
     /** Checks the role before each batch, because the node may be promoted again at any time. */
     private Future<Outcome> close(List<String> ids) {
-        if (node.state().view().filter(view -> view.role() == NodeRole.REPLICA || view.slots().isEmpty()).isEmpty()) {
+        if (node.state()
+                .view()
+                .filter(view -> view.role() == NodeRole.REPLICA || view.slots().isEmpty())
+                .isEmpty()) {
             return Future.succeededFuture(Outcome.failed("the node may be serving as a primary"));
         }
         if (ids.isEmpty()) {
@@ -73,7 +76,8 @@ final class DisconnectClientsHandler implements CommandHandler<AgentCommand.Disc
                 .map(id -> NodeRequests.of("CLIENT", "KILL", "ID", id, "SKIPME", "yes"))
                 .toList();
         return serving.run(kills).compose(replies -> {
-            Optional<NodeReply> refusal = replies.stream().filter(NodeReply::isError).findFirst();
+            Optional<NodeReply> refusal =
+                    replies.stream().filter(NodeReply::isError).findFirst();
             return refusal.isPresent() ? notAllowed(refusal.get()) : close(ids.subList(count, ids.size()));
         });
     }

@@ -1,8 +1,8 @@
 package io.slotkeeper.agent.driver.cluster;
 
-import io.slotkeeper.agent.order.CommandHandler;
-import io.slotkeeper.agent.order.Outcome;
-import io.slotkeeper.agent.order.Permit;
+import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Presence;

@@ -248,8 +248,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
 
     private Map<String, ConnectionPool> pools(Stream<Node> nodes) {
         Map<String, ConnectionPool> named = new LinkedHashMap<>();
-        nodes.map(MapChange::addressOf)
-                .forEach(address -> named.put(address.toString(), poolOf(address)));
+        nodes.map(MapChange::addressOf).forEach(address -> named.put(address.toString(), poolOf(address)));
         return named;
     }
 
@@ -292,9 +291,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
             outsideAddresses = map.nodes()
                     .filter(node -> !node.inside().equals(node.address()))
                     .collect(Collectors.toMap(
-                            node -> HostAndPort.from(node.inside()),
-                            MapChange::addressOf,
-                            (one, other) -> one));
+                            node -> HostAndPort.from(node.inside()), MapChange::addressOf, (one, other) -> one));
             cachedMap = map;
         }
     }

@@ -112,8 +112,8 @@ public final class FollowingRedis implements Redis {
         return afterIdentification(() -> SplitRequest.of(request, slots.map())
                 .filter(split -> slots.live() && !split.parts().isEmpty())
                 .map(this::sendParts)
-                .orElseGet(() -> route(
-                        List.of(request), connection -> connection.send(request), redis -> redis.send(request))));
+                .orElseGet(() ->
+                        route(List.of(request), connection -> connection.send(request), redis -> redis.send(request))));
     }
 
     @Override

@@ -82,7 +82,9 @@ final class RetryingRequest<T> {
     }
 
     Future<T> start() {
-        if (slot.isPresent() && client.replicaReads().isEnabled() && requests.stream().allMatch(Requests::isReadOnly)) {
+        if (slot.isPresent()
+                && client.replicaReads().isEnabled()
+                && requests.stream().allMatch(Requests::isReadOnly)) {
             replicas = client.slots()
                     .map()
                     .shardOf(slot.getAsInt())
@@ -122,7 +124,8 @@ final class RetryingRequest<T> {
         Collections.shuffle(shards);
         return shards.stream()
                 .filter(shard -> !shard.changing())
-                .filter(shard -> shard.primary().filter(node -> !shard.isDown(node)).isPresent())
+                .filter(shard ->
+                        shard.primary().filter(node -> !shard.isDown(node)).isPresent())
                 .findFirst()
                 .or(() -> shards.stream().findFirst());
     }

@@ -27,7 +27,8 @@ record SplitRequest(Map<Integer, Request> parts, Function<List<Response>, Respon
     /** Returns the parts of a request, or empty if the request is not split. */
     static Optional<SplitRequest> of(Request request, SlotMap map) {
         return switch (request.command().toString()) {
-            case "mget" -> bySlot(request, 1).map(parts -> new SplitRequest(parts, inKeyOrder(request, parts.keySet())));
+            case "mget" ->
+                bySlot(request, 1).map(parts -> new SplitRequest(parts, inKeyOrder(request, parts.keySet())));
             case "mset" -> bySlot(request, 2).map(parts -> new SplitRequest(parts, SplitRequest::first));
             case "del" -> bySlot(request, 1).map(parts -> new SplitRequest(parts, SplitRequest::sum));
             case "keys" -> Optional.of(new SplitRequest(byShard(request, map), SplitRequest::concatenate));

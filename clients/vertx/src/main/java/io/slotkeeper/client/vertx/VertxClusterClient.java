@@ -79,8 +79,8 @@ final class VertxClusterClient {
         if (map == cachedMap && cachedTopology.equals(cache.get())) {
             return;
         }
-        Constructor<?> parser = Class.forName("io.vertx.redis.client.impl.Slots")
-                .getDeclaredConstructor(String.class, Response.class);
+        Constructor<?> parser =
+                Class.forName("io.vertx.redis.client.impl.Slots").getDeclaredConstructor(String.class, Response.class);
         parser.setAccessible(true);
         Future<Object> topology = Future.succeededFuture(parser.newInstance(seed, asClusterSlots(map)));
         cache.set(topology);

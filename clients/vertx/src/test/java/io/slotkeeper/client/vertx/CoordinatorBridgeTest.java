@@ -29,7 +29,8 @@ class CoordinatorBridgeTest {
     @BeforeEach
     void connect() throws InterruptedException {
         vertx.eventBus()
-                .<JsonObject>consumer("slotkeeper.slots", frame -> versions.add(frame.body().getInteger("version")));
+                .<JsonObject>consumer(
+                        "slotkeeper.slots", frame -> versions.add(frame.body().getInteger("version")));
         deployment = vertx.deployVerticle(new CoordinatorBridge(BridgeEndpoints.at(first.address(), second.address())))
                 .await();
         assertThat(versions.take()).isEqualTo(1);
@@ -118,8 +119,7 @@ class CoordinatorBridgeTest {
                     .isThrownBy(() -> BridgeEndpoints.at(address))
                     .withMessageContaining("HOST:PORT");
         }
-        assertThat(BridgeEndpoints.at("a:1, [::1]:2").withToken("secret"))
-                .hasToString("BridgeEndpoints[a:1, [::1]:2]");
+        assertThat(BridgeEndpoints.at("a:1, [::1]:2").withToken("secret")).hasToString("BridgeEndpoints[a:1, [::1]:2]");
     }
 
     private Future<Object> request(String address) {

@@ -1,15 +1,15 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
-import java.time.temporal.ChronoField;
-import java.util.Set;
-import java.util.OptionalInt;
-import java.time.Instant;
-import io.vertx.core.Future;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.resp.Reply;
+import io.vertx.core.Future;
+import java.time.Instant;
+import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * Holds the state of one client connection, and computes the replies to its commands.
@@ -122,7 +122,8 @@ public final class ClientSession {
             ended = true;
             return Future.succeededFuture(List.of());
         }
-        Optional<Reply> setupReply = command.isComplete() ? handleBeforeAuth(keyword, command.words(), topology) : Optional.empty();
+        Optional<Reply> setupReply =
+                command.isComplete() ? handleBeforeAuth(keyword, command.words(), topology) : Optional.empty();
         if (setupReply.isPresent()) {
             return reply(setupReply.get());
         }
@@ -135,8 +136,9 @@ public final class ClientSession {
         if (keyword.equals("sentinel")) {
             return sentinel(command, topology).map(only -> List.of(only));
         }
-        return Future.succeededFuture(
-                subscriptions.handle(keyword, command.words()).orElseGet(() -> List.of(handleQuery(command, topology))));
+        return Future.succeededFuture(subscriptions
+                .handle(keyword, command.words())
+                .orElseGet(() -> List.of(handleQuery(command, topology))));
     }
 
     private static Future<List<Reply>> reply(Reply only) {
@@ -283,11 +285,13 @@ public final class ClientSession {
                 ? Reply.items(Reply.text("master"), Reply.number(0), Reply.items())
                 : Reply.items(
                         Reply.text("sentinel"),
-                        Reply.texts(topology.map().shards().stream().map(Shard::id).toList()));
+                        Reply.texts(
+                                topology.map().shards().stream().map(Shard::id).toList()));
     }
 
     private static Reply time(Instant now) {
-        return Reply.texts(List.of(Long.toString(now.getEpochSecond()), Integer.toString(now.get(ChronoField.MICRO_OF_SECOND))));
+        return Reply.texts(
+                List.of(Long.toString(now.getEpochSecond()), Integer.toString(now.get(ChronoField.MICRO_OF_SECOND))));
     }
 
     private Reply ping(String text) {

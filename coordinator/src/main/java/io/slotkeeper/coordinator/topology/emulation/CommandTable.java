@@ -1,6 +1,5 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
-import java.util.stream.IntStream;
 import io.slotkeeper.resp.Reply;
 import java.util.Collection;
 import java.util.Collections;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The table of Redis commands and their key positions. Immutable. */
 public final class CommandTable {

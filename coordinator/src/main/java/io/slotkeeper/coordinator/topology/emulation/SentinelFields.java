@@ -32,7 +32,8 @@ final class SentinelFields {
     static Reply master(Shard shard, TopologyView topology) {
         Node primary = shard.primary();
         String flags = topology.isPrimaryDown(shard) ? "master,s_down,o_down" : "master";
-        return new SentinelFields(shard.id(), topology.addressOf(primary), primary.id().hex(), flags)
+        return new SentinelFields(
+                        shard.id(), topology.addressOf(primary), primary.id().hex(), flags)
                 .addRole("master")
                 .add("config-epoch", shard.epoch())
                 .add("num-slaves", shard.replicas().size())
@@ -47,7 +48,8 @@ final class SentinelFields {
         Address address = topology.addressOf(replica);
         Address primary = topology.addressOf(shard.primary());
         boolean down = topology.isDown(replica);
-        return new SentinelFields(address.toString(), address, replica.id().hex(), down ? "slave,s_down,disconnected" : "slave")
+        return new SentinelFields(
+                        address.toString(), address, replica.id().hex(), down ? "slave,s_down,disconnected" : "slave")
                 .addRole("slave")
                 .add("master-link-down-time", 0)
                 .add("master-link-status", down ? "err" : "ok")
@@ -71,7 +73,8 @@ final class SentinelFields {
     /** Returns the Sentinel ID of a coordinator. It is derived from the address, so all coordinators agree on it. */
     static String idOf(Address address) {
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(address.toString().getBytes(StandardCharsets.UTF_8));
+            byte[] digest = MessageDigest.getInstance("SHA-256")
+                    .digest(address.toString().getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest, 0, ID_BYTES);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this JDK does not support SHA-256", e);

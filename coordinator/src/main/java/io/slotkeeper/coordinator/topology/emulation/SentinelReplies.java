@@ -70,13 +70,17 @@ final class SentinelReplies {
             case "replicas", "slaves" ->
                 ofShard(shard -> array(
                         shard.replicas().stream().map(replica -> SentinelFields.replica(replica, shard, topology))));
-            case "sentinels" -> ofShard(shard -> array(topology.otherCoordinators().stream().map(SentinelFields::sentinel)));
+            case "sentinels" ->
+                ofShard(shard -> array(topology.otherCoordinators().stream().map(SentinelFields::sentinel)));
             case "ckquorum" ->
                 ofShard(shard -> new Reply.Status("OK " + topology.coordinatorCount()
                         + " usable Sentinels. Quorum and failover authorization can be reached"));
             case "myid" -> withArguments(0, () -> Reply.text(SentinelFields.idOf(backend.advertisedAddress())));
             case "reset" ->
-                withArguments(1, () -> Reply.number(shards().filter(shard -> Glob.matches(words.get(2), shard.id())).count()));
+                withArguments(
+                        1,
+                        () -> Reply.number(shards().filter(shard -> Glob.matches(words.get(2), shard.id()))
+                                .count()));
             case "is-master-down-by-addr", "is-primary-down-by-addr" -> withArguments(4, this::isDown);
             case "info-cache" -> infoCache();
             case "pending-scripts" -> withArguments(0, Reply::items);
@@ -141,7 +145,8 @@ final class SentinelReplies {
         List<String> names = words.subList(2, words.size());
         return array(shards().filter(shard -> names.isEmpty() || names.contains(shard.id()))
                 .flatMap(shard -> Stream.of(
-                        Reply.text(shard.id()), array(shard.nodes().map(node -> Reply.items(Reply.number(0), Reply.NIL))))));
+                        Reply.text(shard.id()),
+                        array(shard.nodes().map(node -> Reply.items(Reply.number(0), Reply.NIL))))));
     }
 
     private Reply settings() {

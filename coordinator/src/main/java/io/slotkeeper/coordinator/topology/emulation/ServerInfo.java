@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Shard;
-import java.time.temporal.ChronoUnit;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
-import java.time.Duration;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.request.PromotionResult;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.time.Instant;
 
 /** What a {@link ClientSession} needs from its coordinator besides the topology. Called on the port's event loop. */

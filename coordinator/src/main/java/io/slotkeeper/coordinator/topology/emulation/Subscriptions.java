@@ -48,8 +48,8 @@ final class Subscriptions {
                     "ERR more than " + MAX_SUBSCRIPTIONS + " subscriptions are not allowed on a coordinator"));
         }
         if (names.stream().anyMatch(name -> name.length() > MAX_NAME_BYTES)) {
-            return List.of(Reply.error(
-                    "ERR channels and patterns longer than " + MAX_NAME_BYTES + " bytes are not allowed on a coordinator"));
+            return List.of(Reply.error("ERR channels and patterns longer than " + MAX_NAME_BYTES
+                    + " bytes are not allowed on a coordinator"));
         }
         List<Reply> answers = new ArrayList<>();
         for (String name : names) {

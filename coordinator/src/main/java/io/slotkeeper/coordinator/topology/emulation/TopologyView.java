@@ -1,10 +1,10 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
-import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import java.util.Comparator;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.slotkeeper.coordinator.topology.emulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.request.Result;
-import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.Result;
 import io.slotkeeper.resp.Reply;
 import io.slotkeeper.resp.ReplyEncoder;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +54,8 @@ class ClientSessionTest {
     }
 
     private String execute(String words) {
-        return lines(session.answer(ClientCommand.of(Arrays.asList(words.split(" ", -1))), topology).result());
+        return lines(session.answer(ClientCommand.of(Arrays.asList(words.split(" ", -1))), topology)
+                .result());
     }
 
     private String lines(List<Reply> replies) {
@@ -203,16 +204,17 @@ class ClientSessionTest {
                 .contains("|$4|name|$2|s2|");
         assertThat(execute("SENTINEL SLAVES s1")).startsWith("*2|").contains("slave,s_down,disconnected");
         assertThat(execute("SENTINEL SENTINELS s1")).startsWith("*1|").contains("10.0.1.2");
-        assertThat(execute("SENTINEL REPLICAS mymaster"))
-                .isEqualTo("-ERR No such master with that name|");
+        assertThat(execute("SENTINEL REPLICAS mymaster")).isEqualTo("-ERR No such master with that name|");
     }
 
     @Test
     void onlyRepliesThatNameAPrimaryCountAsLookups() {
-        List.of("SENTINEL REPLICAS s1", "SENTINEL MASTER x", "INFO", "CLUSTER SLOTS").forEach(this::execute);
+        List.of("SENTINEL REPLICAS s1", "SENTINEL MASTER x", "INFO", "CLUSTER SLOTS")
+                .forEach(this::execute);
         assertThat(backend.lookups).isEmpty();
 
-        List.of("SENTINEL GET-MASTER-ADDR-BY-NAME s2", "SENTINEL MASTER s1", "SENTINEL MASTERS").forEach(this::execute);
+        List.of("SENTINEL GET-MASTER-ADDR-BY-NAME s2", "SENTINEL MASTER s1", "SENTINEL MASTERS")
+                .forEach(this::execute);
         assertThat(backend.lookups).containsExactly("a4", "a1", "a1", "a4");
     }
 
@@ -223,7 +225,9 @@ class ClientSessionTest {
 
         assertThat(execute("SENTINEL MYID")).matches("\\$40\\|[0-9a-f]{40}\\|");
         assertThat(execute("INFO"))
-                .contains("redis_mode:sentinel|", "master0:name=s1,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=2|");
+                .contains(
+                        "redis_mode:sentinel|",
+                        "master0:name=s1,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=2|");
         assertThat(execute("HELLO")).contains("|mode|$8|sentinel|");
 
         execute("CLUSTER NODES");

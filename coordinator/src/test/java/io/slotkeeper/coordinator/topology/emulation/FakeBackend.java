@@ -13,7 +13,8 @@ import java.util.Optional;
 /** A coordinator without passwords that records the Sentinel lookups and answers switchovers at once. */
 public final class FakeBackend implements SessionBackend, ClientSession.Authenticator {
     final List<String> lookups = new ArrayList<>();
-    PromotionResult switchover = new PromotionResult.Promoted(8, Samples.s1().replicas().get(0), 1, 1, "");
+    PromotionResult switchover =
+            new PromotionResult.Promoted(8, Samples.s1().replicas().get(0), 1, 1, "");
 
     /** Returns the topology that tests use by default. */
     public static TopologyView topology() {

@@ -1,7 +1,5 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.failover.SentinelClients;
-import io.slotkeeper.core.membership.DownNodes;
 import io.slotkeeper.core.adopt.Adoption;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -10,6 +8,7 @@ import io.slotkeeper.core.detect.FailureDetector;
 import io.slotkeeper.core.drill.Drills;
 import io.slotkeeper.core.failover.Failovers;
 import io.slotkeeper.core.failover.Promotions;
+import io.slotkeeper.core.failover.SentinelClients;
 import io.slotkeeper.core.failover.WriteFailureSwitchover;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.lease.StrictWrites;
@@ -20,6 +19,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.membership.DownNodes;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.Registration;
 import io.slotkeeper.core.membership.ReplicaAdmission;

@@ -48,12 +48,15 @@ public final class SentinelClients {
     /** Records that a Sentinel client was directed to a node, and answers the request when that is committed. */
     public void onLookup(long requestId, NodeId node) {
         if (!context.isReadable(RecordType.SENTINEL_TARGET_CHANGED)) {
-            context.refuse(requestId, RefusalCode.WRONG_STATE, "not all coordinators are known to run release 0.3 or later");
+            context.refuse(
+                    requestId, RefusalCode.WRONG_STATE, "not all coordinators are known to run release 0.3 or later");
             return;
         }
         MaintenanceResult done = new MaintenanceResult.Done("", Optional.of(node), 0, "The lookup is recorded.");
         context.proposeFor(
-                requestId, new SentinelTargetChanged(node, true), outcome -> context.emit(new Effect.Answer(requestId, done)));
+                requestId,
+                new SentinelTargetChanged(node, true),
+                outcome -> context.emit(new Effect.Answer(requestId, done)));
     }
 
     /** Checks all targets. */
@@ -69,7 +72,9 @@ public final class SentinelClients {
             context.propose(new SentinelTargetChanged(id, false));
         } else if (!isDemoted(node) || !hasCapableAgent(node)) {
             graceStartNanos.remove(id);
-        } else if (context.now().millisSince(graceStartNanos.computeIfAbsent(id, first -> context.now().nanos())) >= GRACE_MILLIS) {
+        } else if (context.now().millisSince(graceStartNanos.computeIfAbsent(id, first -> context.now()
+                        .nanos()))
+                >= GRACE_MILLIS) {
             disconnect(node);
         }
     }
@@ -77,7 +82,9 @@ public final class SentinelClients {
     /** Returns whether the node has become a replica, both in the slot map and by its own report, or has left its shard. */
     private boolean isDemoted(Node node) {
         ObservedNode observed = context.observed(node);
-        return context.state().map().shardOf(node.id())
+        return context.state()
+                .map()
+                .shardOf(node.id())
                 .map(shard -> !shard.primary().id().equals(node.id())
                         && context.state().election(shard.id()).isEmpty()
                         && observed.isUpAs(NodeRole.REPLICA))

@@ -1,7 +1,5 @@
 package io.slotkeeper.core.map;
 
-import java.util.TreeSet;
-import java.util.SortedSet;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import java.util.Collection;
@@ -13,7 +11,9 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * One version of the assignment of slots to shards. Immutable and thread-safe. A new version shares the slot table of
@@ -39,7 +39,7 @@ public final class SlotMap {
             List<SlotMove> migrations,
             String[] owners,
             SortedMap<String, Address> externalAddresses,
- SortedSet<NodeId> downNodes) {
+            SortedSet<NodeId> downNodes) {
         this.version = version;
         this.shards = shards;
         this.migrations = migrations;
@@ -98,7 +98,9 @@ public final class SlotMap {
                 delta.version(),
                 next,
                 delta.migrations().orElse(migrations),
-                sameSlots ? owners : ownersOf(next), externalAddresses, downNodes);
+                sameSlots ? owners : ownersOf(next),
+                externalAddresses,
+                downNodes);
     }
 
     /**
@@ -214,7 +216,7 @@ public final class SlotMap {
                 && shards.equals(that.shards)
                 && migrations.equals(that.migrations)
                 && externalAddresses.equals(that.externalAddresses)
- && downNodes.equals(that.downNodes);
+                && downNodes.equals(that.downNodes);
     }
 
     @Override

@@ -50,8 +50,10 @@ public final class DownNodes {
 
     private void update(Shard shard) {
         if (shard.nodes().anyMatch(node -> isDown(shard, node) != isListed(node))) {
-            List<NodeId> down =
-                    shard.nodes().filter(node -> isDown(shard, node)).map(Node::id).toList();
+            List<NodeId> down = shard.nodes()
+                    .filter(node -> isDown(shard, node))
+                    .map(Node::id)
+                    .toList();
             context.propose(new DownNodesChanged(shard.id(), down));
         }
     }
@@ -71,7 +73,8 @@ public final class DownNodes {
     }
 
     private boolean isSilent(Node node) {
-        long lastNanos = context.sessionOf(node).map(AgentSession::receivedNanos).orElse(leadingSinceNanos);
+        long lastNanos =
+                context.sessionOf(node).map(AgentSession::receivedNanos).orElse(leadingSinceNanos);
         return context.now().millisSince(lastNanos) > SILENT_MILLIS;
     }
 }

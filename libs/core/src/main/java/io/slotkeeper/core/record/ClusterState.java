@@ -1,6 +1,5 @@
 package io.slotkeeper.core.record;
 
-import java.util.Collection;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -14,6 +13,7 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,17 @@
 package io.slotkeeper.core.record;
 
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.Collection;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.slot.SlotSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Decisions about shards and nodes that are not part of the slot map, but must survive a leader change. Immutable.
@@ -100,7 +100,16 @@ public record Maintenance(
                 ? SortedMaps.with(requiredReplicas, shard, required.getAsLong())
                 : SortedMaps.without(requiredReplicas, shard);
         return new Maintenance(
-                next, pauses, unclaimedSlots, drained, management, operations, membership, leases, declared, sentinelTargets);
+                next,
+                pauses,
+                unclaimedSlots,
+                drained,
+                management,
+                operations,
+                membership,
+                leases,
+                declared,
+                sentinelTargets);
     }
 
     /** Returns the maximum lease duration of a shard's primary in milliseconds, or 0 for the configured duration. */
@@ -110,12 +119,30 @@ public record Maintenance(
 
     Maintenance withDeclared(Declared next) {
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, leases, next, sentinelTargets);
+                requiredReplicas,
+                pauses,
+                unclaimedSlots,
+                drained,
+                management,
+                operations,
+                membership,
+                leases,
+                next,
+                sentinelTargets);
     }
 
     Maintenance withSentinelTargets(Collection<NodeId> nodes) {
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, leases, declared, new TreeSet<>(nodes));
+                requiredReplicas,
+                pauses,
+                unclaimedSlots,
+                drained,
+                management,
+                operations,
+                membership,
+                leases,
+                declared,
+                new TreeSet<>(nodes));
     }
 
     Maintenance withLeases(Map<String, Long> all) {
@@ -128,26 +155,54 @@ public record Maintenance(
                 operations,
                 membership,
                 new TreeMap<>(all),
-                declared, sentinelTargets);
+                declared,
+                sentinelTargets);
     }
 
     Maintenance withLease(String shard, long millis) {
         SortedMap<String, Long> next =
                 millis > 0 ? SortedMaps.with(leases, shard, millis) : SortedMaps.without(leases, shard);
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, next, declared, sentinelTargets);
+                requiredReplicas,
+                pauses,
+                unclaimedSlots,
+                drained,
+                management,
+                operations,
+                membership,
+                next,
+                declared,
+                sentinelTargets);
     }
 
     Maintenance withPause(String shard, Pause pause) {
         SortedMap<String, Pause> next = SortedMaps.with(pauses, shard, pause);
         return new Maintenance(
-                requiredReplicas, next, unclaimedSlots, drained, management, operations, membership, leases, declared, sentinelTargets);
+                requiredReplicas,
+                next,
+                unclaimedSlots,
+                drained,
+                management,
+                operations,
+                membership,
+                leases,
+                declared,
+                sentinelTargets);
     }
 
     Maintenance withoutPause(String shard) {
         SortedMap<String, Pause> next = SortedMaps.without(pauses, shard);
         return new Maintenance(
-                requiredReplicas, next, unclaimedSlots, drained, management, operations, membership, leases, declared, sentinelTargets);
+                requiredReplicas,
+                next,
+                unclaimedSlots,
+                drained,
+                management,
+                operations,
+                membership,
+                leases,
+                declared,
+                sentinelTargets);
     }
 
     /** Removes all decisions about a shard, because a new shard may reuse its id. */
@@ -170,33 +225,87 @@ public record Maintenance(
                 ? SortedMaps.without(unclaimedSlots, shard)
                 : SortedMaps.with(unclaimedSlots, shard, slots);
         return new Maintenance(
-                requiredReplicas, pauses, next, drained, management, operations, membership, leases, declared, sentinelTargets);
+                requiredReplicas,
+                pauses,
+                next,
+                drained,
+                management,
+                operations,
+                membership,
+                leases,
+                declared,
+                sentinelTargets);
     }
 
     Maintenance withDrained(NodeId node, String runId) {
         SortedMap<NodeId, String> next = SortedMaps.with(drained, node, runId);
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, next, management, operations, membership, leases, declared, sentinelTargets);
+                requiredReplicas,
+                pauses,
+                unclaimedSlots,
+                next,
+                management,
+                operations,
+                membership,
+                leases,
+                declared,
+                sentinelTargets);
     }
 
     Maintenance withoutDrained(NodeId node) {
         SortedMap<NodeId, String> next = SortedMaps.without(drained, node);
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, next, management, operations, membership, leases, declared, sentinelTargets);
+                requiredReplicas,
+                pauses,
+                unclaimedSlots,
+                next,
+                management,
+                operations,
+                membership,
+                leases,
+                declared,
+                sentinelTargets);
     }
 
     Maintenance withMembership(Membership next) {
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, management, operations, next, leases, declared, sentinelTargets);
+                requiredReplicas,
+                pauses,
+                unclaimedSlots,
+                drained,
+                management,
+                operations,
+                next,
+                leases,
+                declared,
+                sentinelTargets);
     }
 
     Maintenance withOperations(Operations next) {
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, management, next, membership, leases, declared, sentinelTargets);
+                requiredReplicas,
+                pauses,
+                unclaimedSlots,
+                drained,
+                management,
+                next,
+                membership,
+                leases,
+                declared,
+                sentinelTargets);
     }
 
     Maintenance withManagement(ManagementState next) {
         return new Maintenance(
-                requiredReplicas, pauses, unclaimedSlots, drained, next, operations, membership, leases, declared, sentinelTargets);
+                requiredReplicas,
+                pauses,
+                unclaimedSlots,
+                drained,
+                next,
+                operations,
+                membership,
+                leases,
+                declared,
+                sentinelTargets);
     }
 }

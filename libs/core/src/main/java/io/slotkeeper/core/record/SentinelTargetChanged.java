@@ -24,9 +24,13 @@ public record SentinelTargetChanged(NodeId node, boolean targeted) implements Sl
         Set<NodeId> targets = new TreeSet<>(state.maintenance().sentinelTargets());
         if (targeted) {
             targets.add(node);
-        } else if (state.map().shardOf(node).filter(shard -> shard.primary().id().equals(node)).isEmpty()) {
+        } else if (state.map()
+                .shardOf(node)
+                .filter(shard -> shard.primary().id().equals(node))
+                .isEmpty()) {
             targets.remove(node);
         }
-        return ApplyOutcome.unpublished(state.withMaintenance(state.maintenance().withSentinelTargets(targets)));
+        return ApplyOutcome.unpublished(
+                state.withMaintenance(state.maintenance().withSentinelTargets(targets)));
     }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.record;
 
-import java.util.TreeSet;
 import io.slotkeeper.core.codec.BinaryInput;
 import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.FieldCodec;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The versioned binary encoding of the whole state, used for Raft snapshots. Stateless. */
 public final class StateCodec {
@@ -137,7 +137,9 @@ public final class StateCodec {
     /** The part of the state that exists only for the benefit of clients. */
     private record ClientState(List<NodeId> downNodes, List<NodeId> sentinelTargets) {
         static ClientState of(ClusterState state) {
-            return new ClientState(List.copyOf(state.map().downNodes()), List.copyOf(state.maintenance().sentinelTargets()));
+            return new ClientState(
+                    List.copyOf(state.map().downNodes()),
+                    List.copyOf(state.maintenance().sentinelTargets()));
         }
 
         boolean isEmpty() {
@@ -145,7 +147,8 @@ public final class StateCodec {
         }
 
         ClusterState addTo(ClusterState state) {
-            return state.withDownNodes(downNodes).withMaintenance(state.maintenance().withSentinelTargets(sentinelTargets));
+            return state.withDownNodes(downNodes)
+                    .withMaintenance(state.maintenance().withSentinelTargets(sentinelTargets));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.migrate;
 
-
 import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Node;

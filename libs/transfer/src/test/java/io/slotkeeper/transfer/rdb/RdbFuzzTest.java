@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
  */
 class RdbFuzzTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private static final List<String> HEADERS = List.of("REDIS0004", "REDIS0009", "REDIS0012", "REDIS0014", "VALKEY080");
+    private static final List<String> HEADERS =
+            List.of("REDIS0004", "REDIS0009", "REDIS0012", "REDIS0014", "VALKEY080");
 
     private static final List<RdbDialect> DIALECTS = List.of(
             new RdbDialect(9, 0, ListpackPadding.PADDED),
@@ -61,7 +62,8 @@ class RdbFuzzTest {
             return;
         }
         if (payloads) {
-            keys.forEach(key -> DIALECTS.forEach(dialect -> assertThat(dialect.adapt(key.payload())).isNotEmpty()));
+            keys.forEach(key -> DIALECTS.forEach(
+                    dialect -> assertThat(dialect.adapt(key.payload())).isNotEmpty()));
         }
     }
 

@@ -23,7 +23,8 @@ class SentinelClientsScenarioTest {
     private final FakeAgent old = cluster.primaryOf("s1");
 
     private MaintenanceResult lookUp() {
-        long request = cluster.request(new MaintenanceRequest.SentinelLookup(old.node().id()));
+        long request =
+                cluster.request(new MaintenanceRequest.SentinelLookup(old.node().id()));
         cluster.run(50);
         return cluster.maintenanceAnswer(request).orElseThrow();
     }
@@ -35,7 +36,9 @@ class SentinelClientsScenarioTest {
     }
 
     private List<String> disconnected() {
-        return cluster.sent(AgentCommand.DisconnectClients.class).stream().map(Effect.Send::agent).toList();
+        return cluster.sent(AgentCommand.DisconnectClients.class).stream()
+                .map(Effect.Send::agent)
+                .toList();
     }
 
     private void assertDisconnectedOnce() {
@@ -89,7 +92,8 @@ class SentinelClientsScenarioTest {
         cluster.run(3000);
 
         assertThat(disconnected()).isEmpty();
-        assertThat(cluster.log().state().maintenance().sentinelTargets()).containsExactly(old.node().id());
+        assertThat(cluster.log().state().maintenance().sentinelTargets())
+                .containsExactly(old.node().id());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.slotkeeper.agent.lineage;
+package io.slotkeeper.agent.history;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.node.InfoReply;

@@ -1,4 +1,4 @@
-package io.slotkeeper.agent.order;
+package io.slotkeeper.agent.handler;
 
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;

@@ -1,4 +1,4 @@
-package io.slotkeeper.agent.order;
+package io.slotkeeper.agent.handler;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,4 +1,4 @@
-package io.slotkeeper.agent.order;
+package io.slotkeeper.agent.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.slotkeeper.agent.order;
+package io.slotkeeper.agent.handler;
 
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeReply;
