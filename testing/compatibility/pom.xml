@@ -102,7 +102,7 @@
             <slotkeeper.version>${project.version}</slotkeeper.version>
             <slotkeeper.maven.home>${maven.home}</slotkeeper.maven.home>
             <slotkeeper.maven.repository>${settings.localRepository}</slotkeeper.maven.repository>
-            <slotkeeper.maven.offline>${settings.offline}</slotkeeper.maven.offline>
+            <slotkeeper.maven.mode>offline=${settings.offline}</slotkeeper.maven.mode>
           </systemPropertyVariables>
         </configuration>
       </plugin>

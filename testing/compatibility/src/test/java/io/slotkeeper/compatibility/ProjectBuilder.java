@@ -134,7 +134,7 @@ final class ProjectBuilder {
                 "-DincludeScope=runtime",
                 "compile",
                 "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath"));
-        if (Boolean.getBoolean("slotkeeper.maven.offline")) {
+        if ("offline=true".equals(System.getProperty("slotkeeper.maven.mode"))) {
             command.add("--offline");
         }
         return command;
