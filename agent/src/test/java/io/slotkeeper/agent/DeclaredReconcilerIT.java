@@ -58,6 +58,8 @@ class DeclaredReconcilerIT {
         assertThat(call(() -> reconciler.apply(library("one"), false))).isEmpty();
         command("CONFIG", "SET", "min-replicas-to-write", "9");
         assertThat(call(() -> reconciler.apply(library("two"), false))).contains("NOREPLICAS");
+        NodeCondition plain = NodeCondition.of("a0", "i", Optional.empty(), Optional.empty(), Optional.empty());
+        assertThat(reconciler.addTo(plain).refusedDeclarations()).isEmpty();
 
         command("CONFIG", "SET", "min-replicas-to-write", "0");
 

@@ -105,7 +105,7 @@ final class ChangeScanner implements CommandScanner.Listener {
 
     @Override
     public void onCommandEnd() {
-        // Each argument has already been handled in wordEnds.
+        // Each argument has already been handled in onArgumentEnd.
     }
 
     @Override

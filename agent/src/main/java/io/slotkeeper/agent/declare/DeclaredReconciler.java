@@ -102,12 +102,12 @@ public final class DeclaredReconciler {
         boolean newlyEnablesAof = trial ? !before.isAofEnabled() : before.revision() > 0 && !before.isAofEnabled();
         return applyAndVerify(next, newlyEnablesAof)
                 .map(errors -> {
-                    if (!trial || !ownsSlots) {
-                        // A fenced node rejects every library, which says nothing about the library. It is loaded
-                        // later.
-                        errors.values().removeIf(error -> error.contains(": NOREPLICAS"));
+                    String all = errors.values().stream()
+                            .filter(error -> !isFenceError(error))
+                            .collect(Collectors.joining("; "));
+                    if (trial && !ownsSlots) {
+                        errors.values().removeIf(DeclaredReconciler::isFenceError);
                     }
-                    String all = String.join("; ", errors.values());
                     if (trial) {
                         errors.keySet().removeIf(name -> before.value(name).equals(next.value(name)));
                     }
@@ -124,6 +124,11 @@ public final class DeclaredReconciler {
                     declared = trial ? before : next;
                 })
                 .onComplete(done -> changesInProgress--);
+    }
+
+    /** A fenced node rejects every function library, which says nothing about the library. It is loaded later. */
+    private static boolean isFenceError(String error) {
+        return error.contains(": NOREPLICAS");
     }
 
     /** Applies the values and returns the errors by name. */

@@ -105,7 +105,7 @@ public final class ImportBench {
             int differ = DataFingerprint.at(data, source).differences(DataFingerprint.of(data, cluster.addresses()));
             notes.add(String.format(
                     Locale.ROOT,
-                    "cut-over: nobody took writes for %.1f ms; of %d writes acknowledged meanwhile %d are missing, of %d"
+                    "cut-over: writes were blocked for %.1f ms; of %d writes acknowledged meanwhile %d are missing, of %d"
                             + " keys %d differ",
                     result.pauseMillis(),
                     load.acknowledged(),

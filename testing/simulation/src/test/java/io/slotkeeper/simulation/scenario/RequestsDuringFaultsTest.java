@@ -102,7 +102,7 @@ class RequestsDuringFaultsTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"thoseThatHaveLostKeys", "sample"})
+    @MethodSource({"regressionCases", "sample"})
     void noKeyIsLost(Case given) {
         writeAfterABackup();
         given.shard().inject(cluster, primary, replica);
