@@ -18,20 +18,20 @@ public final class Agent {
     private volatile Optional<String> deployment = Optional.empty();
 
     /** Creates an agent with its own Prometheus registry. */
-    public Agent(Vertx vertx, MessageTransport lines, AgentOptions options) {
-        this(vertx, lines, options, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+    public Agent(Vertx vertx, MessageTransport transport, AgentOptions options) {
+        this(vertx, transport, options, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     }
 
     /**
      * Creates an agent without starting it.
      *
      * @param vertx runs the agent; the caller closes it
-     * @param lines the coordinator connections, which carry heartbeats, leases and commands
+     * @param transport the coordinator connections, which carry heartbeats, leases and commands
      * @param registry receives the agent's meters; {@code /metrics} needs a {@link PrometheusMeterRegistry}
      */
-    public Agent(Vertx vertx, MessageTransport lines, AgentOptions options, MeterRegistry registry) {
+    public Agent(Vertx vertx, MessageTransport transport, AgentOptions options, MeterRegistry registry) {
         this.vertx = vertx;
-        this.verticle = new AgentVerticle(lines, options, registry, dismissed::tryComplete);
+        this.verticle = new AgentVerticle(transport, options, registry, dismissed::tryComplete);
     }
 
     /**

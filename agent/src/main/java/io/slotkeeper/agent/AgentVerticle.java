@@ -39,7 +39,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private static final int BUS_PORT_OFFSET = 10_000;
     private static final int MAX_PORT = 65_535;
 
-    private final MessageTransport lines;
+    private final MessageTransport transport;
     private final AgentOptions options;
     private final MeterRegistry registry;
     private final Consumer<Dismissal> dismissed;
@@ -64,8 +64,9 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private ImportGate gate;
     private Optional<HealthServer> health = Optional.empty();
 
-    AgentVerticle(MessageTransport lines, AgentOptions options, MeterRegistry registry, Consumer<Dismissal> dismissed) {
-        this.lines = lines;
+    AgentVerticle(
+            MessageTransport transport, AgentOptions options, MeterRegistry registry, Consumer<Dismissal> dismissed) {
+        this.transport = transport;
         this.options = options;
         this.registry = registry;
         this.dismissed = dismissed;
@@ -83,16 +84,16 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         data = new ReplicationHistoryWatch(vertx, options, report -> heartbeats.onData(report));
         acks = new ReplicaAckRequester(new SideConnection(vertx, options), settings);
         firstAck = new InitialSyncAck(new SideConnection(vertx, options));
-        guard = new LeaseGuard(vertx, options.endpoints(), driver, settings, data.memory());
+        guard = new LeaseGuard(vertx, options.endpoints(), driver, settings, data.dataTracker());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
-        Reporter reporter = new Reporter(this::identity, node::state, this::guarding);
-        heartbeats = new HeartbeatSender(vertx, lines, node, reporter, options, guard, metrics::recordHeartbeat);
+        Reporter reporter = new Reporter(this::identity, node::state, this::guardStatus);
+        heartbeats = new HeartbeatSender(vertx, transport, node, reporter, options, guard, metrics::recordHeartbeat);
         // FUNCTION LOAD blocks while writes are paused, so it must not share the driver's connection.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredReconciler(client, new SideConnection(vertx, options), options.credentials());
         conditions = new ConditionReporter(
                 vertx, heartbeats::onCondition, options, node, settings, this::identity, declared);
-        channel = new SlotChannel(vertx, lines, new SideConnection(vertx, options), options.name());
+        channel = new SlotChannel(vertx, transport, new SideConnection(vertx, options), options.name());
         load = new LoadReporter(vertx, node, client, heartbeats::onLoad);
         executor = new CommandExecutor(
                 vertx,
@@ -104,10 +105,10 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         passwordRenewal = options.credentials().map(login -> new PasswordRenewal(vertx, node, settings, login));
         lastState = node.state();
         return startHealthServer()
-                .compose(served -> guard.start(lines, identity))
+                .compose(served -> guard.start(transport, identity))
                 .compose(guarding -> gate.start())
                 .onSuccess(listening -> {
-                    executor.start(lines, identity.commandAddress());
+                    executor.start(transport, identity.commandAddress());
                     node.start();
                     heartbeats.start();
                     conditions.start();
@@ -165,8 +166,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         load.onReply(nanos);
     }
 
-    private GuardStatus guarding() {
-        return guard.guarding().withImportPort(gate.port());
+    private GuardStatus guardStatus() {
+        return guard.guardStatus().withImportPort(gate.port());
     }
 
     AgentIdentity identity() {

@@ -56,14 +56,14 @@ final class HeartbeatSender {
      */
     HeartbeatSender(
             Vertx vertx,
-            MessageTransport lines,
+            MessageTransport transport,
             NodeWatch node,
             Reporter reporter,
             AgentOptions options,
             LeaseGuard guard,
             Runnable onSent) {
         this.vertx = vertx;
-        this.sender = new Heartbeats(lines);
+        this.sender = new Heartbeats(transport);
         this.options = options;
         this.node = node;
         this.reporter = reporter;
@@ -110,10 +110,11 @@ final class HeartbeatSender {
         NodeState now = node.state();
         boolean same = now.process() == before.process() && now.problem() == before.problem();
         return same
-                && now.view()
-                        .map(view ->
-                                before.view().filter(view::isUnchangedSince).isPresent())
-                        .orElse(before.view().isEmpty());
+                && now.nodeState()
+                        .map(nodeState -> before.nodeState()
+                                .filter(nodeState::isUnchangedSince)
+                                .isPresent())
+                        .orElse(before.nodeState().isEmpty());
     }
 
     private void probeAndSend() {
@@ -140,7 +141,7 @@ final class HeartbeatSender {
         sender.send(new Heartbeat(
                 FeatureLevel.LATEST,
                 report,
-                Optional.of(guard.note()),
+                Optional.of(guard.leaseStatus()),
                 data,
                 condition,
                 outsideReport(),

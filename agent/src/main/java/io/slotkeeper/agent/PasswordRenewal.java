@@ -86,8 +86,8 @@ final class PasswordRenewal {
      */
     private boolean usesAgentLogin() {
         return node.state()
-                .view()
-                .filter(view -> settings.isConfigured(view.runId()))
+                .nodeState()
+                .filter(nodeState -> settings.isConfigured(nodeState.runId()))
                 .isPresent();
     }
 

@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 public final class Reporter {
     private final Supplier<AgentIdentity> identity;
     private final Supplier<NodeState> node;
-    private final Supplier<GuardStatus> guarding;
+    private final Supplier<GuardStatus> guardStatus;
     private long sequence;
 
-    Reporter(Supplier<AgentIdentity> identity, Supplier<NodeState> node, Supplier<GuardStatus> guarding) {
+    Reporter(Supplier<AgentIdentity> identity, Supplier<NodeState> node, Supplier<GuardStatus> guardStatus) {
         this.identity = identity;
         this.node = node;
-        this.guarding = guarding;
+        this.guardStatus = guardStatus;
     }
 
     /** Returns a report of the current state. */
@@ -30,7 +30,7 @@ public final class Reporter {
                 state.downMicros(),
                 state.silentMicros(),
                 state.problem(),
-                guarding.get(),
-                state.view());
+                guardStatus.get(),
+                state.nodeState());
     }
 }

@@ -25,20 +25,20 @@ final class SlotChannel {
     private static final long PUBLISH_TIMEOUT_MILLIS = 500;
 
     private final Vertx vertx;
-    private final MessageTransport lines;
+    private final MessageTransport transport;
     private final SideConnection node;
     private final String agent;
     private MessageTransport.Registration registration = () -> {};
 
-    SlotChannel(Vertx vertx, MessageTransport lines, SideConnection node, String agent) {
+    SlotChannel(Vertx vertx, MessageTransport transport, SideConnection node, String agent) {
         this.vertx = vertx;
-        this.lines = lines;
+        this.transport = transport;
         this.node = node;
         this.agent = agent;
     }
 
     void start() {
-        registration = lines.handleRequests(AddressNames.frames(agent), this::publish);
+        registration = transport.handleRequests(AddressNames.frames(agent), this::publish);
     }
 
     Future<Void> stop() {

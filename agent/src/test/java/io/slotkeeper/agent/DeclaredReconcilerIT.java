@@ -41,7 +41,7 @@ class DeclaredReconcilerIT {
     @BeforeEach
     void passNodeStateToReconciler() {
         NodeState state = new NodeState(
-                ProcessState.UP, 0, 0, NodeProblem.NONE, Optional.of(harness.awaitState(0, view -> true)));
+                ProcessState.UP, 0, 0, NodeProblem.NONE, Optional.of(harness.awaitState(0, nodeState -> true)));
         call(() -> {
             reconciler.onStateRead(state);
             return Future.succeededFuture();

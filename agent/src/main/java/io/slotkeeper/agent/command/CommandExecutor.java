@@ -53,7 +53,7 @@ public final class CommandExecutor {
     private final NodeWatch node;
     private final Reporter reporter;
     private final AgentMetrics metrics;
-    private final CommandDispatcher handlers;
+    private final CommandDispatcher dispatcher;
     private final WriteGuard writeGuard;
     private final Consumer<GuardedCommand> commandListener;
     private final CommandGuard guard = new CommandGuard();
@@ -84,12 +84,12 @@ public final class CommandExecutor {
         this.metrics = dependencies.metrics();
         this.writeGuard = dependencies.writeGuard();
         this.commandListener = dependencies.commandListener();
-        this.handlers = new CommandDispatcher(vertx, options, driver, settings, dependencies);
+        this.dispatcher = new CommandDispatcher(vertx, options, driver, settings, dependencies);
     }
 
     /** Starts accepting commands at the given address. */
-    public void start(MessageTransport lines, String address) {
-        registration = Optional.of(lines.handleRequests(address, this::receive));
+    public void start(MessageTransport transport, String address) {
+        registration = Optional.of(transport.handleRequests(address, this::receive));
     }
 
     /**
@@ -99,8 +99,8 @@ public final class CommandExecutor {
     public void onStateRead() {
         NodeState state = node.state();
         if (state.process() == ProcessState.UP
-                && state.view().isPresent()
-                && warmedUpRoles.add(state.view().get().role())) {
+                && state.nodeState().isPresent()
+                && warmedUpRoles.add(state.nodeState().get().role())) {
             vertx.setTimer(DEFERRED_WORK_MILLIS, timerId -> new PromotionWarmUp(vertx, node, driver).run());
         }
     }
@@ -112,7 +112,8 @@ public final class CommandExecutor {
 
     /** Restores the node's original settings. Fails with the node's error if it rejects a setting. */
     public Future<Void> restoreSettings() {
-        return handlers.restoreSettings()
+        return dispatcher
+                .restoreSettings()
                 .compose(outcome -> outcome.result() == Result.DONE
                         ? Future.succeededFuture()
                         : Future.failedFuture(outcome.text()));
@@ -165,7 +166,8 @@ public final class CommandExecutor {
 
     private Future<Outcome> attempt(GuardedCommand command) {
         commandListener.accept(command);
-        Future<Outcome> executed = handlers.handle(command.command(), new Permit(guard, command))
+        Future<Outcome> executed = dispatcher
+                .handle(command.command(), new Permit(guard, command))
                 .compose(outcome -> outcome.fresh() ? Future.succeededFuture(outcome) : refreshed(outcome));
         return TimeLimit.within(vertx, timeoutMillis(command.command()), executed)
                 .recover(this::outcomeOfFailure);

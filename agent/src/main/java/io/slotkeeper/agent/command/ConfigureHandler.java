@@ -43,7 +43,7 @@ final class ConfigureHandler implements CommandHandler<AgentCommand.Configure> {
             // Set this for the default user too, because the password is not valid for any other user.
             wanted.put("masteruser", login.user().orElse(""));
         });
-        Optional<String> runId = node.state().view().map(ReportedNodeState::runId);
+        Optional<String> runId = node.state().nodeState().map(ReportedNodeState::runId);
         return apply(wanted).onSuccess(outcome -> {
             if (outcome.text().isEmpty()) {
                 runId.ifPresent(settings::markConfigured);

@@ -26,7 +26,7 @@ final class KillNodeHandler implements CommandHandler<AgentCommand.KillNode> {
 
     @Override
     public Future<Outcome> handle(AgentCommand.KillNode command, Permit permit) {
-        Optional<String> runId = node.state().view().map(ReportedNodeState::runId);
+        Optional<String> runId = node.state().nodeState().map(ReportedNodeState::runId);
         if (!runId.equals(Optional.of(command.runId()))) {
             return Future.succeededFuture(
                     Outcome.failed("the node has restarted with another run ID; read the node's state and decide again")

@@ -155,8 +155,8 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
     /** Returns the run ID of the connected process; empty until the process has reported it. */
     private String runId() {
         return node.state()
-                .view()
-                .filter(view -> node.isViewFresh())
+                .nodeState()
+                .filter(nodeState -> node.isViewFresh())
                 .map(ReportedNodeState::runId)
                 .orElse("");
     }

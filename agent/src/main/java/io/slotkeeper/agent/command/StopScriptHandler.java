@@ -27,7 +27,10 @@ final class StopScriptHandler implements CommandHandler<AgentCommand.StopScript>
     public Future<Outcome> handle(AgentCommand.StopScript command, Permit permit) {
         // Proceed without a view too: the node was then blocked before this agent started. The server refuses to kill a
         // script that has written.
-        if (node.state().view().filter(view -> view.role() == NodeRole.PRIMARY).isPresent()) {
+        if (node.state()
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY)
+                .isPresent()) {
             return Future.succeededFuture(
                     Outcome.failed("the node is not a replica").markFresh());
         }

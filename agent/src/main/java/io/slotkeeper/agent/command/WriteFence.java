@@ -55,7 +55,7 @@ final class WriteFence {
                     // An earlier fence stays in effect even if this command failed.
                     if (!done
                             && node.state()
-                                    .view()
+                                    .nodeState()
                                     .filter(ReportedNodeState::fenced)
                                     .isEmpty()) {
                         writeGuard.onUnfenceCommand();

@@ -6,13 +6,13 @@ import io.vertx.core.Vertx;
 /** Pauses a {@link SlotCopy} for as long as its flow control demands. Runs on the agent's event loop. */
 final class CopyBackoff {
     private final Vertx vertx;
-    private final CopyFlowControl pace;
+    private final CopyFlowControl flowControl;
     private final Runnable resume;
     private boolean backingOff;
 
-    CopyBackoff(Vertx vertx, CopyFlowControl pace, Runnable resume) {
+    CopyBackoff(Vertx vertx, CopyFlowControl flowControl, Runnable resume) {
         this.vertx = vertx;
-        this.pace = pace;
+        this.flowControl = flowControl;
         this.resume = resume;
     }
 
@@ -21,7 +21,7 @@ final class CopyBackoff {
      * then resumes the copy.
      */
     boolean check() {
-        long millis = pace.backoffNanos(System.nanoTime()) / 1_000_000;
+        long millis = flowControl.backoffNanos(System.nanoTime()) / 1_000_000;
         if (millis > 0 && !backingOff) {
             backingOff = true;
             vertx.setTimer(millis, over -> {

@@ -50,7 +50,7 @@ final class KeyPump {
     private final NetSocket target;
     private final Supplier<Optional<byte[]>> nextKey;
     private final Listener listener;
-    private final CopyFlowControl pace;
+    private final CopyFlowControl flowControl;
     private final ReplyLatencySampler sourceTimer;
     private final ReplyLatencySampler targetTimer;
 
@@ -84,16 +84,16 @@ final class KeyPump {
     KeyPump(
             NetSocket source,
             NetSocket target,
-            CopyFlowControl pace,
+            CopyFlowControl flowControl,
             Supplier<Optional<byte[]>> nextKey,
             Listener listener) {
         this.source = source;
         this.target = target;
         this.nextKey = nextKey;
         this.listener = listener;
-        this.pace = pace;
-        this.sourceTimer = new ReplyLatencySampler(pace, CopyFlowControl.Side.SOURCE);
-        this.targetTimer = new ReplyLatencySampler(pace, CopyFlowControl.Side.TARGET);
+        this.flowControl = flowControl;
+        this.sourceTimer = new ReplyLatencySampler(flowControl, CopyFlowControl.Side.SOURCE);
+        this.targetTimer = new ReplyLatencySampler(flowControl, CopyFlowControl.Side.TARGET);
         source.handler(chunk -> parse(chunk, this::onSourceChunk));
         target.handler(chunk -> parse(chunk, this::onTargetChunk));
         source.closeHandler(end -> fail(DisconnectTracker.SOURCE_CLOSED));
@@ -120,7 +120,7 @@ final class KeyPump {
 
     /** Starts copying more keys, up to the limit for keys in flight. */
     void pump() {
-        int part = pace.nextChunk(dumped.size() + pendingReplies, averageKeyBytes);
+        int part = flowControl.nextChunk(dumped.size() + pendingReplies, averageKeyBytes);
         if (stopped || pendingWait.isPresent() || part == 0) {
             return;
         }
@@ -260,7 +260,7 @@ final class KeyPump {
         } else {
             pendingReplies--;
             targetTimer.onReply();
-            pace.onKeyArrived();
+            flowControl.onKeyArrived();
         }
     }
 

@@ -8,15 +8,15 @@ import io.slotkeeper.core.migrate.CopyFlowControl;
  */
 final class ReplyLatencySampler {
 
-    private final CopyFlowControl pace;
+    private final CopyFlowControl flowControl;
     private final CopyFlowControl.Side side;
     private long sentNanos;
 
     /** The number of replies that are pending up to and including the timed request; 0 if no request is being timed. */
     private long repliesLeft;
 
-    ReplyLatencySampler(CopyFlowControl pace, CopyFlowControl.Side side) {
-        this.pace = pace;
+    ReplyLatencySampler(CopyFlowControl flowControl, CopyFlowControl.Side side) {
+        this.flowControl = flowControl;
         this.side = side;
     }
 
@@ -31,7 +31,7 @@ final class ReplyLatencySampler {
     void onReply() {
         if (repliesLeft > 0 && --repliesLeft == 0) {
             long now = System.nanoTime();
-            pace.onReply(side, now - sentNanos, now);
+            flowControl.onReply(side, now - sentNanos, now);
         }
     }
 }

@@ -40,7 +40,7 @@ public final class SlotCopy {
     private final CopyConnections connections;
     private final ChangeFollower follower;
     private final ChangeListener changes = new ChangeListener();
-    private final CopyFlowControl pace;
+    private final CopyFlowControl flowControl;
     private final CopyBackoff backoff;
 
     private Optional<KeyPump> pump = Optional.empty();
@@ -70,10 +70,10 @@ public final class SlotCopy {
         this.vertx = vertx;
         this.node = node;
         this.command = command;
-        this.pace = new CopyFlowControl(
+        this.flowControl = new CopyFlowControl(
                 command.target().host().equals(options.announced().host()),
                 Runtime.getRuntime().availableProcessors());
-        this.backoff = new CopyBackoff(vertx, pace, this::advance);
+        this.backoff = new CopyBackoff(vertx, flowControl, this::advance);
         this.connections =
                 new CopyConnections(vertx, options, node, command, changes::changed, this::advance, this::fail);
         this.follower = new ChangeFollower(
@@ -111,7 +111,8 @@ public final class SlotCopy {
 
     private void startStreams(CopyConnections.Streams opened) {
         names = Optional.of(new KeyNameStream(opened.lists(), command.slots(), this::advance, this::fail));
-        pump = Optional.of(new KeyPump(opened.source(), opened.target(), pace, this::nextKey, new PumpListener()));
+        pump = Optional.of(
+                new KeyPump(opened.source(), opened.target(), flowControl, this::nextKey, new PumpListener()));
     }
 
     /**
@@ -124,7 +125,7 @@ public final class SlotCopy {
                 ? Long.MAX_VALUE
                 : current.limits().maxKeys();
         untilOffset = Long.MAX_VALUE;
-        pace.setTolerance(current.limits().toleratedWaitNanos());
+        flowControl.setTolerance(current.limits().toleratedWaitNanos());
         return runUntilDone(current);
     }
 
@@ -137,7 +138,7 @@ public final class SlotCopy {
     public Future<Boolean> finish(SlotCommand.CopySlots current, long offset) {
         keyBudget = Long.MAX_VALUE;
         untilOffset = offset;
-        pace.runAtFullSpeed();
+        flowControl.runAtFullSpeed();
         replicated = false;
         return connections
                 .sideEffects()
@@ -229,7 +230,7 @@ public final class SlotCopy {
         }
         boolean many = changed.isAboveHighWater();
         if (many || listed.isExhausted()) {
-            pace.runAtFullSpeed();
+            flowControl.runAtFullSpeed();
         } else if (backoff.check()) {
             return Optional.empty();
         }

@@ -75,8 +75,10 @@ public final class DeclaredReconciler {
 
     /** Called after every probe. Applies everything immediately if the node has a new process. */
     public void onStateRead(NodeState state) {
-        String present = state.view().map(ReportedNodeState::runId).orElse("");
-        ownsSlots = state.view().filter(view -> !view.slots().isEmpty()).isPresent();
+        String present = state.nodeState().map(ReportedNodeState::runId).orElse("");
+        ownsSlots = state.nodeState()
+                .filter(nodeState -> !nodeState.slots().isEmpty())
+                .isPresent();
         if (state.process() == ProcessState.UP && !present.isEmpty() && !present.equals(runId)) {
             runId = present;
             applied.clear();

@@ -91,9 +91,9 @@ public final class LeaseGuard implements WriteGuard {
     }
 
     /** Starts receiving leases for this agent process and serving peer lease requests. */
-    public Future<Void> start(MessageTransport lines, AgentIdentity identity) {
+    public Future<Void> start(MessageTransport transport, AgentIdentity identity) {
         this.identity = identity;
-        leases = Optional.of(lines.subscribe(identity.leaseAddress(), this::onLeaseMessage));
+        leases = Optional.of(transport.subscribe(identity.leaseAddress(), this::onLeaseMessage));
         return peerLeaseTransport.start(this::answerPeerLeaseRequest);
     }
 
@@ -106,7 +106,7 @@ public final class LeaseGuard implements WriteGuard {
     }
 
     /** Returns the agent's fencing capabilities, for its node reports. */
-    public GuardStatus guarding() {
+    public GuardStatus guardStatus() {
         return new GuardStatus(
                 node.process().canKill(),
                 keeper.enforcesLease(),
@@ -132,15 +132,16 @@ public final class LeaseGuard implements WriteGuard {
         if (state.process() == ProcessState.GONE) {
             step(new LeaseEvent.NodeDown());
         } else if (state.process() == ProcessState.UP && node.isViewFresh()) {
-            state.view().ifPresent(this::onNodeView);
+            state.nodeState().ifPresent(this::onNodeView);
         }
     }
 
-    private void onNodeView(ReportedNodeState view) {
-        boolean primary = view.role() == NodeRole.PRIMARY && !view.slots().isEmpty();
-        fences.onView(view, System.nanoTime());
-        boolean lacksData = view.keys() == 0 || data.mayHaveLostData(view.runId());
-        step(new LeaseEvent.NodeProbed(view.id(), view.runId(), primary, view.fenced(), lacksData));
+    private void onNodeView(ReportedNodeState nodeState) {
+        boolean primary =
+                nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
+        fences.onView(nodeState, System.nanoTime());
+        boolean lacksData = nodeState.keys() == 0 || data.mayHaveLostData(nodeState.runId());
+        step(new LeaseEvent.NodeProbed(nodeState.id(), nodeState.runId(), primary, nodeState.fenced(), lacksData));
     }
 
     private void onLeaseMessage(byte[] message) {
@@ -159,7 +160,7 @@ public final class LeaseGuard implements WriteGuard {
     }
 
     private PeerLeaseReply answerPeerLeaseRequest(PeerLeaseRequest request) {
-        PeerLeaseReply reply = grantedPeerLeases.answer(request, node.state().view(), data, System.nanoTime());
+        PeerLeaseReply reply = grantedPeerLeases.answer(request, node.state().nodeState(), data, System.nanoTime());
         LOG.debug("Peer lease request for {}: granted={} {}", request.primary(), reply.granted(), reply.text());
         return reply;
     }
@@ -172,9 +173,9 @@ public final class LeaseGuard implements WriteGuard {
     @Override
     public void onPromoting(AgentCommand.Promote command, Guard guard) {
         node.state()
-                .view()
-                .ifPresent(view ->
-                        step(new LeaseEvent.Promoted(view.runId(), System.nanoTime(), command.timing(), guard)));
+                .nodeState()
+                .ifPresent(nodeState ->
+                        step(new LeaseEvent.Promoted(nodeState.runId(), System.nanoTime(), command.timing(), guard)));
     }
 
     @Override
@@ -229,7 +230,7 @@ public final class LeaseGuard implements WriteGuard {
         vertx.cancelTimer(timer);
         keeper = new LeaseKeeper(LeaseTiming.defaults());
         // The new keeper guards nothing, but it must detect a restart that happens before a repeated release.
-        node.state().view().ifPresent(this::onNodeView);
+        node.state().nodeState().ifPresent(this::onNodeView);
     }
 
     private void step(LeaseEvent event) {
@@ -281,7 +282,7 @@ public final class LeaseGuard implements WriteGuard {
     }
 
     /** Returns the agent's own status for the heartbeat that is being sent. */
-    public AgentLeaseStatus note() {
+    public AgentLeaseStatus leaseStatus() {
         return new AgentLeaseStatus(
                 identity.name(),
                 identity.instance(),
@@ -357,7 +358,7 @@ public final class LeaseGuard implements WriteGuard {
     }
 
     private Optional<String> currentRunId() {
-        return node.state().view().map(ReportedNodeState::runId);
+        return node.state().nodeState().map(ReportedNodeState::runId);
     }
 
     private void requestPeerLease(LeaseEffect.RequestPeerLease ask, LeasePeer peer) {

@@ -101,7 +101,7 @@ public final class ConditionReporter {
             readNanos = System.nanoTime();
             node.run(ConditionQueries.LOCAL_CONFIG).onSuccess(this::onLocalConfig);
         }
-        imports.check(now.view())
+        imports.check(now.nodeState())
                 .compose(checked -> node.run(ConditionQueries.OBSTACLES))
                 .onSuccess(replies -> publish(server, obstacle(server, replies)))
                 .onComplete(done -> checking = false);

@@ -38,8 +38,9 @@ final class ImportProbe {
     }
 
     /** Reads the marker. Never fails: without a reply, the previous result stays in effect. */
-    Future<Void> check(Optional<ReportedNodeState> view) {
-        if (view.filter(now -> now.role() == NodeRole.PRIMARY && now.slots().contains(SLOT))
+    Future<Void> check(Optional<ReportedNodeState> nodeState) {
+        if (nodeState
+                .filter(now -> now.role() == NodeRole.PRIMARY && now.slots().contains(SLOT))
                 .isEmpty()) {
             marker = "";
             return Future.succeededFuture();

@@ -47,7 +47,7 @@ public final class ReplicationHistoryWatch {
     private final NodeCommands node;
     private final ReplicationLinkDiagnosis linkDiagnosis;
     private final Consumer<DataReport> listener;
-    private final DataTracker memory = new DataTracker();
+    private final DataTracker dataTracker = new DataTracker();
     private boolean checking;
     private boolean diagnosing;
     /** The reason why a replica receives nothing from its primary; empty if replication works. */
@@ -72,41 +72,41 @@ public final class ReplicationHistoryWatch {
 
     /** Called after every probe, when the node's state may have changed. */
     public void onStateRead(NodeState state) {
-        state.view().ifPresent(memory::onProbe);
+        state.nodeState().ifPresent(dataTracker::onProbe);
         if (state.process() == ProcessState.UP && !checking) {
-            state.view().ifPresent(this::checkIfDue);
+            state.nodeState().ifPresent(this::checkIfDue);
         }
     }
 
     /** Passes a command that is about to be executed to {@link DataTracker#onCommand}. */
     public void onCommand(GuardedCommand command) {
-        memory.onCommand(command.command(), command.guard().epoch());
+        dataTracker.onCommand(command.command(), command.guard().epoch());
     }
 
     /** Returns what is known about the node's data. */
-    public DataTracker memory() {
-        return memory;
+    public DataTracker dataTracker() {
+        return dataTracker;
     }
 
-    private void checkIfDue(ReportedNodeState view) {
+    private void checkIfDue(ReportedNodeState nodeState) {
         long now = System.nanoTime();
-        if (memory.isDue(view, now - lastCheckNanos)) {
+        if (dataTracker.isDue(nodeState, now - lastCheckNanos)) {
             checking = true;
             lastCheckNanos = now;
-            check(view)
+            check(nodeState)
                     .onComplete(done -> checking = false)
                     .onFailure(e -> LOG.debug("Failed to read the node's replication history", e));
         }
     }
 
-    private Future<Void> check(ReportedNodeState view) {
+    private Future<Void> check(ReportedNodeState nodeState) {
         return query().compose(replies -> {
             if (replies.subList(0, 3).stream().anyMatch(NodeReply::isError)) {
                 return Future.succeededFuture();
             }
             InfoReply server = InfoReply.parse(replies.get(0).text());
             InfoReply replication = InfoReply.parse(replies.get(1).text());
-            if (!server.text("run_id").equals(view.runId())) {
+            if (!server.text("run_id").equals(nodeState.runId())) {
                 // The two connections lead to different processes, so one of them is about to break.
                 return Future.succeededFuture();
             }
@@ -115,8 +115,8 @@ public final class ReplicationHistoryWatch {
             publish(report(server, replication, history), replication);
             diagnoseLink(replication, server.number("uptime_in_seconds", 0));
             boolean due = history.isPresent()
-                    && (changes != changesAtLastMarker || memory.isUnmarked())
-                    && DataTracker.mayWriteMarker(view)
+                    && (changes != changesAtLastMarker || dataTracker.isUnmarked())
+                    && DataTracker.mayWriteMarker(nodeState)
                     && replication.isPrimary();
             return due ? writeMarker(server, replication, changes) : Future.succeededFuture();
         });
@@ -157,16 +157,17 @@ public final class ReplicationHistoryWatch {
     }
 
     private void publish(DataReport report, InfoReply replication) {
-        if (memory.newest()
+        if (dataTracker
+                .newest()
                 .filter(before -> before.runId().equals(report.runId()))
                 .isEmpty()) {
             changesAtLastMarker = -1;
         }
-        listener.accept(memory.onDataRead(report, replication.offset()));
+        listener.accept(dataTracker.onDataRead(report, replication.offset()));
     }
 
     private Future<Void> writeMarker(InfoReply server, InfoReply replication, long changes) {
-        ReplicationHistory next = memory.nextHistory(replication.text("master_replid"), replication.offset());
+        ReplicationHistory next = dataTracker.nextHistory(replication.text("master_replid"), replication.offset());
         List<String> words = HistoryMarker.command(next);
         return node.run(List.of(NodeRequests.of(words.get(0), words.subList(1, words.size()))))
                 .map(replies -> {

@@ -35,8 +35,9 @@ public final class InitialSyncAck {
 
     /** Called after every probe, when the node's state may have changed. */
     public void onStateRead(NodeState state) {
-        Optional<ReportedNodeState> linked =
-                state.view().filter(view -> state.process() == ProcessState.UP && view.configured() && view.linkUp());
+        Optional<ReportedNodeState> linked = state.nodeState()
+                .filter(nodeState ->
+                        state.process() == ProcessState.UP && nodeState.configured() && nodeState.linkUp());
         if (linked.isPresent() && !wasLinked) {
             linkedAtOffset = linked.get().offset();
             probesLeft = MAX_PROBES;
@@ -48,7 +49,8 @@ public final class InitialSyncAck {
         probesLeft--;
         // Do not close the connection as soon as the link breaks: the failover needs the CPU then.
         if (probesLeft == 0
-                || linked.filter(view -> view.offset() != linkedAtOffset).isPresent()) {
+                || linked.filter(nodeState -> nodeState.offset() != linkedAtOffset)
+                        .isPresent()) {
             stop();
         } else if (linked.isPresent()) {
             node.run(GETACK)

@@ -131,8 +131,8 @@ public final class NodeProbe {
     }
 
     /** Returns the node's reported state; empty before the first complete probe. */
-    Optional<ReportedNodeState> view() {
-        return topology.position().map(this::view);
+    Optional<ReportedNodeState> nodeState() {
+        return topology.position().map(this::nodeState);
     }
 
     /** Returns the node's view of the cluster. */
@@ -366,7 +366,7 @@ public final class NodeProbe {
         return offsetWasReset ? replication.ownOffset() : replication.offset();
     }
 
-    private ReportedNodeState view(TopologyProbe.Position self) {
+    private ReportedNodeState nodeState(TopologyProbe.Position self) {
         boolean primary = replication.isPrimary();
         return new ReportedNodeState(
                 self.id(),

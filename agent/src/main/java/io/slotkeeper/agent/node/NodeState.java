@@ -13,11 +13,11 @@ import java.util.Optional;
  * @param downMicros the time since the connection broke; 0 while the node replies
  * @param silentMicros the age of the oldest unanswered probe; 0 if none is pending
  * @param problem the reason why the node cannot be used
- * @param view the state that the node last reported
+ * @param nodeState the state that the node last reported
  */
 public record NodeState(
         ProcessState process,
         long downMicros,
         long silentMicros,
         NodeProblem problem,
-        Optional<ReportedNodeState> view) {}
+        Optional<ReportedNodeState> nodeState) {}

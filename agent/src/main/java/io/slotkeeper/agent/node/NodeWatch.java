@@ -74,7 +74,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final ProblemLog problems;
     private ProcessState process = ProcessState.UNKNOWN;
 
-    private Optional<ReportedNodeState> view = Optional.empty();
+    private Optional<ReportedNodeState> nodeState = Optional.empty();
     private Optional<Long> brokenAt = Optional.empty();
 
     /** The time at which the most recently completed probe was sent. */
@@ -126,7 +126,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         long silent = silentNanos(now);
         if (exitWatch.isExiting(now)) {
             long down = Math.max(silent, exitWatch.nanosSinceCheck(now));
-            return new NodeState(ProcessState.GONE, Math.max(1, down / 1000), silent / 1000, problems.problem(), view);
+            return new NodeState(
+                    ProcessState.GONE, Math.max(1, down / 1000), silent / 1000, problems.problem(), nodeState);
         }
         boolean hangs = silent >= timing.hangAfter().toNanos();
         return new NodeState(
@@ -134,7 +135,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
                 brokenAt.map(at -> Math.max(1, (now - at) / 1000)).orElse(0L),
                 silent / 1000,
                 problems.problem(),
-                view);
+                nodeState);
     }
 
     private ProcessState classifySilence(long silent, long now) {
@@ -231,14 +232,14 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             if (probe.tryBeginSyncBlock()) {
                 syncGuard.markUnverified().onComplete(answered -> probe.onSyncBlockEnded());
             }
-            schedule.onView(view, probe.view());
-            view = probe.view();
+            schedule.onView(nodeState, probe.nodeState());
+            nodeState = probe.nodeState();
         }
         problems.onProblem(outcome.problem());
         listener.onStateRead();
         // Run this after the listener, which restores a fence that was lifted manually.
         if (outcome.complete() && probe.isFull(probeReplies)) {
-            view.ifPresent(fresh -> syncGuard.onView(fresh, probe.isSyncRequested()));
+            nodeState.ifPresent(fresh -> syncGuard.onView(fresh, probe.isSyncRequested()));
         }
         return outcome;
     }
@@ -276,7 +277,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         if (brokenAt.isEmpty()) {
             brokenAt = Optional.of(System.nanoTime());
         }
-        if (!answered && view.isEmpty()) {
+        if (!answered && nodeState.isEmpty()) {
             problems.onProblem(NodeProblem.NOT_REDIS);
         }
         LOG.debug("The connection to the node at {} broke", options.redis());
@@ -294,7 +295,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
         // A server that has already proved to be Redis may also reject a connection, for example when it has too many
         // clients.
-        if (failure == ConnectFailure.GARBAGE && view.isEmpty()) {
+        if (failure == ConnectFailure.GARBAGE && nodeState.isEmpty()) {
             problems.onProblem(NodeProblem.NOT_REDIS);
         }
         listener.onStateRead();
@@ -309,7 +310,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         return runTimed(requests).map(replies -> {
             identified = processReplies(replies.subList(skip, replies.size())).complete();
             probe.processInfo().ifPresent(osProcess::identify);
-            view.filter(fresh -> identified).map(ReportedNodeState::runId).ifPresent(exitWatch::onIdentified);
+            nodeState.filter(fresh -> identified).map(ReportedNodeState::runId).ifPresent(exitWatch::onIdentified);
             return null;
         });
     }

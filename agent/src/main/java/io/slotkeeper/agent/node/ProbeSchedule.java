@@ -36,9 +36,10 @@ final class ProbeSchedule {
     }
 
     /** Records the result of a complete probe. */
-    void onView(Optional<ReportedNodeState> previous, Optional<ReportedNodeState> view) {
+    void onView(Optional<ReportedNodeState> previous, Optional<ReportedNodeState> nodeState) {
         Optional<Long> digest = previous.map(ReportedNodeState::viewDigest);
-        if (view.filter(now -> now.keys() == 0 && !digest.equals(Optional.of(now.viewDigest())))
+        if (nodeState
+                .filter(now -> now.keys() == 0 && !digest.equals(Optional.of(now.viewDigest())))
                 .isPresent()) {
             viewChangedAt = System.nanoTime();
         }

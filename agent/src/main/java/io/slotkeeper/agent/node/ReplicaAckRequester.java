@@ -37,17 +37,17 @@ public final class ReplicaAckRequester {
     public void onStateRead(NodeState state) {
         long second = System.currentTimeMillis() / 1000;
         boolean due = second != lastRequestSecond && lastRequest.isComplete() && state.process() == ProcessState.UP;
-        if (due && state.view().filter(this::needsAcks).isPresent()) {
+        if (due && state.nodeState().filter(this::needsAcks).isPresent()) {
             lastRequestSecond = second;
             lastRequest = node.run(REQUEST_ACKS)
                     .onFailure(e -> LOG.debug("Failed to request acknowledgements from the replicas", e));
         }
     }
 
-    private boolean needsAcks(ReportedNodeState view) {
-        return view.configured()
-                && !view.fenced()
-                && view.replicaRequirement().required() > 0
+    private boolean needsAcks(ReportedNodeState nodeState) {
+        return nodeState.configured()
+                && !nodeState.fenced()
+                && nodeState.replicaRequirement().required() > 0
                 && settings.hasStrictLag();
     }
 

@@ -56,18 +56,18 @@ final class SyncGuardKeeper {
      *
      * @param syncRequested whether a client is waiting for an RDB from this node
      */
-    void onView(ReportedNodeState view, boolean syncRequested) {
-        SyncGuard guard = view.syncGuard();
-        if (guard == SyncGuard.FENCED && !view.fenced()) {
-            change(view, SyncGuard.OPEN, (info, fenced) -> !fenced);
-        } else if (guard == SyncGuard.OPEN && view.fenced() && view.role() == NodeRole.PRIMARY) {
+    void onView(ReportedNodeState nodeState, boolean syncRequested) {
+        SyncGuard guard = nodeState.syncGuard();
+        if (guard == SyncGuard.FENCED && !nodeState.fenced()) {
+            change(nodeState, SyncGuard.OPEN, (info, fenced) -> !fenced);
+        } else if (guard == SyncGuard.OPEN && nodeState.fenced() && nodeState.role() == NodeRole.PRIMARY) {
             // A fenced primary may have been replaced and still win through gossip. Its successor then becomes its
             // replica and must keep its data.
-            change(view, SyncGuard.FENCED, (info, fenced) -> fenced);
-        } else if (guard.awaitsLeader() && view.linkUp() && syncRequested) {
+            change(nodeState, SyncGuard.FENCED, (info, fenced) -> fenced);
+        } else if (guard.awaitsLeader() && nodeState.linkUp() && syncRequested) {
             // The client is a backup tool, such as redis-cli --rdb. The replica holds its primary's data, so there is
             // nothing to verify.
-            change(view, SyncGuard.OPEN, (info, fenced) -> info.linkUp());
+            change(nodeState, SyncGuard.OPEN, (info, fenced) -> info.linkUp());
         }
     }
 
@@ -75,7 +75,7 @@ final class SyncGuardKeeper {
      * Changes the guard state after reading the node again, because the view may predate a fence, a promotion or
      * another guard change.
      */
-    private void change(ReportedNodeState view, SyncGuard next, BiPredicate<InfoReply, Boolean> stillApplies) {
+    private void change(ReportedNodeState nodeState, SyncGuard next, BiPredicate<InfoReply, Boolean> stillApplies) {
         if (changing) {
             return;
         }
@@ -87,7 +87,7 @@ final class SyncGuardKeeper {
                         NodeRequests.INFO_REPLICATION))
                 .compose(now -> {
                     boolean fenced = FenceValue.isFence(value(now.get(1))) && !NodeSettings.isOff(value(now.get(2)));
-                    return SyncGuard.parse(value(now.get(0))) == view.syncGuard()
+                    return SyncGuard.parse(value(now.get(0))) == nodeState.syncGuard()
                                     && stillApplies.test(
                                             InfoReply.parse(now.get(3).text()), fenced)
                             ? node.run(NodeRequests.configSet(SyncGuard.SETTING, next.value()))

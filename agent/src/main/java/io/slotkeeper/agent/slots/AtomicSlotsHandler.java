@@ -239,7 +239,7 @@ public final class AtomicSlotsHandler {
     }
 
     private NodeId localNodeId() {
-        return node.state().view().map(ReportedNodeState::id).orElseThrow();
+        return node.state().nodeState().map(ReportedNodeState::id).orElseThrow();
     }
 
     /**

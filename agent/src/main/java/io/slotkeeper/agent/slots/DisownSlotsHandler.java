@@ -33,7 +33,7 @@ public final class DisownSlotsHandler implements CommandHandler<SlotCommand.Diso
 
     private SlotSet claimedSlots(SlotCommand.DisownSlots command) {
         return node.state()
-                .view()
+                .nodeState()
                 .map(ReportedNodeState::slots)
                 .orElse(SlotSet.empty())
                 .intersect(command.slots());

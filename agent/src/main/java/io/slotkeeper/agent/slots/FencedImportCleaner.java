@@ -24,7 +24,7 @@ public final class FencedImportCleaner {
 
     /** Checks for expired imports. Called after every probe of the node. */
     public void onNodeState(NodeState state) {
-        if (expiry.pollDue(state.view(), System.nanoTime())) {
+        if (expiry.pollDue(state.nodeState(), System.nanoTime())) {
             node.clusterNodes()
                     .map(ClusterNodesReply::importedFromOwners)
                     .filter(slots -> !slots.isEmpty())

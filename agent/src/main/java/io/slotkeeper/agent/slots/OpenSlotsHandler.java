@@ -105,7 +105,7 @@ public final class OpenSlotsHandler {
      * Clears the state on the replicas. Valkey replicates {@code SETSLOT} even if the slot is not open on the primary.
      */
     private Future<Outcome> closeOnReplicas(SlotSet slots) {
-        if (node.state().view().filter(ReportedNodeState::mayBeValkey).isEmpty()) {
+        if (node.state().nodeState().filter(ReportedNodeState::mayBeValkey).isEmpty()) {
             return Future.succeededFuture(Outcome.DONE.markFresh());
         }
         return slowConnection
@@ -114,7 +114,13 @@ public final class OpenSlotsHandler {
     }
 
     private List<OpenSlot> open(SlotSet slots) {
-        return node.state().view().map(ReportedNodeState::anomalies).orElse(TopologyAnomalies.NONE).openSlots().stream()
+        return node
+                .state()
+                .nodeState()
+                .map(ReportedNodeState::anomalies)
+                .orElse(TopologyAnomalies.NONE)
+                .openSlots()
+                .stream()
                 .flatMap(open -> open.slots().intersect(slots).stream()
                         .mapToObj(slot -> new OpenSlot(slot, open.direction(), open.peer())))
                 .toList();

@@ -24,7 +24,10 @@ record OtherDatabases(SlotSet slots, long keys) {
     /** Counts the keys. Fails if the node refuses one of the commands. */
     static Future<OtherDatabases> count(WatchedNode node, SlotSet slots) {
         if (slots.isEmpty()
-                || node.state().view().filter(ReportedNodeState::mayBeValkey).isEmpty()) {
+                || node.state()
+                        .nodeState()
+                        .filter(ReportedNodeState::mayBeValkey)
+                        .isEmpty()) {
             return Future.succeededFuture(NONE);
         }
         return lastReply(node, List.of(NodeRequests.INFO_KEYSPACE)).compose(info -> {

@@ -53,41 +53,42 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
     @Override
     public Future<Outcome> handle(SlotCommand.SetSlots command, Permit permit) {
         Future<Outcome> done = Future.succeededFuture(Outcome.DONE);
-        for (SlotStateChange mark : command.slotStates()) {
-            done = done.compose(before -> before.text().isEmpty() ? set(mark, permit) : Future.succeededFuture(before));
+        for (SlotStateChange stateChange : command.slotStates()) {
+            done = done.compose(
+                    before -> before.text().isEmpty() ? set(stateChange, permit) : Future.succeededFuture(before));
         }
         return done;
     }
 
-    private Future<Outcome> set(SlotStateChange mark, Permit permit) {
-        Optional<ReportedNodeState> view = node.state().view();
-        boolean replica = view.filter(v -> v.role() == NodeRole.REPLICA).isPresent();
-        boolean own = view.filter(v -> v.id().equals(mark.node())).isPresent();
+    private Future<Outcome> set(SlotStateChange stateChange, Permit permit) {
+        Optional<ReportedNodeState> nodeState = node.state().nodeState();
+        boolean replica = nodeState.filter(v -> v.role() == NodeRole.REPLICA).isPresent();
+        boolean own = nodeState.filter(v -> v.id().equals(stateChange.node())).isPresent();
         if (replica) {
-            return mark.kind() == SlotStateChange.Kind.NODE
-                    ? awaitGossip(mark, System.nanoTime())
+            return stateChange.kind() == SlotStateChange.Kind.NODE
+                    ? awaitGossip(stateChange, System.nanoTime())
                     : Future.succeededFuture(
                             Outcome.failed("the node is a replica; slot states can be set only on a primary"));
         }
-        if (mark.kind() == SlotStateChange.Kind.IMPORTING) {
-            return raiseEpoch().compose(raised -> applyToPrimary(mark, permit));
+        if (stateChange.kind() == SlotStateChange.Kind.IMPORTING) {
+            return raiseEpoch().compose(raised -> applyToPrimary(stateChange, permit));
         }
-        if (mark.kind() == SlotStateChange.Kind.NODE && own) {
-            return applyToPrimary(mark, permit)
-                    .compose(outcome -> announce(mark).map(refreshed -> outcome));
+        if (stateChange.kind() == SlotStateChange.Kind.NODE && own) {
+            return applyToPrimary(stateChange, permit)
+                    .compose(outcome -> announce(stateChange).map(refreshed -> outcome));
         }
-        return mark.kind() == SlotStateChange.Kind.STABLE && !own
-                ? clearIfEmpty(mark, permit)
-                : applyToPrimary(mark, permit);
+        return stateChange.kind() == SlotStateChange.Kind.STABLE && !own
+                ? clearIfEmpty(stateChange, permit)
+                : applyToPrimary(stateChange, permit);
     }
 
     /**
      * Announces the node's slots to all other nodes. A node that takes slots without importing them does not announce
      * them by itself.
      */
-    private Future<List<NodeReply>> announce(SlotStateChange mark) {
+    private Future<List<NodeReply>> announce(SlotStateChange stateChange) {
         return node.clusterNodes()
-                .map(nodes -> SlotRequests.meetAll(nodes, mark.node()))
+                .map(nodes -> SlotRequests.meetAll(nodes, stateChange.node()))
                 .filter(requests -> !requests.isEmpty())
                 .map(node::run)
                 .orElse(Future.succeededFuture(List.of()));
@@ -108,10 +109,10 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
         return node.run(requests);
     }
 
-    private Future<Outcome> applyToPrimary(SlotStateChange mark, Permit permit) {
+    private Future<Outcome> applyToPrimary(SlotStateChange stateChange, Permit permit) {
         long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
         return node.refresh()
-                .compose(read -> sendInBatches(missingRequests(mark), deadlineNanos, permit))
+                .compose(read -> sendInBatches(missingRequests(stateChange), deadlineNanos, permit))
                 .compose(outcome -> node.refresh().map(refreshed -> outcome.markFresh()));
     }
 
@@ -158,31 +159,32 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
      * Returns the requests for the slots that do not have the requested state yet, according to the latest
      * {@code CLUSTER NODES}.
      */
-    private List<SlotRequest> missingRequests(SlotStateChange mark) {
+    private List<SlotRequest> missingRequests(SlotStateChange stateChange) {
         List<OpenSlotGroup> marked =
                 node.clusterNodes().map(nodes -> nodes.myself().openSlots()).orElse(List.of());
         SlotSet open = OpenSlotGroup.all(marked);
         SlotSet owned = node.clusterNodes()
-                .flatMap(nodes -> nodes.node(mark.node()))
+                .flatMap(nodes -> nodes.node(stateChange.node()))
                 .map(ClusterNodeLine::slots)
                 .orElse(SlotSet.empty());
         SlotSet upToDate =
-                switch (mark.kind()) {
+                switch (stateChange.kind()) {
                     case NODE -> owned.minus(open);
                     case STABLE -> SlotSet.all().minus(open);
                     case IMPORTING ->
                         owned.intersect(OpenSlotGroup.all(marked.stream()
                                 .filter(group -> group.direction() == OpenSlotGroup.Direction.IMPORTING
-                                        && group.peer().equals(mark.node()))
+                                        && group.peer().equals(stateChange.node()))
                                 .toList()));
                     case MIGRATING -> SlotSet.empty();
                 };
-        boolean importing = mark.kind() == SlotStateChange.Kind.IMPORTING;
-        return mark.slots().minus(upToDate).stream()
+        boolean importing = stateChange.kind() == SlotStateChange.Kind.IMPORTING;
+        return stateChange.slots().minus(upToDate).stream()
                 .boxed()
                 .flatMap(slot -> (importing && owned.contains(slot)
-                                ? Stream.of(SlotRequests.setMigrationState(mark.kind(), slot, mark.node()))
-                                : SlotRequests.set(mark.kind(), slot, mark.node()).stream())
+                                ? Stream.of(
+                                        SlotRequests.setMigrationState(stateChange.kind(), slot, stateChange.node()))
+                                : SlotRequests.set(stateChange.kind(), slot, stateChange.node()).stream())
                         .map(request -> new SlotRequest(slot, request)))
                 .toList();
     }
@@ -191,40 +193,40 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
      * Clears the state of slots that the node does not own. Fails if the node holds a key in them, which a client may
      * have created during the migration.
      */
-    private Future<Outcome> clearIfEmpty(SlotStateChange mark, Permit permit) {
-        int[] slots = mark.slots().stream().toArray();
-        List<Request> counts = SlotRequests.count(mark.slots());
+    private Future<Outcome> clearIfEmpty(SlotStateChange stateChange, Permit permit) {
+        int[] slots = stateChange.slots().stream().toArray();
+        List<Request> counts = SlotRequests.count(stateChange.slots());
         return new ServingNode(node).run(counts).compose(replies -> {
             for (int i = 0; i < slots.length; i++) {
                 if (replies.get(i).number() > 0) {
                     return Future.succeededFuture(Outcome.failed(KeysLeft.message(slots[i])));
                 }
             }
-            return OtherDatabases.count(node, mark.slots())
+            return OtherDatabases.count(node, stateChange.slots())
                     .compose(others -> others.keys() == 0
-                            ? applyToPrimary(mark, permit)
+                            ? applyToPrimary(stateChange, permit)
                             : Future.succeededFuture(Outcome.failed(
                                     KeysLeft.message(others.slots().first()))));
         });
     }
 
-    private Future<Outcome> awaitGossip(SlotStateChange mark, long startNanos) {
+    private Future<Outcome> awaitGossip(SlotStateChange stateChange, long startNanos) {
         return node.refresh().compose(read -> {
-            if (knowsOwner(mark)) {
+            if (knowsOwner(stateChange)) {
                 return Future.succeededFuture(Outcome.DONE.markFresh());
             }
             if (System.nanoTime() - startNanos > TIMEOUT_NANOS) {
-                return Future.succeededFuture(
-                        Outcome.failed("the replica has not yet learned that " + mark.node() + " owns the slots"));
+                return Future.succeededFuture(Outcome.failed(
+                        "the replica has not yet learned that " + stateChange.node() + " owns the slots"));
             }
-            return vertx.timer(POLL_MILLIS).compose(tick -> awaitGossip(mark, startNanos));
+            return vertx.timer(POLL_MILLIS).compose(tick -> awaitGossip(stateChange, startNanos));
         });
     }
 
-    private boolean knowsOwner(SlotStateChange mark) {
+    private boolean knowsOwner(SlotStateChange stateChange) {
         return node.clusterNodes()
-                .flatMap(nodes -> nodes.node(mark.node()))
-                .filter(line -> line.slots().containsAll(mark.slots()))
+                .flatMap(nodes -> nodes.node(stateChange.node()))
+                .filter(line -> line.slots().containsAll(stateChange.slots()))
                 .isPresent();
     }
 }

@@ -38,17 +38,17 @@ public final class TakeSlotsHandler implements CommandHandler<SlotCommand.TakeSl
     @Override
     public Future<Outcome> handle(SlotCommand.TakeSlots command, Permit permit) {
         return node.refresh().compose(read -> {
-            Optional<ReportedNodeState> view = node.state().view().filter(v -> v.role() == NodeRole.PRIMARY);
-            if (view.isEmpty()) {
+            Optional<ReportedNodeState> nodeState = node.state().nodeState().filter(v -> v.role() == NodeRole.PRIMARY);
+            if (nodeState.isEmpty()) {
                 return Future.succeededFuture(Outcome.failed(
                                 "the node is not a primary, so it cannot own slots; send the command to its primary")
                         .markFresh());
             }
-            SlotSet missing = command.slots().minus(view.get().slots());
+            SlotSet missing = command.slots().minus(nodeState.get().slots());
             return missing.isEmpty()
                     ? Future.succeededFuture(Outcome.DONE.markFresh())
                     : permit.requireValid()
-                            .compose(permitted -> claim(command, view.get().id(), missing), Outcome::fromFailure);
+                            .compose(permitted -> claim(command, nodeState.get().id(), missing), Outcome::fromFailure);
         });
     }
 
@@ -76,7 +76,7 @@ public final class TakeSlotsHandler implements CommandHandler<SlotCommand.TakeSl
     }
 
     private Outcome verifyOwnership(SlotCommand.TakeSlots command) {
-        SlotSet owned = node.state().view().map(ReportedNodeState::slots).orElse(SlotSet.empty());
+        SlotSet owned = node.state().nodeState().map(ReportedNodeState::slots).orElse(SlotSet.empty());
         return owned.containsAll(command.slots())
                 ? Outcome.DONE.markFresh()
                 : Outcome.failed("the node still does not own slots "

@@ -100,17 +100,17 @@ public final class DataBackupCommand extends ClientCommand {
         }
     }
 
-    private void saveAndPrune(Backup backup, BackupSeries shelf, Terminal terminal) throws IOException {
-        shelf.removeAbandoned();
+    private void saveAndPrune(Backup backup, BackupSeries series, Terminal terminal) throws IOException {
+        series.removeAbandoned();
         Instant start = Instant.now();
-        Folder folder = shelf.folderFor(start);
+        Folder folder = series.folderFor(start);
         BackupContents contents = save(backup, FolderTarget.open(folder), folder.toString(), terminal);
         if (!contents.incompleteDataWarnings().isEmpty()) {
             terminal.message("No older backup was deleted, because this one may lack data.");
             return;
         }
         try {
-            terminal.message("Backups in " + shelf.folder() + ": " + shelf.prune(start, keep) + ".");
+            terminal.message("Backups in " + series.folder() + ": " + series.prune(start, keep) + ".");
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,

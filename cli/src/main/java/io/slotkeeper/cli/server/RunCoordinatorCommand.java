@@ -113,10 +113,11 @@ public final class RunCoordinatorCommand extends ServerCommand {
     @Option(
             names = "--allow-rollback",
             fallbackValue = "true",
-            description = "Keeps the Raft log readable by the previous release, so that the coordinators can be"
-                    + " downgraded. While any coordinator has this flag, these are unavailable: managed"
-                    + " users, settings and functions, adaptive leases, external addresses, down nodes in the slot"
- + " map, disconnecting Sentinel clients, adding or moving coordinators, and the protection of slot migrations against double failures.")
+            description =
+                    "Keeps the Raft log readable by the previous release, so that the coordinators can be"
+                            + " downgraded. While any coordinator has this flag, these are unavailable: managed"
+                            + " users, settings and functions, adaptive leases, external addresses, down nodes in the slot"
+                            + " map, disconnecting Sentinel clients, adding or moving coordinators, and the protection of slot migrations against double failures.")
     boolean allowRollback;
 
     @Option(

@@ -84,10 +84,18 @@ public final class ApiJson {
                 .put("drained", status.drained());
         json.put(
                 "serverVersion",
-                status.reportedState().map(view -> view.serverVersion()).orElse(null));
-        json.put("offset", status.reportedState().map(view -> view.offset()).orElse(null));
-        json.put("keys", status.reportedState().map(view -> view.keys()).orElse(null));
-        json.put("linkUp", status.reportedState().map(view -> view.linkUp()).orElse(null));
+                status.reportedState()
+                        .map(nodeState -> nodeState.serverVersion())
+                        .orElse(null));
+        json.put(
+                "offset",
+                status.reportedState().map(nodeState -> nodeState.offset()).orElse(null));
+        json.put(
+                "keys",
+                status.reportedState().map(nodeState -> nodeState.keys()).orElse(null));
+        json.put(
+                "linkUp",
+                status.reportedState().map(nodeState -> nodeState.linkUp()).orElse(null));
         Optional<NodeLoad> nodeLoad = load.of(status.agent());
         json.set("load", nodeLoad.map(ApiJson::load).orElse(null));
         json.put("problem", status.problem().name())

@@ -179,8 +179,8 @@ final class DataDirectory implements AutoCloseable {
         }
 
         @Override
-        public void enter(String group, Admission.DirectoryState standing) {
-            if (standing == Admission.DirectoryState.REPLACING) {
+        public void enter(String group, Admission.DirectoryState directoryState) {
+            if (directoryState == Admission.DirectoryState.REPLACING) {
                 join(group, options.id());
                 return;
             }

@@ -19,12 +19,12 @@ import org.slf4j.event.Level;
 final class CommandSender {
     private static final Logger LOG = LoggerFactory.getLogger(CommandSender.class);
 
-    private final MessageTransport lines;
+    private final MessageTransport transport;
     private final Consumer<ControlEvent> loop;
     private final AtomicInteger inFlight = new AtomicInteger();
 
-    CommandSender(MessageTransport lines, Consumer<ControlEvent> loop) {
-        this.lines = lines;
+    CommandSender(MessageTransport transport, Consumer<ControlEvent> loop) {
+        this.transport = transport;
         this.loop = loop;
     }
 
@@ -38,7 +38,8 @@ final class CommandSender {
         inFlight.addAndGet(increment);
         long id = effect.command().id();
         LOG.debug("Command {} to {}: {}", id, effect.agent(), effect.command().command());
-        lines.request(effect.address(), effect.command().encode(), effect.timeoutMillis())
+        transport
+                .request(effect.address(), effect.command().encode(), effect.timeoutMillis())
                 .onComplete(reply -> onReply(effect, reply), failure -> onFailure(effect, failure))
                 .onComplete(ended -> inFlight.addAndGet(-increment));
     }

@@ -18,12 +18,12 @@ final class ControlEventLogger {
 
     private ControlEventLogger() {}
 
-    static void write(Effect.ReportEvent note, ClusterState state) {
-        withMdc(Map.of("cluster", state.clusterId(), "shard", note.shard(), "version", version(state)), () -> {
-            switch (note.level()) {
-                case INFO -> LOG.info("{}: {}", note.code(), note.text());
-                case WARNING -> LOG.warn("{}: {}", note.code(), note.text());
-                case ERROR -> LOG.error("{}: {}", note.code(), note.text());
+    static void write(Effect.ReportEvent event, ClusterState state) {
+        withMdc(Map.of("cluster", state.clusterId(), "shard", event.shard(), "version", version(state)), () -> {
+            switch (event.level()) {
+                case INFO -> LOG.info("{}: {}", event.code(), event.text());
+                case WARNING -> LOG.warn("{}: {}", event.code(), event.text());
+                case ERROR -> LOG.error("{}: {}", event.code(), event.text());
             }
         });
     }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * @param peers supplies the IDs of all current coordinators of the group, including this coordinator
  * @param level the highest feature level of records that this coordinator allows in the log, see
  *     {@link io.slotkeeper.core.record.RecordType}
- * @param lines the connections to agents and other coordinators
+ * @param transport the connections to agents and other coordinators
  * @param inbox passes work from other threads to the control loop's context
  * @param log the log to which decisions are committed
  * @param publisher receives every change of the slot map
@@ -25,7 +25,7 @@ record ControlPorts(
         String id,
         Supplier<Set<String>> peers,
         int level,
-        MessageTransport lines,
+        MessageTransport transport,
         Inbox inbox,
         ConsensusLog log,
         SlotMapPublisher publisher,

@@ -85,7 +85,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         this.leaderDrill = leaderDrill;
         this.metrics = metrics;
         this.load = load;
-        this.commands = new CommandSender(ports.lines(), this::step);
+        this.commands = new CommandSender(ports.transport(), this::step);
     }
 
     @Override
@@ -93,15 +93,15 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         frames = new DeferredOutput(vertx, PROMOTION_MILLIS);
         logOutput = new DeferredOutput(vertx, RECOVERY_MILLIS);
         prober = new NodeProber(vertx, this::step);
-        leadership = new LeadershipCheck(ports.lines(), ports, this::enqueue);
+        leadership = new LeadershipCheck(ports.transport(), ports, this::enqueue);
         connectivity = new LeaderConnectivityMonitor(ports);
         lastTickNanos = System.nanoTime();
         PeriodicTimer.start(vertx, TICK_MILLIS, this::tick);
         ports.inbox().attach(context);
         leadership.serve();
         connectivity.serve();
-        load.listen(ports.lines());
-        Heartbeats.listen(ports.lines(), this::onHeartbeat);
+        load.listen(ports.transport());
+        Heartbeats.listen(ports.transport(), this::onHeartbeat);
         return Future.succeededFuture();
     }
 
@@ -144,7 +144,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
             ClusterOverview overview = loop.overview(Clock.now());
             metrics.observe(overview);
             connectivity.observe(overview, leading);
-            load.observe(overview, loop.state().history(), leading, ports.lines());
+            load.observe(overview, loop.state().history(), leading, ports.transport());
         }
     }
 
@@ -347,7 +347,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     @Override
     public void grant(Effect.Grant effect) {
-        ports.lines().send(effect.address(), effect.grant().encode());
+        ports.transport().send(effect.address(), effect.grant().encode());
     }
 
     @Override

@@ -17,8 +17,9 @@ public record KnownTerm(long term, int level) {
     private static final byte[] QUESTION = "level".getBytes(StandardCharsets.US_ASCII);
 
     /** Queries a coordinator. The future fails if the coordinator does not reply in time. */
-    public static Future<KnownTerm> ask(MessageTransport lines, String coordinator, long timeoutMillis) {
-        return lines.request(AddressNames.term(coordinator), QUESTION, timeoutMillis)
+    public static Future<KnownTerm> ask(MessageTransport transport, String coordinator, long timeoutMillis) {
+        return transport
+                .request(AddressNames.term(coordinator), QUESTION, timeoutMillis)
                 .map(KnownTerm::of);
     }
 

@@ -32,7 +32,7 @@ final class LeaderConnectivityMonitor {
 
     /** Starts answering other coordinators with the number of agents that this coordinator receives heartbeats from. */
     void serve() {
-        ports.lines()
+        ports.transport()
                 .handleRequests(
                         AddressNames.connectivity(ports.id()),
                         question -> Future.succeededFuture(
@@ -56,7 +56,7 @@ final class LeaderConnectivityMonitor {
         Map<String, Integer> others = new HashMap<>();
         List<Future<Integer>> answers = ports.peers().get().stream()
                 .filter(id -> !id.equals(ports.id()))
-                .map(id -> ports.lines()
+                .map(id -> ports.transport()
                         .request(AddressNames.connectivity(id), EMPTY, TIMEOUT_MILLIS)
                         .map(answer -> Integer.valueOf(new String(answer, StandardCharsets.US_ASCII)))
                         .andThen((count, failure) -> others.put(id, failure == null ? count : 0)))

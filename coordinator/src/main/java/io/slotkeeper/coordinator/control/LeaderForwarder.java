@@ -15,7 +15,7 @@ import io.vertx.core.Future;
 import java.util.function.Function;
 
 /** Forwards requests from a follower to the leader, and returns the leader's responses. */
-record LeaderForwarder(MessageTransport lines, AppliedPosition progress) {
+record LeaderForwarder(MessageTransport transport, AppliedPosition progress) {
     private static final long MARGIN_MILLIS = 5000;
     private static final long DEFAULT_TIMEOUT_MILLIS = 5000;
     private static final String PROGRESS = "progress";
@@ -28,7 +28,7 @@ record LeaderForwarder(MessageTransport lines, AppliedPosition progress) {
     /** Starts accepting requests that other coordinators forward to this coordinator. */
     void serve(String self, Function<Request<?>, Future<? extends Result>> answer) {
         for (RequestCodec codec : RequestCodec.values()) {
-            lines.handleRequests(address(self, codec.address()), bytes -> answer.apply(
+            transport.handleRequests(address(self, codec.address()), bytes -> answer.apply(
                             codec.readRequest(JsonMessage.decode(bytes)))
                     .map(result -> JsonMessage.encode(codec.write(result).put(PROGRESS, progress.now()))));
         }
@@ -43,7 +43,8 @@ record LeaderForwarder(MessageTransport lines, AppliedPosition progress) {
     Future<Result> forward(String leader, Request<?> request) {
         RequestCodec codec = RequestCodec.of(request);
         byte[] bytes = JsonMessage.encode(codec.write(request));
-        return lines.request(address(leader, codec.address()), bytes, timeoutMillis(request) + MARGIN_MILLIS)
+        return transport
+                .request(address(leader, codec.address()), bytes, timeoutMillis(request) + MARGIN_MILLIS)
                 .map(JsonMessage::decode)
                 .compose(reply -> progress.await(reply.getLong(PROGRESS, 0L)).map(reached -> codec.readResult(reply)))
                 .otherwise(failure -> RequestFailedException.isUndelivered(failure)

@@ -27,7 +27,7 @@ final class LeadershipCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipCheck.class);
     private static final long TIMEOUT_MILLIS = 300;
 
-    private final MessageTransport lines;
+    private final MessageTransport transport;
     private final ConsensusLog log;
     private final String self;
     private final int level;
@@ -36,8 +36,8 @@ final class LeadershipCheck {
     /** The feature levels that the other coordinators have reported, by ID. */
     private final Map<String, Integer> levels = new HashMap<>();
 
-    LeadershipCheck(MessageTransport lines, ControlPorts ports, Consumer<ControlEvent> loop) {
-        this.lines = lines;
+    LeadershipCheck(MessageTransport transport, ControlPorts ports, Consumer<ControlEvent> loop) {
+        this.transport = transport;
         this.log = ports.log();
         this.self = ports.id();
         this.level = ports.level();
@@ -47,7 +47,7 @@ final class LeadershipCheck {
 
     /** Starts answering other coordinators with this coordinator's term and feature level. */
     void serve() {
-        lines.handleRequests(
+        transport.handleRequests(
                 AddressNames.term(self), question -> Future.succeededFuture(new KnownTerm(log.term(), level).encode()));
     }
 
@@ -62,7 +62,7 @@ final class LeadershipCheck {
         Tally tally = new Tally(effect, others);
         tally.add(Answer.CONFIRMS);
         for (String other : others) {
-            KnownTerm.ask(lines, other, TIMEOUT_MILLIS)
+            KnownTerm.ask(transport, other, TIMEOUT_MILLIS)
                     .map(answer -> term(other, answer))
                     .onComplete(
                             term -> tally.add(term <= effect.term() ? Answer.CONFIRMS : Answer.DEPOSES),

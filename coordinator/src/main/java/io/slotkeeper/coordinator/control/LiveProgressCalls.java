@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * Fetches the progress of the running operation from the leader. Unlike {@link LeaderForwarder}, this class does not wait
  * for the log to catch up: the numbers are only displayed, and being slightly ahead of the log is harmless.
  */
-record LiveProgressCalls(MessageTransport lines) {
+record LiveProgressCalls(MessageTransport transport) {
     private static final long TIMEOUT_MILLIS = 500;
     private static final byte[] EMPTY = {};
 
@@ -22,7 +22,7 @@ record LiveProgressCalls(MessageTransport lines) {
 
     /** Starts answering progress requests from other coordinators. */
     void serve(String self, Supplier<Future<Optional<LiveProgress>>> answer) {
-        lines.handleRequests(address(self), question -> answer.get()
+        transport.handleRequests(address(self), question -> answer.get()
                 .map(live -> live.map(LiveProgressCalls::write).orElseGet(JsonObject::new))
                 .map(JsonMessage::encode));
     }
@@ -32,7 +32,8 @@ record LiveProgressCalls(MessageTransport lines) {
      * within 500 ms.
      */
     Future<Optional<LiveProgress>> ask(String leader) {
-        return lines.request(address(leader), EMPTY, TIMEOUT_MILLIS)
+        return transport
+                .request(address(leader), EMPTY, TIMEOUT_MILLIS)
                 .map(JsonMessage::decode)
                 .map(json -> json.isEmpty() ? Optional.empty() : Optional.of(read(json)));
     }

@@ -265,8 +265,9 @@ public final class CoordinatorGroup implements Admission {
     }
 
     /** Queries the state of another coordinator. The result is empty if that coordinator does not respond. */
-    static Future<Optional<CoordinatorInfo>> ask(MessageTransport lines, String peer) {
-        return lines.request(address(peer, "introduction"), EMPTY, QUERY_TIMEOUT_MILLIS)
+    static Future<Optional<CoordinatorInfo>> ask(MessageTransport transport, String peer) {
+        return transport
+                .request(address(peer, "introduction"), EMPTY, QUERY_TIMEOUT_MILLIS)
                 .map(reply -> CoordinatorInfo.of(JsonMessage.decode(reply)))
                 .otherwise(Optional.empty());
     }
@@ -316,15 +317,15 @@ public final class CoordinatorGroup implements Admission {
     // --- handling requests ---------------------------------------------------------------------------------------
 
     private void serve() {
-        MessageTransport lines = bus.transport();
-        lines.handleRequests(
+        MessageTransport transport = bus.transport();
+        transport.handleRequests(
                 address(id, "introduction"), question -> Future.succeededFuture(JsonMessage.encode(info().toJson())));
-        lines.handleRequests(
+        transport.handleRequests(
                 address(id, "expel"),
                 message -> changeVoters("Removing", message, (leaderLog, voter) -> leaderLog.removeVoter(voter.id())));
-        lines.handleRequests(address(id, "include"), message -> changeVoters("Adding", message, this::addVoter));
-        lines.handleRequests(address(id, "invite"), message -> onInvited());
-        lines.handleRequests(address(id, "dismiss"), message -> onRemoved());
+        transport.handleRequests(address(id, "include"), message -> changeVoters("Adding", message, this::addVoter));
+        transport.handleRequests(address(id, "invite"), message -> onInvited());
+        transport.handleRequests(address(id, "dismiss"), message -> onRemoved());
     }
 
     /**

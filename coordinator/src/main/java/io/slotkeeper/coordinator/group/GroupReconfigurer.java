@@ -50,7 +50,7 @@ public final class GroupReconfigurer implements GroupOperations {
 
     private final String id;
     private final ClusterBus bus;
-    private final MessageTransport lines;
+    private final MessageTransport transport;
     private final ConsensusLog log;
     private final AtomicBoolean changing = new AtomicBoolean();
 
@@ -58,9 +58,9 @@ public final class GroupReconfigurer implements GroupOperations {
     public GroupReconfigurer(String id, ClusterBus bus, ConsensusLog log) {
         this.id = id;
         this.bus = bus;
-        this.lines = bus.transport();
+        this.transport = bus.transport();
         this.log = log;
-        lines.handleRequests(
+        transport.handleRequests(
                 CoordinatorGroup.address(id, "enrol"),
                 message -> Blocking.call(
                         "change-group",
@@ -77,7 +77,7 @@ public final class GroupReconfigurer implements GroupOperations {
                     .map(BusMember::name)
                     .filter(name -> !name.equals(id))
                     .toList()
-                    .forEach(name -> CoordinatorGroup.await(CoordinatorGroup.ask(lines, name))
+                    .forEach(name -> CoordinatorGroup.await(CoordinatorGroup.ask(transport, name))
                             .map(found ->
                                     new ListedCoordinator(name, found.peers().get(name), false))
                             .ifPresent(found -> all.put(name, found)));
@@ -118,7 +118,7 @@ public final class GroupReconfigurer implements GroupOperations {
         try {
             byte[] question = JsonMessage.encode(change.toJson());
             return GroupChangeResult.of(JsonMessage.decode(CoordinatorGroup.await(
-                    lines.request(CoordinatorGroup.address(leader, "enrol"), question, FORWARD_TIMEOUT_MILLIS))));
+                    transport.request(CoordinatorGroup.address(leader, "enrol"), question, FORWARD_TIMEOUT_MILLIS))));
         } catch (CompletionException e) {
             return RequestFailedException.isUndelivered(e.getCause())
                     ? GroupChangeResult.refused(
@@ -176,7 +176,7 @@ public final class GroupReconfigurer implements GroupOperations {
                             + " coordinators already, and more would slow down every decision without adding"
                             + " safety; remove one first");
         }
-        return RollbackCheck.refusalReason(lines, log.voters())
+        return RollbackCheck.refusalReason(transport, log.voters())
                 .map(reason -> GroupChangeResult.refused(RefusalCode.WRONG_STATE, reason))
                 .or(() -> awaitQuorum(others, 1))
                 .or(() -> checkWaitingAt(added, address))
@@ -205,10 +205,10 @@ public final class GroupReconfigurer implements GroupOperations {
     /** Queries a coordinator with retries. On a busy machine, a coordinator that has just started responds late. */
     private Optional<CoordinatorInfo> queryInfo(String added) {
         long deadline = System.nanoTime() + REPLY_TIMEOUT_NANOS;
-        Optional<CoordinatorInfo> found = CoordinatorGroup.await(CoordinatorGroup.ask(lines, added));
+        Optional<CoordinatorInfo> found = CoordinatorGroup.await(CoordinatorGroup.ask(transport, added));
         while (found.isEmpty() && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(POLL_NANOS);
-            found = CoordinatorGroup.await(CoordinatorGroup.ask(lines, added));
+            found = CoordinatorGroup.await(CoordinatorGroup.ask(transport, added));
         }
         return found;
     }
@@ -221,7 +221,7 @@ public final class GroupReconfigurer implements GroupOperations {
         LOG.info("Inviting coordinator {} at {} to join the group.", added, address);
         try {
             CoordinatorGroup.await(
-                    lines.request(CoordinatorGroup.address(added, "invite"), EMPTY, REPLY_TIMEOUT_MILLIS));
+                    transport.request(CoordinatorGroup.address(added, "invite"), EMPTY, REPLY_TIMEOUT_MILLIS));
         } catch (CompletionException e) {
             return notReady(e.getCause().getMessage());
         }
@@ -260,10 +260,10 @@ public final class GroupReconfigurer implements GroupOperations {
         }
         log.removeVoter(removed);
         LOG.info("Coordinator {} was removed from the group.", removed);
-        boolean notified = CoordinatorGroup.await(
-                lines.request(CoordinatorGroup.address(removed, "dismiss"), EMPTY, REPLY_TIMEOUT_MILLIS)
-                        .map(answer -> true)
-                        .otherwise(false));
+        boolean notified = CoordinatorGroup.await(transport
+                .request(CoordinatorGroup.address(removed, "dismiss"), EMPTY, REPLY_TIMEOUT_MILLIS)
+                .map(answer -> true)
+                .otherwise(false));
         return GroupChangeResult.done(removed + " was removed from the group"
                 + (notified ? " and is shutting down. " : ", but did not respond: do not start it again. ") + size());
     }

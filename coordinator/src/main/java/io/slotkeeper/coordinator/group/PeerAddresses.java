@@ -26,7 +26,7 @@ public final class PeerAddresses {
 
     private final Map<String, AddressEntry> announcements = new ConcurrentSkipListMap<>();
     private final Vertx vertx;
-    private final MessageTransport lines;
+    private final MessageTransport transport;
     private final String topic;
     private final String id;
     private final Address own;
@@ -46,9 +46,9 @@ public final class PeerAddresses {
      * @param id the ID of this coordinator
      * @param own the address at which clients reach this coordinator
      */
-    public PeerAddresses(Vertx vertx, MessageTransport lines, String topic, String id, Address own) {
+    public PeerAddresses(Vertx vertx, MessageTransport transport, String topic, String id, Address own) {
         this.vertx = vertx;
-        this.lines = lines;
+        this.transport = transport;
         this.topic = topic;
         this.id = id;
         this.own = own;
@@ -56,13 +56,13 @@ public final class PeerAddresses {
 
     /** Starts sending and receiving announcements. */
     public void start() {
-        registration = lines.subscribe(topic, this::received);
+        registration = transport.subscribe(topic, this::received);
         byte[] message = new BinaryOutput()
                 .putText(id)
                 .putText(own.host())
                 .putInt(own.port())
                 .toByteArray();
-        timer = vertx.setPeriodic(1, ANNOUNCE_MILLIS, tick -> lines.send(topic, message));
+        timer = vertx.setPeriodic(1, ANNOUNCE_MILLIS, tick -> transport.send(topic, message));
     }
 
     private void received(byte[] message) {

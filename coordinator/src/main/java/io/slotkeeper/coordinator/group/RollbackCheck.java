@@ -25,11 +25,11 @@ final class RollbackCheck {
      * Returns the reason why no coordinator may be added or change its address now, if there is one. Coordinators that
      * do not respond are ignored.
      */
-    static Optional<String> refusalReason(MessageTransport lines, List<Voter> voters) {
+    static Optional<String> refusalReason(MessageTransport transport, List<Voter> voters) {
         TreeMap<String, Future<Boolean>> asked = new TreeMap<>();
         voters.forEach(voter -> asked.put(
                 voter.id(),
-                KnownTerm.ask(lines, voter.id(), QUERY_TIMEOUT_MILLIS)
+                KnownTerm.ask(transport, voter.id(), QUERY_TIMEOUT_MILLIS)
                         .map(answer -> answer.level() < FeatureLevel.V0_2)
                         .otherwise(false)));
         String blockers = asked.entrySet().stream()

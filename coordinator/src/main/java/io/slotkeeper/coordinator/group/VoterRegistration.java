@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * @param pause receives the reason for a failed attempt, and returns when the next attempt is due
  */
 record VoterRegistration(
-        MessageTransport lines, Voter self, Supplier<Map<String, CoordinatorInfo>> others, Consumer<String> pause) {
+        MessageTransport transport, Voter self, Supplier<Map<String, CoordinatorInfo>> others, Consumer<String> pause) {
     private static final long CHANGE_TIMEOUT_MILLIS = 20_000;
 
     /**
@@ -97,7 +97,7 @@ record VoterRegistration(
         JsonObject body =
                 new JsonObject().put("id", self.id()).put("name", self.name()).put("address", self.address());
         try {
-            CoordinatorGroup.await(lines.request(
+            CoordinatorGroup.await(transport.request(
                     CoordinatorGroup.address(leader, action), JsonMessage.encode(body), CHANGE_TIMEOUT_MILLIS));
         } catch (CompletionException e) {
             throw new IllegalStateException(e.getCause().getMessage(), e);

@@ -43,8 +43,8 @@ public final class ClusterLoad {
     }
 
     /** Starts receiving the control loop delay that the leader broadcasts. */
-    public void listen(MessageTransport lines) {
-        lines.subscribe(AddressNames.LEADER_DELAY, this::onLeaderDelay);
+    public void listen(MessageTransport transport) {
+        transport.subscribe(AddressNames.LEADER_DELAY, this::onLeaderDelay);
     }
 
     /** Records the load measurement from a heartbeat. */
@@ -70,9 +70,9 @@ public final class ClusterLoad {
      * @param isLeader whether this coordinator is the leader; the leader broadcasts the delay of its control loop
      */
     public void observe(
-            ClusterOverview overview, List<HistoryEntry> history, boolean isLeader, MessageTransport lines) {
+            ClusterOverview overview, List<HistoryEntry> history, boolean isLeader, MessageTransport transport) {
         if (isLeader) {
-            lines.send(AddressNames.LEADER_DELAY, Long.toString(delayMillis).getBytes(StandardCharsets.US_ASCII));
+            transport.send(AddressNames.LEADER_DELAY, Long.toString(delayMillis).getBytes(StandardCharsets.US_ASCII));
         }
         delayMillis = 0;
         countFailovers(history);
@@ -89,7 +89,7 @@ public final class ClusterLoad {
             long keys = overview.nodes().stream()
                     .filter(primary)
                     .flatMap(node -> node.reportedState().stream())
-                    .mapToLong(view -> view.keys())
+                    .mapToLong(nodeState -> nodeState.keys())
                     .sum();
             add(Metric.KEYS, keys, now);
         }

@@ -33,7 +33,7 @@ public final class RedisChannel {
     private static final int MAX_QUIET_PERIODS = 20;
 
     private final Vertx vertx;
-    private final MessageTransport lines;
+    private final MessageTransport transport;
     private final Supplier<SlotMap> map;
     private final List<MapFrame> held = new ArrayList<>();
     private Future<Void> last = Future.succeededFuture();
@@ -45,9 +45,9 @@ public final class RedisChannel {
      *
      * @param map supplies the newest slot map
      */
-    public RedisChannel(Vertx vertx, MessageTransport lines, Supplier<SlotMap> map) {
+    public RedisChannel(Vertx vertx, MessageTransport transport, Supplier<SlotMap> map) {
         this.vertx = vertx;
-        this.lines = lines;
+        this.transport = transport;
         this.map = map;
     }
 
@@ -102,7 +102,8 @@ public final class RedisChannel {
             return Future.succeededFuture();
         }
         String agent = publishers.next().agent();
-        return lines.request(AddressNames.frames(agent), frame.bytes().getBytes(), TIMEOUT_MILLIS)
+        return transport
+                .request(AddressNames.frames(agent), frame.bytes().getBytes(), TIMEOUT_MILLIS)
                 .<Void>mapEmpty()
                 .recover(failure -> publishVia(frame, publishers));
     }

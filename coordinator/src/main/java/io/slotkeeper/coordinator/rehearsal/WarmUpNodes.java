@@ -70,18 +70,18 @@ final class WarmUpNodes {
                 0,
                 NodeProblem.NONE,
                 GuardStatus.NONE,
-                Optional.of(view(index)));
+                Optional.of(nodeState(index)));
     }
 
     /** Returns the heartbeat of the primary's agent under the lowest CPU limit. */
     Heartbeat cpuLimitedHeartbeat(long nanos) {
         AgentIdentity agent = identity(primary);
-        AgentLeaseStatus note =
+        AgentLeaseStatus leaseStatus =
                 new AgentLeaseStatus(agent.name(), agent.instance(), 0, "", KillReason.NONE, 0, 1, Optional.empty());
         return new Heartbeat(
                 FeatureLevel.LATEST,
                 report(primary, ProcessState.UP, nanos),
-                Optional.of(note),
+                Optional.of(leaseStatus),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -103,7 +103,7 @@ final class WarmUpNodes {
         return new AgentIdentity(node.agent(), "1", node.zone(), node.host(), node.port(), node.busPort());
     }
 
-    private ReportedNodeState view(int index) {
+    private ReportedNodeState nodeState(int index) {
         boolean isPrimary = index == primary;
         return new ReportedNodeState(
                 nodes.get(index).id(),

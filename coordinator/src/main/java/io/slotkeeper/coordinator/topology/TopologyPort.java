@@ -33,13 +33,13 @@ public final class TopologyPort {
      *
      * @param operations provides the state of the nodes
      * @param publisher reports every change of the slot map
-     * @param lines the connections to the other coordinators
+     * @param transport the connections to the other coordinators
      * @param advertisedHost the host name or address at which others reach this coordinator
      */
     public record Sources(
             CoordinatorOperations operations,
             SlotMapPublisher publisher,
-            MessageTransport lines,
+            MessageTransport transport,
             String advertisedHost) {}
 
     /**

@@ -98,7 +98,7 @@ final class TopologyVerticle extends VerticleBase {
                 // The outside addresses of the other coordinators are unknown, so only the inside port lists them.
                 peerAddresses = Optional.of(new PeerAddresses(
                         vertx,
-                        sources.lines(),
+                        sources.transport(),
                         AddressNames.TOPOLOGY,
                         sources.operations().id(),
                         backend.advertisedAddress()));

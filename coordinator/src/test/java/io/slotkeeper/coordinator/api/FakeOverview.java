@@ -54,13 +54,13 @@ record FakeOverview(ClusterState state) {
                 true,
                 40,
                 NodeProblem.NONE,
-                primary ? Optional.of(view(node)) : Optional.empty(),
+                primary ? Optional.of(nodeState(node)) : Optional.empty(),
                 primary ? 0 : -1,
                 false,
                 "");
     }
 
-    private static ReportedNodeState view(Node node) {
+    private static ReportedNodeState nodeState(Node node) {
         return new ReportedNodeState(
                 node.id(),
                 "run",

@@ -33,28 +33,28 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
     @Override
     public Future<Outcome> handle(SlotCommand.AssignSlots command, Permit permit) {
         return node.refresh().compose(read -> {
-            Optional<ReportedNodeState> view = node.state().view();
+            Optional<ReportedNodeState> nodeState = node.state().nodeState();
             Optional<ClusterNodesReply> nodes = node.clusterNodes();
-            if (view.isEmpty() || nodes.isEmpty()) {
+            if (nodeState.isEmpty() || nodes.isEmpty()) {
                 return Future.succeededFuture(Outcome.failed(
                         "the node cannot be used: " + node.state().problem().text()));
             }
-            SlotSet missing = command.slots().minus(view.get().slots());
-            Optional<String> obstacle = obstacle(view.get(), nodes.get(), missing);
+            SlotSet missing = command.slots().minus(nodeState.get().slots());
+            Optional<String> obstacle = obstacle(nodeState.get(), nodes.get(), missing);
             if (missing.isEmpty() || obstacle.isPresent()) {
                 return Future.succeededFuture(obstacle.map(Outcome::failed).orElse(Outcome.DONE));
             }
-            return assign(command, missing, view.get());
+            return assign(command, missing, nodeState.get());
         });
     }
 
-    private static Optional<String> obstacle(ReportedNodeState view, ClusterNodesReply nodes, SlotSet missing) {
-        if (view.role() == NodeRole.REPLICA) {
+    private static Optional<String> obstacle(ReportedNodeState nodeState, ClusterNodesReply nodes, SlotSet missing) {
+        if (nodeState.role() == NodeRole.REPLICA) {
             return Optional.of("the node is a replica; only a primary can own slots");
         }
-        if (view.slots().isEmpty() && view.keys() > 0) {
+        if (nodeState.slots().isEmpty() && nodeState.keys() > 0) {
             return Optional.of(
-                    "the node holds " + view.keys() + " keys but owns no slots; empty it with FLUSHALL first");
+                    "the node holds " + nodeState.keys() + " keys but owns no slots; empty it with FLUSHALL first");
         }
         return nodes.lines().stream()
                 .filter(line -> !line.myself() && line.slots().intersects(missing))
@@ -67,25 +67,25 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
                 + "); only slots without an owner can be assigned";
     }
 
-    private Future<Outcome> assign(SlotCommand.AssignSlots command, SlotSet missing, ReportedNodeState view) {
+    private Future<Outcome> assign(SlotCommand.AssignSlots command, SlotSet missing, ReportedNodeState nodeState) {
         List<Request> requests = new ArrayList<>();
-        boolean setEpoch = view.configEpoch() == 0 && command.configEpoch() > 0;
+        boolean setEpoch = nodeState.configEpoch() == 0 && command.configEpoch() > 0;
         if (setEpoch) {
             // Redis rejects this if the node already knows other nodes or has an epoch, and then resolves the epochs
             // itself.
             requests.add(NodeRequests.of("CLUSTER", "SET-CONFIG-EPOCH", Long.toString(command.configEpoch())));
         }
-        boolean ranges = view.implies(Capability.SLOT_RANGES);
+        boolean ranges = nodeState.implies(Capability.SLOT_RANGES);
         requests.addAll(ranges ? addRanges(missing) : SlotRequests.chunked("ADDSLOTS", missing));
-        boolean alone = view.knownNodes() <= 1;
+        boolean alone = nodeState.knownNodes() <= 1;
         return (alone ? shortRejoin.run(requests) : node.run(requests))
                 .map(replies -> Outcome.ofReplies(replies.subList(setEpoch ? 1 : 0, replies.size())))
                 .compose(outcome -> node.refresh().map(read -> verifyOwnership(command.slots(), outcome)));
     }
 
     private Outcome verifyOwnership(SlotSet slots, Outcome outcome) {
-        SlotSet missing =
-                slots.minus(node.state().view().map(ReportedNodeState::slots).orElse(SlotSet.empty()));
+        SlotSet missing = slots.minus(
+                node.state().nodeState().map(ReportedNodeState::slots).orElse(SlotSet.empty()));
         if (missing.isEmpty()) {
             return Outcome.DONE.markFresh();
         }

@@ -127,7 +127,7 @@ public final class ClusterDriver implements NodeDriver {
         registry.on(CommandType.SET_SLOTS, SlotCommand.SetSlots.class, new SetSlotsHandler(vertx, node, lanes));
         registry.on(CommandType.MOVE_KEYS, SlotCommand.MoveKeys.class, new MoveKeysHandler(vertx, options, side, node));
         FinishedCopies finished = new FinishedCopies();
-        SlotCutovers switches = new SlotCutovers(vertx, options);
+        SlotCutovers cutovers = new SlotCutovers(vertx, options);
         registry.on(
                 CommandType.COPY_SLOTS,
                 SlotCommand.CopySlots.class,
@@ -136,11 +136,11 @@ public final class ClusterDriver implements NodeDriver {
                         options,
                         side,
                         node,
-                        new CopySlotsHandler.CutoverState(cutoverPause, finished, switches)));
+                        new CopySlotsHandler.CutoverState(cutoverPause, finished, cutovers)));
         registry.on(
                 CommandType.SWITCH_SLOTS,
                 SlotCommand.CutOverSlots.class,
-                new CutoverHandler(vertx, switches, node, cutoverPause));
+                new CutoverHandler(vertx, cutovers, node, cutoverPause));
         AtomicSlotsHandler atomic = new AtomicSlotsHandler(vertx, options, node, slotStateConnection);
         registry.on(CommandType.MIGRATE_SLOTS, SlotCommand.MigrateSlots.class, (command, permit) -> atomic.migrate(
                         command, permit)
@@ -164,7 +164,7 @@ public final class ClusterDriver implements NodeDriver {
 
     @Override
     public void onState(NodeState state) {
-        state.view().ifPresent(this::correctOwnAddress);
+        state.nodeState().ifPresent(this::correctOwnAddress);
         imports.onNodeState(state);
     }
 
@@ -172,9 +172,9 @@ public final class ClusterDriver implements NodeDriver {
      * Corrects the node's own address once per process. A node that restarts at a new address may rejoin without
      * {@code CLUSTER MEET}, and would keep redirecting clients to its old address.
      */
-    private void correctOwnAddress(ReportedNodeState view) {
-        if (view.configured() && !view.runId().equals(addressCheckedRunId)) {
-            addressCheckedRunId = view.runId();
+    private void correctOwnAddress(ReportedNodeState nodeState) {
+        if (nodeState.configured() && !nodeState.runId().equals(addressCheckedRunId)) {
+            addressCheckedRunId = nodeState.runId();
             meet.correctOwnAddress().onFailure(e -> LOG.debug("Failed to check the node's own address", e));
         }
     }

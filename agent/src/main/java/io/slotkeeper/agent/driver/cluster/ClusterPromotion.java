@@ -103,7 +103,7 @@ final class ClusterPromotion implements Promotion {
     public Future<Outcome> execute(
             AgentCommand.Promote command, PendingTakeovers takeovers, BooleanSupplier stillAllowed) {
         Optional<Takeover> slots = takeover(command);
-        Optional<NodeId> before = node.state().view().flatMap(ReportedNodeState::primary);
+        Optional<NodeId> before = node.state().nodeState().flatMap(ReportedNodeState::primary);
         boolean unannounced = !slotsOf(slots, Takeover::slotsToAdd).isEmpty();
         return takeovers
                 .track(send(command, slots, stillAllowed), node)
@@ -150,7 +150,7 @@ final class ClusterPromotion implements Promotion {
     }
 
     private boolean mayBeValkey() {
-        return node.state().view().filter(ReportedNodeState::mayBeValkey).isPresent();
+        return node.state().nodeState().filter(ReportedNodeState::mayBeValkey).isPresent();
     }
 
     /**
@@ -159,8 +159,8 @@ final class ClusterPromotion implements Promotion {
      */
     private void shortenRejoinDelayIfNeeded() {
         boolean refuses = node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.PRIMARY && !view.clusterOk())
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY && !nodeState.clusterOk())
                 .isPresent();
         if (refuses) {
             shortenRejoinDelay.run();
@@ -177,8 +177,8 @@ final class ClusterPromotion implements Promotion {
      */
     private boolean hasEpochTie(NodeId before) {
         long own = node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.PRIMARY)
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY)
                 .map(ReportedNodeState::configEpoch)
                 .orElse(Long.MAX_VALUE);
         return node.clusterNodes()
@@ -196,15 +196,15 @@ final class ClusterPromotion implements Promotion {
      */
     private List<Request> takeOverRequests(AgentCommand.Promote command, Optional<Takeover> slots, Request takeover) {
         List<Request> requests = TakeoverCommands.around(takeover, slots, node);
-        slots.map(Takeover::slotStates).orElse(command.slotStates()).forEach(mark -> mark.slots().stream()
-                .forEach(slot -> requests.addAll(SlotRequests.set(mark.kind(), slot, mark.node()))));
+        slots.map(Takeover::slotStates).orElse(command.slotStates()).forEach(stateChange -> stateChange.slots().stream()
+                .forEach(slot -> requests.addAll(SlotRequests.set(stateChange.kind(), slot, stateChange.node()))));
         command.formerPrimaries().stream()
                 .filter(this::isClaimUnknown)
                 .forEach(former -> requests.add(
                         NodeRequests.of("CLUSTER", "FORGET", former.node().hex())));
         boolean promoted = node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.PRIMARY)
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY)
                 .isPresent();
         if (!promoted && requests.size() > 1) {
             requests.add(0, NodeRequests.of("MULTI"));
@@ -212,7 +212,7 @@ final class ClusterPromotion implements Promotion {
         }
         if (!promoted
                 && node.state()
-                        .view()
+                        .nodeState()
                         .filter(ReportedNodeState::fullSyncBlocked)
                         .isPresent()) {
             requests.add(0, NodeRequests.MARK_AS_ELECTED);
@@ -227,7 +227,7 @@ final class ClusterPromotion implements Promotion {
      */
     private boolean isClaimUnknown(FormerPrimary former) {
         boolean follows = node.state()
-                .view()
+                .nodeState()
                 .flatMap(ReportedNodeState::primary)
                 .filter(former.node()::equals)
                 .isPresent();
@@ -282,9 +282,9 @@ final class ClusterPromotion implements Promotion {
     /** Predicts the takeover from the node's last reported state; empty if the node is not a replica. */
     private Optional<Takeover> takeover(AgentCommand.Promote command) {
         return node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.REPLICA)
-                .flatMap(view -> node.clusterNodes())
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA)
+                .flatMap(nodeState -> node.clusterNodes())
                 .map(nodes -> new Takeover(
                         command,
                         followedPrimary().map(ClusterNodeLine::slots),
@@ -306,13 +306,13 @@ final class ClusterPromotion implements Promotion {
      */
     private List<Request> meetRequests() {
         return node.state()
-                .view()
-                .flatMap(view -> node.clusterNodes().map(nodes -> SlotRequests.meetAll(nodes, view.id())))
+                .nodeState()
+                .flatMap(nodeState -> node.clusterNodes().map(nodes -> SlotRequests.meetAll(nodes, nodeState.id())))
                 .orElse(List.of());
     }
 
     private Optional<ClusterNodeLine> followedPrimary() {
-        return node.state().view().flatMap(ReportedNodeState::primary).flatMap(primary -> node.clusterNodes()
+        return node.state().nodeState().flatMap(ReportedNodeState::primary).flatMap(primary -> node.clusterNodes()
                 .flatMap(nodes -> nodes.node(primary)));
     }
 
@@ -321,11 +321,11 @@ final class ClusterPromotion implements Promotion {
             return Outcome.unknown(
                     "the node replied to the takeover (" + error + ") but did not report its resulting state");
         }
-        Optional<ReportedNodeState> view = node.state().view();
-        if (view.filter(v -> v.isPrimaryOf(slots)).isPresent()) {
+        Optional<ReportedNodeState> nodeState = node.state().nodeState();
+        if (nodeState.filter(v -> v.isPrimaryOf(slots)).isPresent()) {
             return Outcome.DONE;
         }
-        boolean primary = view.filter(v -> v.role() == NodeRole.PRIMARY).isPresent();
+        boolean primary = nodeState.filter(v -> v.role() == NodeRole.PRIMARY).isPresent();
         String state = primary ? "it owns none of the slots " + slots : "it is not a primary";
         return Outcome.failed("the node was not promoted: " + (error.isEmpty() ? state : error + "; " + state));
     }

@@ -35,12 +35,12 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
     private final CutoverPause pause;
     private final ManualMigrationCleaner manuallyOpened;
     private final FinishedCopies finished;
-    private final SlotCutovers switches;
-    private final DisconnectTracker hangUps = new DisconnectTracker();
+    private final SlotCutovers cutovers;
+    private final DisconnectTracker disconnects = new DisconnectTracker();
     private Optional<SlotCopy> copy = Optional.empty();
 
     /** The state that a copy shares with the commands that follow it. */
-    record CutoverState(CutoverPause pause, FinishedCopies finished, SlotCutovers switches) {}
+    record CutoverState(CutoverPause pause, FinishedCopies finished, SlotCutovers cutovers) {}
 
     CopySlotsHandler(Vertx vertx, AgentOptions options, NodeCommands node, NodeWatch watch, CutoverState cutoverState) {
         this.vertx = vertx;
@@ -50,7 +50,7 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
         this.pause = cutoverState.pause();
         this.manuallyOpened = new ManualMigrationCleaner(vertx, options, node);
         this.finished = cutoverState.finished();
-        this.switches = cutoverState.switches();
+        this.cutovers = cutoverState.cutovers();
     }
 
     @Override
@@ -83,7 +83,7 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
         if (outcome.result() != Result.FAILED) {
             return outcome;
         }
-        String reason = hangUps.recordFailure(command.slots(), outcome.text());
+        String reason = disconnects.recordFailure(command.slots(), outcome.text());
         return reason.equals(outcome.text()) ? outcome : Outcome.failed(reason);
     }
 
@@ -144,7 +144,7 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
 
     private Future<Outcome> continueCopy(SlotCopy running, SlotCommand.CopySlots command) {
         allowSilence(command);
-        switches.prepare(command.slots(), command.target());
+        cutovers.prepare(command.slots(), command.target());
         return running.run(command).map(caughtUp -> progressOutcome(running, caughtUp));
     }
 
@@ -168,7 +168,7 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
      */
     private Future<Boolean> copyRest(SlotCopy running, SlotCommand.CopySlots command, long offset) {
         Future<Void> databases =
-                watch.state().view().filter(ReportedNodeState::mayBeValkey).isPresent()
+                watch.state().nodeState().filter(ReportedNodeState::mayBeValkey).isPresent()
                         ? requireOnlyDatabase0()
                         : Future.succeededFuture();
         return running.finish(command.within(pause.remainingCopyMillis()), offset)
@@ -181,9 +181,9 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
      */
     private Outcome verifyStillOwned(SlotSet slots, Outcome paused) {
         boolean stillOwned = watch.state()
-                .view()
-                .filter(view -> view.slots().containsAll(slots))
-                .filter(view -> !view.anomalies().open().intersects(slots))
+                .nodeState()
+                .filter(nodeState -> nodeState.slots().containsAll(slots))
+                .filter(nodeState -> !nodeState.anomalies().open().intersects(slots))
                 .isPresent();
         return stillOwned
                 ? paused

@@ -36,13 +36,13 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
     private static final Request CLUSTER_INFO = NodeRequests.of("CLUSTER", "INFO");
 
     private final Vertx vertx;
-    private final SlotCutovers switches;
+    private final SlotCutovers cutovers;
     private final NodeWatch node;
     private final CutoverPause pause;
 
-    CutoverHandler(Vertx vertx, SlotCutovers switches, NodeWatch node, CutoverPause pause) {
+    CutoverHandler(Vertx vertx, SlotCutovers cutovers, NodeWatch node, CutoverPause pause) {
         this.vertx = vertx;
-        this.switches = switches;
+        this.cutovers = cutovers;
         this.node = node;
         this.pause = pause;
     }
@@ -50,8 +50,8 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
     @Override
     public Future<Outcome> handle(SlotCommand.CutOverSlots command, Permit permit) {
         Future<SlotCutover> open = command.sourceOnly()
-                ? switches.openSourceOnly(command.slots(), command.target())
-                : switches.open(command.slots(), command.target());
+                ? cutovers.openSourceOnly(command.slots(), command.target())
+                : cutovers.open(command.slots(), command.target());
         return open.compose(cutover -> execute(cutover, command, permit).eventually(cutover::close))
                 .otherwise(e -> Outcome.failed(e.getMessage()));
     }
@@ -124,9 +124,9 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
     private Future<Void> awaitOwnershipLoss(SlotSet slots, int pollsLeft) {
         return node.refresh().compose(read -> {
             boolean owns = node.state()
-                    .view()
-                    .filter(view ->
-                            view.role() == NodeRole.PRIMARY && view.slots().intersects(slots))
+                    .nodeState()
+                    .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY
+                            && nodeState.slots().intersects(slots))
                     .isPresent();
             if (!owns) {
                 return Future.succeededFuture();

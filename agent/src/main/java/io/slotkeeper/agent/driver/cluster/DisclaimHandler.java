@@ -42,6 +42,9 @@ final class DisclaimHandler implements CommandHandler<AgentCommand.DropSlotClaim
     }
 
     private boolean claimsNothing() {
-        return node.state().view().filter(view -> view.slots().isEmpty()).isPresent();
+        return node.state()
+                .nodeState()
+                .filter(nodeState -> nodeState.slots().isEmpty())
+                .isPresent();
     }
 }

@@ -63,8 +63,9 @@ final class DisconnectClientsHandler implements CommandHandler<AgentCommand.Disc
     /** Checks the role before each batch, because the node may be promoted again at any time. */
     private Future<Outcome> close(List<String> ids) {
         if (node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.REPLICA || view.slots().isEmpty())
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA
+                        || nodeState.slots().isEmpty())
                 .isEmpty()) {
             return Future.succeededFuture(Outcome.failed("the node may be serving as a primary"));
         }

@@ -57,8 +57,8 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
         }
         // A primary gets here only if it was just seen without slots and keys.
         boolean isPrimary = node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.PRIMARY)
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY)
                 .isPresent();
         return (isPrimary ? forceFullSync() : Future.succeededFuture(""))
                 .compose(refusal -> refusal.isEmpty()
@@ -129,34 +129,35 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
 
     private boolean follows(NodeId primary) {
         return node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.REPLICA)
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA)
                 .flatMap(ReportedNodeState::primary)
                 .filter(primary::equals)
                 .isPresent();
     }
 
     private Optional<String> obstacle(NodeId primary) {
-        Optional<ReportedNodeState> view = node.state().view();
+        Optional<ReportedNodeState> nodeState = node.state().nodeState();
         Optional<ClusterNodesReply> nodes = node.clusterNodes();
-        if (view.isEmpty() || nodes.isEmpty()) {
+        if (nodeState.isEmpty() || nodes.isEmpty()) {
             return Optional.of(
                     "the node cannot be used: " + node.state().problem().text());
         }
-        if (view.get().id().equals(primary)) {
+        if (nodeState.get().id().equals(primary)) {
             return Optional.of("the node cannot be a replica of itself; choose another primary");
         }
         if (nodes.get().node(primary).isEmpty()) {
             return Optional.of("the node does not know " + primary.abbreviated()
                     + " yet; retry after CLUSTER MEET has connected them");
         }
-        if (view.get().role() == NodeRole.PRIMARY && !view.get().slots().isEmpty()) {
+        if (nodeState.get().role() == NodeRole.PRIMARY
+                && !nodeState.get().slots().isEmpty()) {
             return Optional.of("the node is a primary and owns slots "
-                    + view.get().slots() + "; a primary can become a replica only without slots and keys");
+                    + nodeState.get().slots() + "; a primary can become a replica only without slots and keys");
         }
-        if (view.get().role() == NodeRole.PRIMARY && view.get().keys() > 0) {
-            return Optional.of("the node is a primary and holds " + view.get().keys()
-                    + " keys; a primary can become a replica only without slots and keys");
+        if (nodeState.get().role() == NodeRole.PRIMARY && nodeState.get().keys() > 0) {
+            return Optional.of("the node is a primary and holds "
+                    + nodeState.get().keys() + " keys; a primary can become a replica only without slots and keys");
         }
         return Optional.empty();
     }

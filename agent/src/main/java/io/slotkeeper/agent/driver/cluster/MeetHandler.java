@@ -141,8 +141,8 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
      */
     private boolean isNewOwner() {
         return node.state()
-                .view()
-                .filter(view -> view.keys() == 0 && !view.slots().isEmpty())
+                .nodeState()
+                .filter(nodeState -> nodeState.keys() == 0 && !nodeState.slots().isEmpty())
                 .isPresent();
     }
 
@@ -151,8 +151,10 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
      */
     private boolean isJoining() {
         return node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.PRIMARY && view.slots().isEmpty() && !view.clusterOk())
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY
+                        && nodeState.slots().isEmpty()
+                        && !nodeState.clusterOk())
                 .isPresent();
     }
 

@@ -42,8 +42,8 @@ final class MislabeledReplica {
     /** Returns whether the node was in this state at the last probe. */
     boolean isMislabeled() {
         boolean replicates = node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.REPLICA)
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA)
                 .isPresent();
         return replicates
                 && node.clusterNodes()
@@ -79,8 +79,8 @@ final class MislabeledReplica {
 
     private List<Request> handOver(int slot, NodeId primary) {
         boolean allowed = node.state()
-                .view()
-                .filter(view -> view.config().allowsMigration())
+                .nodeState()
+                .filter(nodeState -> nodeState.config().allowsMigration())
                 .isPresent();
         Request unassign = NodeRequests.of("CLUSTER", "DELSLOTS", Integer.toString(slot));
         List<Request> requests = new ArrayList<>(List.of(

@@ -39,22 +39,23 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
     @Override
     public Future<Outcome> handle(AgentCommand.Retire command, Permit permit) {
         return node.refresh().compose(read -> {
-            Optional<ReportedNodeState> view = node.state().view();
-            if (view.isEmpty()) {
+            Optional<ReportedNodeState> nodeState = node.state().nodeState();
+            if (nodeState.isEmpty()) {
                 return refused(
                         "the node cannot be used: " + node.state().problem().text());
             }
-            if (isAlone(view.get())) {
+            if (isAlone(nodeState.get())) {
                 return erase();
             }
-            boolean primary = view.get().role() == NodeRole.PRIMARY;
-            if (primary && !view.get().slots().isEmpty()) {
-                return refused("the node owns slots " + view.get().slots());
+            boolean primary = nodeState.get().role() == NodeRole.PRIMARY;
+            if (primary && !nodeState.get().slots().isEmpty()) {
+                return refused("the node owns slots " + nodeState.get().slots());
             }
-            if (primary && view.get().keys() > 0) {
-                return refused("the node is a primary and holds " + view.get().keys()
-                        + " keys; inspect them, and delete them with FLUSHALL if they are not needed"
-                        + (view.get().fenced() ? ", after CONFIG SET min-replicas-to-write 0" : ""));
+            if (primary && nodeState.get().keys() > 0) {
+                return refused(
+                        "the node is a primary and holds " + nodeState.get().keys()
+                                + " keys; inspect them, and delete them with FLUSHALL if they are not needed"
+                                + (nodeState.get().fenced() ? ", after CONFIG SET min-replicas-to-write 0" : ""));
             }
             return reset();
         });
@@ -63,7 +64,7 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
     private Future<Outcome> reset() {
         return node.runAndRefresh(List.of(NodeRequests.of("CLUSTER", "RESET", "SOFT")))
                 .compose(replies ->
-                        node.state().view().filter(RetireHandler::isAlone).isPresent()
+                        node.state().nodeState().filter(RetireHandler::isAlone).isPresent()
                                 ? erase()
                                 : Future.succeededFuture(
                                         Outcome.ofReplies(replies).markFresh()));
@@ -99,8 +100,11 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
         });
     }
 
-    private static boolean isAlone(ReportedNodeState view) {
-        return view.role() == NodeRole.PRIMARY && view.slots().isEmpty() && view.keys() == 0 && view.knownNodes() <= 1;
+    private static boolean isAlone(ReportedNodeState nodeState) {
+        return nodeState.role() == NodeRole.PRIMARY
+                && nodeState.slots().isEmpty()
+                && nodeState.keys() == 0
+                && nodeState.knownNodes() <= 1;
     }
 
     private static Future<Outcome> refused(String reason) {

@@ -33,8 +33,9 @@ final class TakeoverCommands {
             requests.add(takeover);
             return requests;
         }
-        Optional<ReportedNodeState> valkey = node.state().view().filter(ReportedNodeState::mayBeValkey);
-        SlotSet temporarySlots = valkey.map(view -> temporarySlots(slots.get(), view, node.announcesAfterTransaction()))
+        Optional<ReportedNodeState> valkey = node.state().nodeState().filter(ReportedNodeState::mayBeValkey);
+        SlotSet temporarySlots = valkey.map(
+                        nodeState -> temporarySlots(slots.get(), nodeState, node.announcesAfterTransaction()))
                 .orElse(SlotSet.empty());
         // Use one command per slot: a slot without an owner fails its whole command, and the temporary ownership must
         // end regardless of what gossip has changed.
@@ -44,7 +45,7 @@ final class TakeoverCommands {
         requests.addAll(SlotRequests.chunked("ADDSLOTS", slots.get().slotsToAdd()));
         boolean deletesKeys = valkey.isPresent()
                 || node.state()
-                        .view()
+                        .nodeState()
                         .filter(ReportedNodeState::mayTrimAtTakeover)
                         .isPresent();
         requests.add(deletesKeys ? requests.size() : 0, takeover);
@@ -56,10 +57,11 @@ final class TakeoverCommands {
      * Returns the slots to own temporarily. Awaited slots are included even if the node was seen importing them,
      * because their IMPORTING state may have been cleared since.
      */
-    private static SlotSet temporarySlots(Takeover slots, ReportedNodeState view, boolean announcesAfterTransaction) {
+    private static SlotSet temporarySlots(
+            Takeover slots, ReportedNodeState nodeState, boolean announcesAfterTransaction) {
         return announcesAfterTransaction
                 ? slots.awaitedSlots()
-                        .union(slots.slotsWithoutState(view.anomalies().open()))
+                        .union(slots.slotsWithoutState(nodeState.anomalies().open()))
                 : slots.awaitedSlots();
     }
 

@@ -37,9 +37,10 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
 
     @Override
     public Future<Outcome> handle(AgentCommand.Yield command, Permit permit) {
-        return runIfStillSafe(permit, () -> step(view -> !view.slots().isEmpty(), this::removeSlots))
+        return runIfStillSafe(permit, () -> step(nodeState -> !nodeState.slots().isEmpty(), this::removeSlots))
                 .compose(slots -> slots.result() == Outcome.DONE.result()
-                        ? runIfStillSafe(permit, () -> step(view -> view.keys() > 0, view -> flushKeys()))
+                        ? runIfStillSafe(
+                                permit, () -> step(nodeState -> nodeState.keys() > 0, nodeState -> flushKeys()))
                         : Future.succeededFuture(slots));
     }
 
@@ -74,25 +75,26 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
     /** Runs a step if the node is a primary that needs it. A replica has already yielded. */
     private Future<Outcome> step(
             Predicate<ReportedNodeState> needed, Function<ReportedNodeState, Future<Outcome>> work) {
-        Optional<ReportedNodeState> view = node.state().view();
-        if (view.isEmpty()) {
+        Optional<ReportedNodeState> nodeState = node.state().nodeState();
+        if (nodeState.isEmpty()) {
             return Future.succeededFuture(Outcome.failed(
                     "the node cannot be used: " + node.state().problem().text()));
         }
-        return view.get().role() == NodeRole.PRIMARY && needed.test(view.get())
-                ? work.apply(view.get())
+        return nodeState.get().role() == NodeRole.PRIMARY && needed.test(nodeState.get())
+                ? work.apply(nodeState.get())
                 : Future.succeededFuture(Outcome.DONE.markFresh());
     }
 
     private Future<Outcome> removeSlots(ReportedNodeState before) {
         return node.runAndRefresh(SlotRequests.unassign(before.slots()))
-                .map(replies ->
-                        verifyCleared(view -> view.slots().isEmpty(), "owns slots", Outcome.ofReplies(replies)));
+                .map(replies -> verifyCleared(
+                        nodeState -> nodeState.slots().isEmpty(), "owns slots", Outcome.ofReplies(replies)));
     }
 
     private Future<Outcome> flushKeys() {
         return unfenced.run(List.of(NodeRequests.of("FLUSHALL")))
-                .map(replies -> verifyCleared(view -> view.keys() == 0, "holds keys", Outcome.ofReplies(replies)));
+                .map(replies ->
+                        verifyCleared(nodeState -> nodeState.keys() == 0, "holds keys", Outcome.ofReplies(replies)));
     }
 
     /**
@@ -101,8 +103,8 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
      */
     private Outcome verifyCleared(Predicate<ReportedNodeState> cleared, String remainder, Outcome replyOutcome) {
         boolean reached = node.state()
-                .view()
-                .filter(view -> view.role() == NodeRole.REPLICA || cleared.test(view))
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA || cleared.test(nodeState))
                 .isPresent();
         if (reached) {
             return Outcome.DONE.markFresh();

@@ -53,7 +53,7 @@ public final class Adoption {
     private final Declarations declarations;
     private final ModeChanges changes;
     private final ManagementRequests requests;
-    private final ClusterRelease handBack;
+    private final ClusterRelease clusterRelease;
     private List<Shard> lastTopology = List.of();
     private long topologySinceNanos;
     private long modeSinceNanos;
@@ -64,7 +64,7 @@ public final class Adoption {
         this.declarations = declarations;
         this.changes = new ModeChanges(context);
         this.requests = new ManagementRequests(context, declarations, changes);
-        this.handBack = new ClusterRelease(context);
+        this.clusterRelease = new ClusterRelease(context);
         this.modeSinceNanos = context.now().nanos();
     }
 
@@ -163,7 +163,7 @@ public final class Adoption {
     }
 
     private void handBack() {
-        Optional<String> risk = handBack.risk();
+        Optional<String> risk = clusterRelease.risk();
         if (risk.isPresent()) {
             context.propose(
                     changes.record(
@@ -172,7 +172,7 @@ public final class Adoption {
                             "RELEASE_ABORTED",
                             "The release is aborted: " + risk.get()
                                     + ". Slotkeeper manages the cluster again; repeat `slotkeeper release` once it is healthy."));
-        } else if (handBack.advance()) {
+        } else if (clusterRelease.advance()) {
             context.propose(
                     changes.record(
                             ManagementMode.OBSERVING,
@@ -189,7 +189,7 @@ public final class Adoption {
             }
             modeSinceNanos = context.now().nanos();
             lastTopology = List.of();
-            handBack.restart(changed.from() == ManagementMode.IN_CHARGE);
+            clusterRelease.restart(changed.from() == ManagementMode.IN_CHARGE);
             generationBegun = false;
         } else if (record instanceof GenerationStarted) {
             generationBegun = true;

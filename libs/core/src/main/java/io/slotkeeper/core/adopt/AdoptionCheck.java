@@ -86,7 +86,7 @@ public final class AdoptionCheck {
         }
         observedNodes.forEach(this::checkReachable);
         if (problems.isEmpty()) {
-            observedNodes.forEach(s -> claims.put(s.id(), view(s).slots()));
+            observedNodes.forEach(s -> claims.put(s.id(), nodeState(s).slots()));
             checkVersions();
             long digest = ViewDigest.of(claims);
             observedNodes.forEach(observed -> checkNode(observed, digest));
@@ -113,7 +113,7 @@ public final class AdoptionCheck {
     private void checkVersions() {
         Map<String, List<String>> byVersion = observedNodes.stream()
                 .collect(Collectors.groupingBy(
-                        s -> view(s).serverVersion(),
+                        s -> nodeState(s).serverVersion(),
                         TreeMap::new,
                         Collectors.mapping(s -> s.node().agent(), Collectors.toList())));
         if (byVersion.size() > 1) {
@@ -122,45 +122,45 @@ public final class AdoptionCheck {
     }
 
     private void checkNode(ObservedNode observed, long digest) {
-        ReportedNodeState view = view(observed);
-        if (view.knownNodes() != observedNodes.size()) {
+        ReportedNodeState nodeState = nodeState(observed);
+        if (nodeState.knownNodes() != observedNodes.size()) {
             addProblem(
                     observed,
-                    "knows " + view.knownNodes() + " cluster nodes, but " + observedNodes.size()
+                    "knows " + nodeState.knownNodes() + " cluster nodes, but " + observedNodes.size()
                             + " nodes have an agent; run exactly one agent for each node of this cluster, and none for other nodes");
         }
-        if (!view.anomalies().disconnectedPeers().isEmpty()) {
+        if (!nodeState.anomalies().disconnectedPeers().isEmpty()) {
             addProblem(
                     observed,
-                    "has no cluster bus link to " + view.anomalies().disconnectedPeers() + "; wait until `" + CHECK
+                    "has no cluster bus link to " + nodeState.anomalies().disconnectedPeers() + "; wait until `" + CHECK
                             + "` reports no errors");
         }
-        for (OpenSlotGroup open : view.anomalies().openSlots()) {
+        for (OpenSlotGroup open : nodeState.anomalies().openSlots()) {
             addProblem(
                     observed,
                     "has slot" + (open.slots().size() == 1 ? " " : "s ") + open.slots() + " in the " + open.direction()
                             + " state; complete the migration, or run `redis-cli --cluster fix`");
         }
-        if (view.viewDigest() != digest || !view.clusterOk()) {
+        if (nodeState.viewDigest() != digest || !nodeState.clusterOk()) {
             addProblem(
                     observed,
                     "reports cluster_state:fail or disagrees with the primaries about slot owners; wait until `" + CHECK
                             + "` reports no errors");
         }
-        if (view.role() == NodeRole.REPLICA) {
-            checkReplica(observed, view);
+        if (nodeState.role() == NodeRole.REPLICA) {
+            checkReplica(observed, nodeState);
         }
     }
 
-    private void checkReplica(ObservedNode observed, ReportedNodeState view) {
-        Optional<ObservedNode> primary = view.primary()
-                .flatMap(id ->
-                        observedNodes.stream().filter(s -> s.id().equals(id)).findFirst());
+    private void checkReplica(ObservedNode observed, ReportedNodeState nodeState) {
+        Optional<ObservedNode> primary = nodeState.primary().flatMap(id -> observedNodes.stream()
+                .filter(s -> s.id().equals(id))
+                .findFirst());
         if (primary.filter(p -> p.isUpAs(NodeRole.PRIMARY)).isEmpty()) {
             addProblem(
                     observed,
                     "replicates from a node that is not a primary or has no agent; attach it to a primary with CLUSTER REPLICATE");
-        } else if (!view.linkUp() || !view.synced()) {
+        } else if (!nodeState.linkUp() || !nodeState.synced()) {
             addProblem(observed, "is not in sync with its primary; wait until the sync completes");
         }
     }
@@ -176,7 +176,7 @@ public final class AdoptionCheck {
         problems.add("Node " + observed.name() + " " + text + ".");
     }
 
-    private static ReportedNodeState view(ObservedNode observed) {
+    private static ReportedNodeState nodeState(ObservedNode observed) {
         return observed.reportedState().orElseThrow();
     }
 }

@@ -90,8 +90,8 @@ final class ClusterRelease {
         return observed.isUp()
                 && (observed.isGuarded()
                         || observed.reportedState()
-                                .filter(view -> !view.configured() && !view.fenced())
-                                .filter(view -> view.config().noFailover()
+                                .filter(nodeState -> !nodeState.configured() && !nodeState.fenced())
+                                .filter(nodeState -> nodeState.config().noFailover()
                                         == former(observed.node()).noFailover())
                                 .isEmpty());
     }

@@ -48,7 +48,7 @@ final class ManagementTexts {
     /** Describes the settings that an adoption changes on the nodes. */
     static String takeOver(List<ObservedNode> observedNodes) {
         return changes(observedNodes, "", observed -> observed.reportedState()
-                        .map(view -> view.config().describeRequiredChanges()))
+                        .map(nodeState -> nodeState.config().describeRequiredChanges()))
                 + missingBootGuards(observedNodes);
     }
 
@@ -70,7 +70,8 @@ final class ManagementTexts {
     /** Describes the settings that a release restores on the nodes. */
     static String release(List<ObservedNode> observedNodes, ManagementState management) {
         String changes = changes(
-                observedNodes, " back", observed -> observed.reportedState().map(view -> view.config()
+                observedNodes, " back", observed -> observed.reportedState().map(nodeState -> nodeState
+                        .config()
                         .describeChangesTo(
                                 management.originalConfig(observed.id()).settings())));
         return "After the release, the nodes handle failovers themselves." + changes + bootGuards(observedNodes);

@@ -40,7 +40,8 @@ final class ModeChanges {
             former.putAll(context.management().originalConfig());
         } else if (to == ManagementMode.TAKING_OVER) {
             observedNodes().forEach(s -> s.reportedState()
-                    .ifPresent(view -> former.put(s.id(), view.config().restoredOnRelease())));
+                    .ifPresent(
+                            nodeState -> former.put(s.id(), nodeState.config().restoredOnRelease())));
         }
         return new ManagementModeChanged(
                 context.state().map().version(),

@@ -63,7 +63,7 @@ public record ShardView(
      */
     public boolean isPrimaryUnverified() {
         return primary.reportedState()
-                .filter(view -> view.syncGuard() == SyncGuard.UNVERIFIED)
+                .filter(nodeState -> nodeState.syncGuard() == SyncGuard.UNVERIFIED)
                 .isPresent();
     }
 
@@ -83,7 +83,7 @@ public record ShardView(
     private SlotSet open() {
         return nodes().filter(ObservedNode::isUp)
                 .flatMap(node -> node.reportedState().stream())
-                .map(view -> view.anomalies().open())
+                .map(nodeState -> nodeState.anomalies().open())
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
 

@@ -97,15 +97,15 @@ public final class AgentHeartbeats {
     public boolean hasCapability(Node node, Capability capability) {
         Optional<AgentReport> report = detector.session(node.agent()).map(AgentSession::report);
         return report.flatMap(AgentReport::nodeState)
-                .filter(view -> view.id().equals(node.id()))
-                .filter(view -> latest(report.get().identity())
+                .filter(nodeState -> nodeState.id().equals(node.id()))
+                .filter(nodeState -> latest(report.get().identity())
                         .filter(last -> last.report()
                                 .nodeState()
                                 .map(ReportedNodeState::runId)
-                                .equals(Optional.of(view.runId())))
+                                .equals(Optional.of(nodeState.runId())))
                         .flatMap(Heartbeat::capabilities)
                         .map(capabilities -> capabilities.has(capability))
-                        .orElseGet(() -> view.implies(capability)))
+                        .orElseGet(() -> nodeState.implies(capability)))
                 .isPresent();
     }
 
@@ -169,7 +169,7 @@ public final class AgentHeartbeats {
     /** Returns the data report that matches the node's current process and replication ID, if there is one. */
     Optional<DataReport> dataOf(Node node, Optional<AgentSession> session) {
         return session.flatMap(s -> s.report().nodeState())
-                .flatMap(view -> dataOf(node.agent()).filter(data -> data.isAbout(view)));
+                .flatMap(nodeState -> dataOf(node.agent()).filter(data -> data.isAbout(nodeState)));
     }
 
     private Optional<DataReport> dataOf(String agent) {
@@ -197,7 +197,8 @@ public final class AgentHeartbeats {
     /** Returns why the agent killed the node's last known process, or {@link KillReason#NONE} if it did not. */
     KillReason killReason(Node node, Optional<AgentSession> session) {
         return session.flatMap(s -> s.report().nodeState())
-                .flatMap(view -> noteOf(node).filter(note -> note.killedRunId().equals(view.runId())))
+                .flatMap(nodeState -> noteOf(node)
+                        .filter(leaseStatus -> leaseStatus.killedRunId().equals(nodeState.runId())))
                 .map(AgentLeaseStatus::reason)
                 .orElse(KillReason.NONE);
     }

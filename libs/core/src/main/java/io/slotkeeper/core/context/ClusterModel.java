@@ -217,9 +217,10 @@ public abstract sealed class ClusterModel permits LoopContext {
 
     /** Records the result of a probe that the agent of one node has sent to the address of another node. */
     public void onPeerProbe(NodeId from, NodeId to, Presence found) {
-        Optional<ReportedNodeState> view = Optional.ofNullable(state.nodes().get(from))
+        Optional<ReportedNodeState> nodeState = Optional.ofNullable(
+                        state.nodes().get(from))
                 .flatMap(node -> observed(node).reportedState());
-        probeResults.onPeerProbe(from, to, found, view, now);
+        probeResults.onPeerProbe(from, to, found, nodeState, now);
         views.clear();
     }
 
@@ -236,8 +237,10 @@ public abstract sealed class ClusterModel permits LoopContext {
     /** Returns whether the reported node belongs to another cluster. */
     public boolean isForeign(AgentReport report) {
         return report.nodeState()
-                .filter(view -> view.knownNodes() > 1
-                        && view.id().equals(foreignNodes.get(report.identity().name())))
+                .filter(nodeState -> nodeState.knownNodes() > 1
+                        && nodeState
+                                .id()
+                                .equals(foreignNodes.get(report.identity().name())))
                 .isPresent();
     }
 

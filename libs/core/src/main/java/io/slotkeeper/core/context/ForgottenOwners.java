@@ -58,10 +58,12 @@ final class ForgottenOwners {
     void update(ShardView shard, int nodes, Moment now) {
         if (shard.shard().state() != ShardState.FORMING) {
             shard.nodes().forEach(node -> node.reportedState()
-                    .filter(view ->
-                            view.knownNodes() < nodes && view.role() == NodeRole.PRIMARY && view.propagatesForget())
-                    .ifPresent(view -> partialViews.put(
-                            new PartialView(node.id(), view.viewDigest() - digestTermOf(view)), now.nanos())));
+                    .filter(nodeState -> nodeState.knownNodes() < nodes
+                            && nodeState.role() == NodeRole.PRIMARY
+                            && nodeState.propagatesForget())
+                    .ifPresent(nodeState -> partialViews.put(
+                            new PartialView(node.id(), nodeState.viewDigest() - digestTermOf(nodeState)),
+                            now.nanos())));
         }
     }
 
@@ -81,7 +83,7 @@ final class ForgottenOwners {
             if (!gaps.contains(gap.reversed())
                     || (hasGivenSlots(model, gap) && !hasGivenSlots(model, gap.reversed()))) {
                 viewer.reportedState()
-                        .ifPresent(view -> epochsToExceed.merge(gap.owner, view.configEpoch(), Math::max));
+                        .ifPresent(nodeState -> epochsToExceed.merge(gap.owner, nodeState.configEpoch(), Math::max));
             }
         }
     }
@@ -128,8 +130,8 @@ final class ForgottenOwners {
         return found;
     }
 
-    private static long digestTermOf(ReportedNodeState view) {
-        return ViewDigest.of(Map.of(view.id(), view.slots()));
+    private static long digestTermOf(ReportedNodeState nodeState) {
+        return ViewDigest.of(Map.of(nodeState.id(), nodeState.slots()));
     }
 
     private static Set<NodeId> ownersSummingTo(long sum, Map<Long, NodeId> owners) {

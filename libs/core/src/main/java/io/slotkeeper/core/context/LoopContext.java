@@ -287,8 +287,8 @@ public final class LoopContext extends ClusterModel {
         return outcome -> {
             outcome.report()
                     .flatMap(AgentReport::nodeState)
-                    .filter(view -> view.knownNodes() < known)
-                    .ifPresent(view -> forgetBlacklist().onForgotten(view, forgettable.get(), now()));
+                    .filter(nodeState -> nodeState.knownNodes() < known)
+                    .ifPresent(nodeState -> forgetBlacklist().onForgotten(nodeState, forgettable.get(), now()));
             callback.accept(outcome);
         };
     }
@@ -303,7 +303,7 @@ public final class LoopContext extends ClusterModel {
                         .filter(node -> state().map().shardOf(node.id()).isPresent()
                                 || observed(node)
                                         .reportedState()
-                                        .filter(view -> view.knownNodes() > 1)
+                                        .filter(nodeState -> nodeState.knownNodes() > 1)
                                         .isPresent())
                         .map(Node::id),
                 state().maintenance().membership().departed());

@@ -64,11 +64,12 @@ final class ProbeResults {
     /**
      * Records the result of an agent's probe.
      *
-     * @param view the last reported state of the agent's own node
+     * @param nodeState the last reported state of the agent's own node
      */
-    void onPeerProbe(NodeId from, NodeId to, Presence found, Optional<ReportedNodeState> view, Moment now) {
+    void onPeerProbe(NodeId from, NodeId to, Presence found, Optional<ReportedNodeState> nodeState, Moment now) {
         boolean disconnected = found == Presence.SOMEBODY
-                && view.filter(v ->
+                && nodeState
+                        .filter(v ->
                                 !v.linkUp() && v.anomalies().disconnectedPeers().contains(to))
                         .isPresent();
         OptionalLong before = Optional.ofNullable(peerProbes.get(new Direction(from, to)))

@@ -29,13 +29,13 @@ public record SlotClaim(NodeId claimant, long configEpoch, Status status, boolea
 
     /** Returns the claim of a node of the shard; empty if the node claims none of the shard's slots. */
     public static Optional<SlotClaim> of(ShardView shard, ObservedNode node) {
-        ReportedNodeState view = node.reportedState().orElse(null);
-        if (view == null
-                || view.role() != NodeRole.PRIMARY
-                || !view.slots().intersects(shard.shard().slots())) {
+        ReportedNodeState nodeState = node.reportedState().orElse(null);
+        if (nodeState == null
+                || nodeState.role() != NodeRole.PRIMARY
+                || !nodeState.slots().intersects(shard.shard().slots())) {
             return Optional.empty();
         }
-        long epoch = view.configEpoch();
+        long epoch = nodeState.configEpoch();
         if (node.id().equals(shard.primary().id())) {
             Status status = node.isUp() ? Status.SERVING : Status.UNAVAILABLE;
             return Optional.of(new SlotClaim(node.id(), epoch, status, false));

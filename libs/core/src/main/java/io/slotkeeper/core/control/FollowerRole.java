@@ -18,19 +18,19 @@ import java.util.Optional;
 final class FollowerRole {
     private final LoopContext context;
     private final FollowerWarmUp warmUp;
-    private final OperationProgressTracker operationWatch;
+    private final OperationProgressTracker progressTracker;
     private final OverviewBuilder overviews;
 
     FollowerRole(LoopContext context) {
         this.context = context;
         this.warmUp = new FollowerWarmUp(context);
-        this.operationWatch = new OperationProgressTracker(context, Optional.empty());
+        this.progressTracker = new OperationProgressTracker(context, Optional.empty());
         this.overviews =
-                new OverviewBuilder(context, new Pauses(context), operationWatch, new ClusterWarnings(context));
+                new OverviewBuilder(context, new Pauses(context), progressTracker, new ClusterWarnings(context));
     }
 
     void tick() {
-        operationWatch.tick();
+        progressTracker.tick();
         warmUp.tick();
     }
 
@@ -44,7 +44,7 @@ final class FollowerRole {
     }
 
     Optional<LiveProgress> progress() {
-        return operationWatch.progress();
+        return progressTracker.progress();
     }
 
     ClusterOverview overview() {

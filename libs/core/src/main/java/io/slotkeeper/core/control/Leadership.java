@@ -79,7 +79,7 @@ final class Leadership {
     private final Promotions promotions;
     private final Failovers failovers;
     private final Reconciler reconciler;
-    private final ObservedRepairs watchedRepairs;
+    private final ObservedRepairs observedRepairs;
     private final LostShards lostShards;
     private final SlotRepairs slotRepairs;
     private final Migrations migrations;
@@ -89,8 +89,8 @@ final class Leadership {
     private final Drains drains;
     private final MaintenanceRequests maintenanceRequests;
     private final Adoption adoption;
-    private final OperationProgressTracker operationWatch;
-    private final ClusterWarnings differences;
+    private final OperationProgressTracker progressTracker;
+    private final ClusterWarnings clusterWarnings;
     private final Declarations declarations;
     private final OverviewBuilder overviews;
     private final Drills drills;
@@ -118,7 +118,7 @@ final class Leadership {
         writeFailures = new WriteFailureSwitchover(context, promotions);
         RepairDispatcher dispatcher = new RepairDispatcher(context);
         reconciler = new Reconciler(context, leases, dispatcher);
-        watchedRepairs = new ObservedRepairs(context);
+        observedRepairs = new ObservedRepairs(context);
         lostShards = new LostShards(context, leases, dispatcher);
         slotRepairs = new SlotRepairs(context, leases, dispatcher);
         migrations = new Migrations(context, leases);
@@ -129,9 +129,9 @@ final class Leadership {
         maintenanceRequests = new MaintenanceRequests(context, promotions, lostShards);
         declarations = new Declarations(context);
         adoption = new Adoption(context, declarations);
-        operationWatch = new OperationProgressTracker(context, Optional.of(migrations));
-        differences = new ClusterWarnings(context);
-        overviews = new OverviewBuilder(context, pauses, operationWatch, differences);
+        progressTracker = new OperationProgressTracker(context, Optional.of(migrations));
+        clusterWarnings = new ClusterWarnings(context);
+        overviews = new OverviewBuilder(context, pauses, progressTracker, clusterWarnings);
         drills = new Drills(context, promotions, overviews);
         idleDetector = new IdleDetector(context);
         warmUp = new LeaderWarmUp(context, idleDetector);
@@ -159,7 +159,7 @@ final class Leadership {
     }
 
     void tick() {
-        operationWatch.tick();
+        progressTracker.tick();
         if (!context.state().initialized()) {
             initialize();
         } else if (idleDetector.pollCheckDue()) {
@@ -178,7 +178,7 @@ final class Leadership {
         context.state().map().shards().forEach(this::reconcile);
         migrations.reconcile();
         operations.tick();
-        differences.tick();
+        clusterWarnings.tick();
         declarations.tick();
         adoption.tick();
         downNodes.tick();
@@ -209,8 +209,8 @@ final class Leadership {
     void onSections(Heartbeat heartbeat, Optional<Heartbeat> previous) {
         heartbeat
                 .leaseStatus()
-                .ifPresent(note -> leases.onLeaseStatus(
-                        note, !heartbeat.leaseStatus().equals(previous.flatMap(Heartbeat::leaseStatus))));
+                .ifPresent(leaseStatus -> leases.onLeaseStatus(
+                        leaseStatus, !heartbeat.leaseStatus().equals(previous.flatMap(Heartbeat::leaseStatus))));
         heartbeat.externalAddress().ifPresent(registration::onReport);
         if (!heartbeat.condition().equals(previous.flatMap(Heartbeat::condition))) {
             idleDetector.markDirty();
@@ -274,7 +274,7 @@ final class Leadership {
             lostShards.reconcile(shard);
         }
         reconciler.reconcile(shard);
-        watchedRepairs.reconcile(shard);
+        observedRepairs.reconcile(shard);
         formation.reconcile(shard);
         if (hasUndecidedSlots(shard)) {
             // An election may be waiting for the end of an atomic slot migration.
@@ -353,7 +353,7 @@ final class Leadership {
     }
 
     Optional<LiveProgress> progress() {
-        return operationWatch.progress();
+        return progressTracker.progress();
     }
 
     ClusterOverview overview() {

@@ -73,7 +73,7 @@ public record ReplicaRanking(
     }
 
     private static boolean holdsKeys(ObservedNode replica) {
-        return replica.reportedState().filter(view -> view.keys() > 0).isPresent();
+        return replica.reportedState().filter(nodeState -> nodeState.keys() > 0).isPresent();
     }
 
     /**

@@ -54,7 +54,7 @@ public record AgentSession(
                 nanos,
                 sameProcess ? processSinceNanos : nanos,
                 false,
-                before.filter(view -> !isReset(newer, view)));
+                before.filter(nodeState -> !isReset(newer, nodeState)));
     }
 
     /**
@@ -63,9 +63,9 @@ public record AgentSession(
      */
     private static boolean isReset(AgentReport report, ReportedNodeState before) {
         return report.nodeState()
-                .filter(view -> view.knownNodes() == 1
-                        && view.slots().isEmpty()
-                        && view.id().equals(before.id()))
+                .filter(nodeState -> nodeState.knownNodes() == 1
+                        && nodeState.slots().isEmpty()
+                        && nodeState.id().equals(before.id()))
                 .isPresent();
     }
 

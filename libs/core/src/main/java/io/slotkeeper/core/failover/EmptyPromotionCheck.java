@@ -26,7 +26,7 @@ final class EmptyPromotionCheck {
     static void recordLossIfEmpty(LoopContext context, String shard, Node candidate, Node oldPrimary) {
         if (context.observed(candidate)
                 .reportedState()
-                .filter(view -> view.keys() == 0)
+                .filter(nodeState -> nodeState.keys() == 0)
                 .isEmpty()) {
             return;
         }

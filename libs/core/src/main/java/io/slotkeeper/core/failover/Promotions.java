@@ -250,7 +250,7 @@ public final class Promotions {
         Origin origin = origins.get(key(run.election));
         boolean refuses = context.observed(run.candidate)
                 .reportedState()
-                .filter(view -> !run.driver.isServing(view))
+                .filter(nodeState -> !run.driver.isServing(nodeState))
                 .isPresent();
         return refuses
                 && origin != null

@@ -89,7 +89,8 @@ final class SilentCandidate {
     private static boolean canServeShard(ObservedNode node) {
         return node.isUp()
                 && node.reportedState()
-                        .filter(view -> view.role() == NodeRole.PRIMARY ? !view.isUnverified() : view.synced())
+                        .filter(nodeState ->
+                                nodeState.role() == NodeRole.PRIMARY ? !nodeState.isUnverified() : nodeState.synced())
                         .isPresent();
     }
 

@@ -35,7 +35,7 @@ public final class DataTracker {
     /** The replication history of the previous process. */
     private ReplicationHistory previousHistory = ReplicationHistory.NONE;
     /** The node's last reported state. */
-    private Optional<ReportedNodeState> lastView = Optional.empty();
+    private Optional<ReportedNodeState> lastState = Optional.empty();
     /** The node's replication offset when its data was last read. */
     private long offsetAtLastRead;
     /**
@@ -57,19 +57,23 @@ public final class DataTracker {
     private record Marker(String runId, String replicationId, ReplicationHistory history) {}
 
     /** Records the node's state after a successful probe. */
-    public void onProbe(ReportedNodeState view) {
-        boolean known =
-                lastView.filter(before -> before.runId().equals(view.runId())).isPresent();
-        untouched = view.isUnverified() && (known ? untouched && view.refusesWrites() : !view.clusterOk());
-        lastWrite.onOffset(view.replicationId(), view.offset());
-        if (lastView.filter(before -> !before.runId().equals(view.runId())).isPresent()) {
-            startedFromOlderRdb = lacksWritesOf(view, lastView.get());
-            startedFromUnknownData = lastView.get().role() == NodeRole.PRIMARY
-                    && !view.replicationId().equals(lastView.get().replicationId())
-                    && view.resumePoint().replicationId().isEmpty();
+    public void onProbe(ReportedNodeState nodeState) {
+        boolean known = lastState
+                .filter(before -> before.runId().equals(nodeState.runId()))
+                .isPresent();
+        untouched =
+                nodeState.isUnverified() && (known ? untouched && nodeState.refusesWrites() : !nodeState.clusterOk());
+        lastWrite.onOffset(nodeState.replicationId(), nodeState.offset());
+        if (lastState
+                .filter(before -> !before.runId().equals(nodeState.runId()))
+                .isPresent()) {
+            startedFromOlderRdb = lacksWritesOf(nodeState, lastState.get());
+            startedFromUnknownData = lastState.get().role() == NodeRole.PRIMARY
+                    && !nodeState.replicationId().equals(lastState.get().replicationId())
+                    && nodeState.resumePoint().replicationId().isEmpty();
         }
-        lastView = Optional.of(view);
-        outlived = view.role() == NodeRole.PRIMARY ? outlived : 0;
+        lastState = Optional.of(nodeState);
+        outlived = nodeState.role() == NodeRole.PRIMARY ? outlived : 0;
     }
 
     /**
@@ -101,17 +105,17 @@ public final class DataTracker {
      * Returns whether a restarted primary is behind its previous process. The new process either continues the same
      * replication ID, or reports the ID of the RDB that it has loaded.
      */
-    private static boolean lacksWritesOf(ReportedNodeState view, ReportedNodeState before) {
-        if (view.role() != NodeRole.PRIMARY || before.role() != NodeRole.PRIMARY) {
+    private static boolean lacksWritesOf(ReportedNodeState nodeState, ReportedNodeState before) {
+        if (nodeState.role() != NodeRole.PRIMARY || before.role() != NodeRole.PRIMARY) {
             return false;
         }
-        boolean sameHistory = view.replicationId().equals(before.replicationId());
-        String rdbReplicationId = view.resumePoint().replicationId();
+        boolean sameHistory = nodeState.replicationId().equals(before.replicationId());
+        String rdbReplicationId = nodeState.resumePoint().replicationId();
         return sameHistory
-                ? view.offset() < before.offset()
+                ? nodeState.offset() < before.offset()
                 : !rdbReplicationId.isEmpty()
                         && (!rdbReplicationId.equals(before.replicationId())
-                                || before.offset() >= view.resumePoint().offset());
+                                || before.offset() >= nodeState.resumePoint().offset());
     }
 
     /**
@@ -127,12 +131,12 @@ public final class DataTracker {
             previousHistory = newest.flatMap(DataReport::history).orElse(ReplicationHistory.NONE);
         }
         newest = Optional.of(report.with(mayHoldMoreThan(report.history()), untouched));
-        offsetAtLastRead = lastView.map(ReportedNodeState::offset).orElse(0L);
+        offsetAtLastRead = lastState.map(ReportedNodeState::offset).orElse(0L);
         return newest.get();
     }
 
     private boolean mayHoldMoreThan(Optional<ReplicationHistory> recorded) {
-        return lastView.filter(ReportedNodeState::synced).isPresent()
+        return lastState.filter(ReportedNodeState::synced).isPresent()
                 && recorded.filter(history -> !lastWrite.isMarkerOf(history)).isPresent();
     }
 
@@ -144,11 +148,12 @@ public final class DataTracker {
      * history that the agent has not read yet is sent as empty, and covers nothing.
      */
     public Optional<PeerLeaseRequest.Restart> restart() {
-        return lastView.filter(
-                        view -> untouched && view.resumePoint().replicationId().isEmpty())
-                .map(view -> new PeerLeaseRequest.Restart(
-                        view.replicationId(),
-                        newest.filter(report -> report.runId().equals(view.runId()))
+        return lastState
+                .filter(nodeState ->
+                        untouched && nodeState.resumePoint().replicationId().isEmpty())
+                .map(nodeState -> new PeerLeaseRequest.Restart(
+                        nodeState.replicationId(),
+                        newest.filter(report -> report.runId().equals(nodeState.runId()))
                                 .flatMap(DataReport::history)
                                 .orElse(ReplicationHistory.NONE)
                                 .text()));
@@ -159,8 +164,9 @@ public final class DataTracker {
      * to be up, the replica has not noticed the restart yet, so the answer is yes.
      */
     public boolean mayHoldMoreThan(PeerLeaseRequest.Restart primary) {
-        Optional<ReportedNodeState> replica = lastView.filter(view ->
-                view.synced() && view.keys() > 0 && !view.replicationId().equals(primary.replicationId()));
+        Optional<ReportedNodeState> replica = lastState.filter(nodeState -> nodeState.synced()
+                && nodeState.keys() > 0
+                && !nodeState.replicationId().equals(primary.replicationId()));
         if (replica.isEmpty()) {
             return false;
         }
@@ -184,21 +190,23 @@ public final class DataTracker {
      *
      * @param nanos the time since the last read
      */
-    public boolean isDue(ReportedNodeState view, long nanos) {
+    public boolean isDue(ReportedNodeState nodeState, long nanos) {
         return nanos >= READ_INTERVAL_NANOS
-                || newest.filter(report -> report.isAbout(view)).isEmpty()
-                || (nanos >= MIN_READ_INTERVAL_NANOS && isOutdated(view))
-                || (nanos >= UNMARKED_INTERVAL_NANOS && mayWriteMarker(view) && isUnmarked())
-                || (nanos >= WRITING_INTERVAL_NANOS && mayWriteMarker(view) && view.offset() != offsetAtLastRead);
+                || newest.filter(report -> report.isAbout(nodeState)).isEmpty()
+                || (nanos >= MIN_READ_INTERVAL_NANOS && isOutdated(nodeState))
+                || (nanos >= UNMARKED_INTERVAL_NANOS && mayWriteMarker(nodeState) && isUnmarked())
+                || (nanos >= WRITING_INTERVAL_NANOS
+                        && mayWriteMarker(nodeState)
+                        && nodeState.offset() != offsetAtLastRead);
     }
 
     /**
      * Returns whether a replica's link is down and the replica may have received writes since the last read. This is
      * possible even if the link was also down at that read.
      */
-    private boolean isOutdated(ReportedNodeState view) {
-        return newest.orElseThrow().isOutdated(view)
-                || (view.synced() && !view.linkUp() && view.offset() != offsetAtLastRead);
+    private boolean isOutdated(ReportedNodeState nodeState) {
+        return newest.orElseThrow().isOutdated(nodeState)
+                || (nodeState.synced() && !nodeState.linkUp() && nodeState.offset() != offsetAtLastRead);
     }
 
     /**
@@ -238,7 +246,9 @@ public final class DataTracker {
      */
     public boolean mayHaveLostData(String runId) {
         if (startedFromOlderRdb
-                && lastView.filter(view -> view.runId().equals(runId)).isPresent()) {
+                && lastState
+                        .filter(nodeState -> nodeState.runId().equals(runId))
+                        .isPresent()) {
             return true;
         }
         if (newest.isEmpty()) {
@@ -247,7 +257,9 @@ public final class DataTracker {
         Optional<ReplicationHistory> known = newest.get().history();
         if (known.isEmpty()) {
             return startedFromUnknownData
-                    && lastView.filter(view -> view.runId().equals(runId)).isPresent();
+                    && lastState
+                            .filter(nodeState -> nodeState.runId().equals(runId))
+                            .isPresent();
         }
         return newest.get().runId().equals(runId)
                 ? !known.get().covers(previousHistory)
@@ -258,12 +270,12 @@ public final class DataTracker {
      * Returns whether the agent may write a history marker into the node's data. A restarted primary gets none until
      * its data is verified, because a new marker would make old data look new.
      */
-    public static boolean mayWriteMarker(ReportedNodeState view) {
-        return view.role() == NodeRole.PRIMARY
-                && !view.slots().isEmpty()
-                && view.configured()
-                && !view.fenced()
-                && !view.isUnverified();
+    public static boolean mayWriteMarker(ReportedNodeState nodeState) {
+        return nodeState.role() == NodeRole.PRIMARY
+                && !nodeState.slots().isEmpty()
+                && nodeState.configured()
+                && !nodeState.fenced()
+                && !nodeState.isUnverified();
     }
 
     /**

@@ -21,15 +21,15 @@ final class FenceHistory {
         this.context = context;
     }
 
-    void onLeaseStatus(AgentLeaseStatus note) {
-        if (note.fence().isEmpty()) {
+    void onLeaseStatus(AgentLeaseStatus leaseStatus) {
+        if (leaseStatus.fence().isEmpty()) {
             return;
         }
-        FenceReport report = note.fence().get();
-        Recorded last = recorded.get(note.agent());
-        if (last == null || !last.instance.equals(note.instance()) || last.number < report.number()) {
-            context.state().nodeOfAgent(note.agent()).ifPresent(node -> {
-                recorded.put(note.agent(), new Recorded(note.instance(), report.number()));
+        FenceReport report = leaseStatus.fence().get();
+        Recorded last = recorded.get(leaseStatus.agent());
+        if (last == null || !last.instance.equals(leaseStatus.instance()) || last.number < report.number()) {
+            context.state().nodeOfAgent(leaseStatus.agent()).ifPresent(node -> {
+                recorded.put(leaseStatus.agent(), new Recorded(leaseStatus.instance(), report.number()));
                 record(node, report);
             });
         }

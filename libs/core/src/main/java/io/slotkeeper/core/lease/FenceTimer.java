@@ -42,13 +42,14 @@ public final class FenceTimer {
      * Processes the node's latest state. A fence that ends with a demotion or a restart is part of a failover, and is
      * not reported.
      */
-    public void onView(ReportedNodeState view, long now) {
-        boolean serves = view.role() == NodeRole.PRIMARY && !view.slots().isEmpty();
-        fence = fence.filter(open -> serves && open.runId.equals(view.runId()));
-        if (fence.isEmpty() && serves && view.fenced()) {
-            fence = Optional.of(new Fence(view.runId(), cause(view), now));
+    public void onView(ReportedNodeState nodeState, long now) {
+        boolean serves =
+                nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
+        fence = fence.filter(open -> serves && open.runId.equals(nodeState.runId()));
+        if (fence.isEmpty() && serves && nodeState.fenced()) {
+            fence = Optional.of(new Fence(nodeState.runId(), cause(nodeState), now));
             leaseExpired = false;
-        } else if (fence.isPresent() && !view.fenced()) {
+        } else if (fence.isPresent() && !nodeState.fenced()) {
             if (reports.size() < MAX_REPORTS) {
                 reports.add(new FenceReport(++count, fence.get().cause, (now - fence.get().sinceNanos) / 1_000_000));
             }
@@ -56,8 +57,8 @@ public final class FenceTimer {
         }
     }
 
-    private FenceReport.Cause cause(ReportedNodeState view) {
-        if (view.isUnverified()) {
+    private FenceReport.Cause cause(ReportedNodeState nodeState) {
+        if (nodeState.isUnverified()) {
             return FenceReport.Cause.RESTART;
         }
         return leaseExpired ? FenceReport.Cause.LEASE_EXPIRED : FenceReport.Cause.OTHER;

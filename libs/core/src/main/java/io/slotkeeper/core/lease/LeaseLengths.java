@@ -35,7 +35,7 @@ final class LeaseLengths {
 
     private final LoopContext context;
     private final Moment elected;
-    private final Map<String, LeaseLengthEstimator> renewals = new HashMap<>();
+    private final Map<String, LeaseLengthEstimator> leaseEstimator = new HashMap<>();
     private final Map<String, Long> longLeaseExpiryNanos = new HashMap<>();
     private final Map<String, LastGrant> lastGrants = new HashMap<>();
     /**
@@ -97,7 +97,7 @@ final class LeaseLengths {
         LeaseTiming length = desired.leaseMillis() < allowed.leaseMillis() ? desired : allowed;
         Optional<AgentLeaseStatus> status = context.heartbeats().noteOf(shard.primary());
         if (length.leaseMillis() >= logged.leaseMillis()
-                || status.filter(note -> note.leaseMillis() <= length.leaseMillis())
+                || status.filter(leaseStatus -> leaseStatus.leaseMillis() <= length.leaseMillis())
                         .isEmpty()) {
             recordLongLease(shard.id());
         }
@@ -118,7 +118,7 @@ final class LeaseLengths {
 
     private LeaseTiming desired(Shard shard, AgentSession session, LeaseTiming current) {
         LeaseTiming configured = context.options().leases();
-        LeaseLengthEstimator estimator = renewals.computeIfAbsent(
+        LeaseLengthEstimator estimator = leaseEstimator.computeIfAbsent(
                 shard.id(),
                 id -> new LeaseLengthEstimator(
                         configured.leaseMillis(), current.leaseMillis(), elected, context.now()));
@@ -134,8 +134,8 @@ final class LeaseLengths {
                 .orElse(0L);
     }
 
-    long neededMillis(AgentLeaseStatus note) {
-        long limit = note.cpuLimitMillis();
+    long neededMillis(AgentLeaseStatus leaseStatus) {
+        long limit = leaseStatus.cpuLimitMillis();
         long longest =
                 LeaseLengthEstimator.MAX_FACTOR * context.options().leases().leaseMillis();
         return limit <= 0 ? 0 : Math.min(longest, CPU_MILLIS_PER_LEASE * 1000 / limit);

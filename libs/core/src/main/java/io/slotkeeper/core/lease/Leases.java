@@ -138,11 +138,11 @@ public final class Leases {
     /**
      * Processes the lease section of a heartbeat, which has the agent's CPU limit and possibly a fence that has ended.
      */
-    public void onLeaseStatus(AgentLeaseStatus note, boolean changed) {
-        fences.onLeaseStatus(note);
-        if (changed && note.leaseMillis() < lengths.neededMillis(note)) {
+    public void onLeaseStatus(AgentLeaseStatus leaseStatus, boolean changed) {
+        fences.onLeaseStatus(leaseStatus);
+        if (changed && leaseStatus.leaseMillis() < lengths.neededMillis(leaseStatus)) {
             context.state()
-                    .nodeOfAgent(note.agent())
+                    .nodeOfAgent(leaseStatus.agent())
                     .flatMap(node -> context.state().map().shardOf(node.id()))
                     .ifPresent(this::renewIfTooShort);
         }
@@ -210,9 +210,9 @@ public final class Leases {
     }
 
     private void grant(Shard shard, AgentSession session) {
-        Optional<ReportedNodeState> view = session.report().nodeState().filter(v -> v.id().equals(
+        Optional<ReportedNodeState> nodeState = session.report().nodeState().filter(v -> v.id().equals(
                         shard.primary().id()));
-        if (view.isEmpty() || session.departed() || session.report().process() == ProcessState.GONE) {
+        if (nodeState.isEmpty() || session.departed() || session.report().process() == ProcessState.GONE) {
             return;
         }
         LeaseTiming length = lengths.of(shard, session);
@@ -230,7 +230,7 @@ public final class Leases {
                         context.fencingToken(),
                         shard.id(),
                         session.report().sentNanos(),
-                        view.get().runId(),
+                        nodeState.get().runId(),
                         length,
                         shard.replicas().stream().map(this::peerOf).toList())));
     }
@@ -244,24 +244,24 @@ public final class Leases {
     private void sendExpiredLease(Shard shard, AgentSession session) {
         session.report()
                 .nodeState()
-                .ifPresent(view -> context.emit(new Effect.Grant(
+                .ifPresent(nodeState -> context.emit(new Effect.Grant(
                         session.report().identity().leaseAddress(),
                         new LeaseGrant(
                                 context.fencingToken(),
                                 shard.id(),
                                 session.report().sentNanos() - timing.leaseNanos(),
-                                view.runId(),
+                                nodeState.runId(),
                                 timing,
                                 List.of(UNREACHABLE_PEER)))));
     }
 
     private LeasePeer peerOf(Node replica) {
         NodeId id = replica.id();
-        GuardStatus guarding = Optional.of(context.observed(replica))
+        GuardStatus guardStatus = Optional.of(context.observed(replica))
                 .flatMap(ObservedNode::report)
                 .map(AgentReport::guardStatus)
                 .orElse(GuardStatus.NONE);
-        return new LeasePeer(id, guarding.host(), guarding.port());
+        return new LeasePeer(id, guardStatus.host(), guardStatus.port());
     }
 
     /** Returns whether a Promote may be sent to the node's agent; see {@link LeaseGrants#isConfirmedFor}. */
@@ -310,7 +310,7 @@ public final class Leases {
         Optional<AgentSession> session = context.sessionOf(shard.primary());
         Optional<ReportedNodeState> promoted = session.flatMap(
                         latest -> latest.report().nodeState())
-                .filter(view -> view.role() == NodeRole.PRIMARY && !view.isUnverified());
+                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY && !nodeState.isUnverified());
         if (promoted.isPresent()
                 && context.isManaging()
                 && shard.state() == ShardState.ACTIVE

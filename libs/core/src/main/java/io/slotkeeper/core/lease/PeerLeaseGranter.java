@@ -48,12 +48,12 @@ public final class PeerLeaseGranter {
     /**
      * Grants or refuses a request for a peer lease.
      *
-     * @param view the node's last reported state
+     * @param nodeState the node's last reported state
      * @param data what the agent knows about the node's data
      */
     public PeerLeaseReply answer(
-            PeerLeaseRequest request, Optional<ReportedNodeState> view, DataTracker data, long now) {
-        String refusalReason = refusalReason(request, view, data, now);
+            PeerLeaseRequest request, Optional<ReportedNodeState> nodeState, DataTracker data, long now) {
+        String refusalReason = refusalReason(request, nodeState, data, now);
         if (refusalReason.isEmpty()) {
             expiryByRunId.values().removeIf(until -> now - until >= 0);
             expiryByRunId.put(request.runId(), now + request.timing().fencedAfterNanos());
@@ -62,11 +62,11 @@ public final class PeerLeaseGranter {
     }
 
     private String refusalReason(
-            PeerLeaseRequest request, Optional<ReportedNodeState> view, DataTracker data, long now) {
+            PeerLeaseRequest request, Optional<ReportedNodeState> nodeState, DataTracker data, long now) {
         if (request.election()
                         .filter(requesterElection -> requesterElection < data.recordedElection())
                         .isPresent()
-                && view.filter(ReportedNodeState::linkUp).isEmpty()) {
+                && nodeState.filter(ReportedNodeState::linkUp).isEmpty()) {
             return "the node has data from a later primary";
         }
         if (request.restart().filter(data::mayHoldMoreThan).isPresent()) {
@@ -75,7 +75,8 @@ public final class PeerLeaseGranter {
         if (refuses && now - refusesUntilNanos < 0) {
             return "the leader has requested a promotion of the node";
         }
-        Optional<NodeId> followed = view.filter(v -> v.id().equals(request.node()))
+        Optional<NodeId> followed = nodeState
+                .filter(v -> v.id().equals(request.node()))
                 .filter(v -> v.role() == NodeRole.REPLICA)
                 .flatMap(ReportedNodeState::primary);
         return followed.equals(Optional.of(request.primary())) ? "" : "the node is not a replica of that primary";

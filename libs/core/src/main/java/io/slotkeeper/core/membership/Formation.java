@@ -77,7 +77,7 @@ public final class Formation {
         return context.state().map().shards().isEmpty()
                 && context.state().nodes().values().stream()
                         .flatMap(node -> context.observed(node).reportedState().stream())
-                        .filter(view -> view.role() == NodeRole.PRIMARY)
+                        .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY)
                         .map(ReportedNodeState::slots)
                         .reduce(SlotSet.empty(), SlotSet::union)
                         .equals(SlotSet.all());

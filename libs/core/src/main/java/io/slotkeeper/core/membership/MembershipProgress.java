@@ -102,7 +102,8 @@ public final class MembershipProgress {
                 .map(context::observed)
                 .filter(observed -> observed.isUp()
                         && observed.reportedState()
-                                .filter(view -> view.knownNodes() < up || view.knownNodes() > members.size())
+                                .filter(nodeState ->
+                                        nodeState.knownNodes() < up || nodeState.knownNodes() > members.size())
                                 .isPresent())
                 .findFirst()
                 .map(observed -> observed.node().agent() + " has an outdated list of cluster nodes")

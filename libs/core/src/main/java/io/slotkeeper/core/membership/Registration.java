@@ -148,7 +148,9 @@ public final class Registration {
     private boolean mayBeForeign(AgentReport report) {
         return context.isManaging()
                 && !context.state().map().shards().isEmpty()
-                && report.nodeState().filter(view -> view.knownNodes() > 1).isPresent();
+                && report.nodeState()
+                        .filter(nodeState -> nodeState.knownNodes() > 1)
+                        .isPresent();
     }
 
     /**

@@ -122,7 +122,7 @@ public final class RetiredNodes {
     public static boolean keepsItsKeys(ObservedNode observed) {
         return observed.isUpAs(NodeRole.PRIMARY)
                 && observed.reportedState()
-                        .filter(view -> view.slots().isEmpty() && view.keys() > 0)
+                        .filter(nodeState -> nodeState.slots().isEmpty() && nodeState.keys() > 0)
                         .isPresent();
     }
 

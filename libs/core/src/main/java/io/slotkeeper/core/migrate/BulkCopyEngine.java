@@ -76,8 +76,8 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
     /** The target's replication position when it had received all keys. */
     private Optional<ReplicationPosition> copyEnd = Optional.empty();
 
-    BulkCopyEngine(MigrationPort port, MigrationLimiter budget, MigrationRates pace, long operation, SlotBatch batch) {
-        super(port, budget, pace, operation, batch, Step.STOPPING);
+    BulkCopyEngine(MigrationPort port, MigrationLimiter limiter, MigrationRates pace, long operation, SlotBatch batch) {
+        super(port, limiter, pace, operation, batch, Step.STOPPING);
     }
 
     @Override

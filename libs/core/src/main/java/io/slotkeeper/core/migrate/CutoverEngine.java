@@ -70,8 +70,8 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
 
     private boolean warned;
 
-    CutoverEngine(MigrationPort port, MigrationLimiter budget, MigrationRates pace, long operation, SlotBatch batch) {
-        super(port, budget, pace, operation, batch, Step.SWITCHING);
+    CutoverEngine(MigrationPort port, MigrationLimiter limiter, MigrationRates pace, long operation, SlotBatch batch) {
+        super(port, limiter, pace, operation, batch, Step.SWITCHING);
         this.copyEnd = new CopyEndTracker(port, operation, batch, targetShard());
         // The source's writes may be paused. No other batch may resume them before these slots are handed over.
         forceReserveRoute();

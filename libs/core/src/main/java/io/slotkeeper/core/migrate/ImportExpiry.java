@@ -29,8 +29,8 @@ public final class ImportExpiry {
      * Returns whether the imports must be cleared now. Call it with every probe result. It returns true periodically
      * while the node stays fenced, because an attempt may fail.
      */
-    public boolean pollDue(Optional<ReportedNodeState> view, long now) {
-        boolean atRisk = view.filter(ImportExpiry::mayBeReplaced).isPresent();
+    public boolean pollDue(Optional<ReportedNodeState> nodeState, long now) {
+        boolean atRisk = nodeState.filter(ImportExpiry::mayBeReplaced).isPresent();
         boolean due = atRisk && now - waitingSince >= TIMEOUT_NANOS;
         if (due || !atRisk) {
             waitingSince = now;
@@ -38,7 +38,7 @@ public final class ImportExpiry {
         return due;
     }
 
-    private static boolean mayBeReplaced(ReportedNodeState view) {
-        return view.fenced() && view.role() == NodeRole.PRIMARY && view.mayBeValkey();
+    private static boolean mayBeReplaced(ReportedNodeState nodeState) {
+        return nodeState.fenced() && nodeState.role() == NodeRole.PRIMARY && nodeState.mayBeValkey();
     }
 }

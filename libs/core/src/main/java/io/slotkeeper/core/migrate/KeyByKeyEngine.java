@@ -83,7 +83,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
      */
     KeyByKeyEngine(
             MigrationPort port,
-            MigrationLimiter budget,
+            MigrationLimiter limiter,
             MigrationRates pace,
             ServerSideBackoff backoff,
             long operation,
@@ -91,7 +91,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             long bigKeyBytes,
             long expectedBytes,
             boolean inherited) {
-        super(port, budget, pace, operation, batch, firstStep(batch));
+        super(port, limiter, pace, operation, batch, firstStep(batch));
         this.backoff = backoff;
         this.mover = new KeyMover(this, bigKeyBytes, this::onSourceDrained, this::onMoveInterrupted);
         this.expectedBytes = expectedBytes;
@@ -340,8 +340,8 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
         setSlotState(shard, new SlotStateChange(kind, batch().move().slots(), other), next);
     }
 
-    private void setSlotState(Shard shard, SlotStateChange mark, Step next) {
-        sendSlotState(shard, mark, COMMAND_TIMEOUT_MILLIS, result -> {
+    private void setSlotState(Shard shard, SlotStateChange stateChange, Step next) {
+        sendSlotState(shard, stateChange, COMMAND_TIMEOUT_MILLIS, result -> {
             if (result.done()) {
                 step = next;
             } else if (result.text().startsWith(KeysLeft.CODE)) {

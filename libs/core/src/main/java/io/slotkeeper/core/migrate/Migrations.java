@@ -115,7 +115,7 @@ public final class Migrations implements MigrationPort {
     public List<OpenSlotGroup> openSlots(Node node) {
         return context.observed(node)
                 .reportedState()
-                .map(view -> view.anomalies().openSlots())
+                .map(nodeState -> nodeState.anomalies().openSlots())
                 .orElse(List.of());
     }
 
@@ -123,7 +123,7 @@ public final class Migrations implements MigrationPort {
     public boolean hasReplicaKeepingUp(Node node) {
         return context.observed(node)
                 .reportedState()
-                .filter(view -> view.replicaRequirement().goodReplicas() > 0)
+                .filter(nodeState -> nodeState.replicaRequirement().goodReplicas() > 0)
                 .isPresent();
     }
 
@@ -132,8 +132,9 @@ public final class Migrations implements MigrationPort {
         Endpoint direct = Endpoint.of(node);
         return context.sessionOf(node)
                 .map(session -> session.report().guardStatus())
-                .filter(guarding -> guarding.importPort() > 0)
-                .map(guarding -> new Endpoint(node.id(), guarding.host(), guarding.importPort(), node.busPort()))
+                .filter(guardStatus -> guardStatus.importPort() > 0)
+                .map(guardStatus ->
+                        new Endpoint(node.id(), guardStatus.host(), guardStatus.importPort(), node.busPort()))
                 .orElse(direct);
     }
 

@@ -71,12 +71,12 @@ final class OwnerAnnouncement {
     }
 
     private void notifyNode(Node node, String shard) {
-        SlotStateChange mark = new SlotStateChange(
+        SlotStateChange stateChange = new SlotStateChange(
                 SlotStateChange.Kind.NODE, engine.batch().move().slots(), engine.target);
         engine.sendCommand(
                 node,
                 shard,
-                new SlotCommand.SetSlots(List.of(mark)),
+                new SlotCommand.SetSlots(List.of(stateChange)),
                 AbstractMigrationEngine.COMMAND_TIMEOUT_MILLIS,
                 result -> {
                     if (result.done()) {

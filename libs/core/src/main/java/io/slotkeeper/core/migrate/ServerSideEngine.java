@@ -58,12 +58,12 @@ final class ServerSideEngine extends AbstractMigrationEngine<ServerSideEngine.St
 
     ServerSideEngine(
             MigrationPort port,
-            MigrationLimiter budget,
+            MigrationLimiter limiter,
             MigrationRates pace,
             ServerSideBackoff backoff,
             long operation,
             SlotBatch batch) {
-        super(port, budget, pace, operation, batch, Step.MOVING_BY_SOURCE);
+        super(port, limiter, pace, operation, batch, Step.MOVING_BY_SOURCE);
         this.backoff = backoff;
         this.startedNanos = port.now().nanos();
         forceReserveRoute();

@@ -58,7 +58,7 @@ final class ImportWarnings {
         // This runs twice a second, and the heartbeats are cheaper to search than the nodes.
         if (cluster.detector().sessions().stream().noneMatch(session -> session.report()
                 .nodeState()
-                .filter(view -> view.replicaRequirement().required() == FenceValue.CUT_OVER)
+                .filter(nodeState -> nodeState.replicaRequirement().required() == FenceValue.CUT_OVER)
                 .isPresent())) {
             return Optional.empty();
         }
@@ -66,7 +66,7 @@ final class ImportWarnings {
                 .map(cluster::observed)
                 .filter(ObservedNode::isUp)
                 .filter(node -> node.reportedState()
-                        .filter(view -> view.replicaRequirement().required() == FenceValue.CUT_OVER)
+                        .filter(nodeState -> nodeState.replicaRequirement().required() == FenceValue.CUT_OVER)
                         .isPresent())
                 .map(node -> node.node().label())
                 .sorted()

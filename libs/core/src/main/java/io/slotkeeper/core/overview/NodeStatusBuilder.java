@@ -83,7 +83,7 @@ final class NodeStatusBuilder {
                 && !Formation.hasExistingCluster(context)
                 && observed.isUp()
                 && observed.reportedState()
-                        .filter(view -> view.knownNodes() > 1)
+                        .filter(nodeState -> nodeState.knownNodes() > 1)
                         .isPresent();
     }
 

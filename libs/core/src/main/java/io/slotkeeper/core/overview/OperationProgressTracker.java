@@ -131,7 +131,7 @@ public final class OperationProgressTracker {
                 ? 0
                 : context.observed(source.get().primary())
                         .reportedState()
-                        .map(view -> view.keys() * move.slots().size() / owned)
+                        .map(nodeState -> nodeState.keys() * move.slots().size() / owned)
                         .orElse(0L);
     }
 }

@@ -77,7 +77,7 @@ final class ServerWarnings {
         return setByLeader
                 ? 0
                 : node.reportedState()
-                        .map(view -> view.replicaRequirement().required())
+                        .map(nodeState -> nodeState.replicaRequirement().required())
                         .orElse(0);
     }
 

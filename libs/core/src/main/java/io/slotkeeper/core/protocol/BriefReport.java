@@ -23,12 +23,16 @@ public record BriefReport(long sequence, long sentNanos, long silentMicros, long
                 && Objects.equals(report.identity(), previous.identity())
                 && Objects.equals(report.guardStatus(), previous.guardStatus());
         return report.nodeState()
-                .filter(view -> unchanged
+                .filter(nodeState -> unchanged
                         && previous.nodeState()
-                                .filter(view::equalsIgnoringProgress)
+                                .filter(nodeState::equalsIgnoringProgress)
                                 .isPresent())
-                .map(view -> new BriefReport(
-                        report.sequence(), report.sentNanos(), report.silentMicros(), view.offset(), view.keys()));
+                .map(nodeState -> new BriefReport(
+                        report.sequence(),
+                        report.sentNanos(),
+                        report.silentMicros(),
+                        nodeState.offset(),
+                        nodeState.keys()));
     }
 
     /**
@@ -45,7 +49,7 @@ public record BriefReport(long sequence, long sentNanos, long silentMicros, long
                 silentMicros,
                 previous.problem(),
                 previous.guardStatus(),
-                previous.nodeState().map(view -> view.withProgress(offset, keys)));
+                previous.nodeState().map(nodeState -> nodeState.withProgress(offset, keys)));
     }
 
     public byte[] encode() {

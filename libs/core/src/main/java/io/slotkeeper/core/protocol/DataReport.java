@@ -101,16 +101,16 @@ public record DataReport(
     }
 
     /** Returns whether this report describes the same process and replication id as the given node state. */
-    public boolean isAbout(ReportedNodeState view) {
-        return runId.equals(view.runId()) && replicationId.equals(view.replicationId());
+    public boolean isAbout(ReportedNodeState nodeState) {
+        return runId.equals(nodeState.runId()) && replicationId.equals(nodeState.replicationId());
     }
 
     /**
      * Returns whether this report was taken while the replication link was up, although the link is now down. The
      * replica may have received more writes in between.
      */
-    public boolean isOutdated(ReportedNodeState view) {
-        return view.role() == NodeRole.REPLICA && view.synced() && !view.linkUp() && linkDownSeconds < 0;
+    public boolean isOutdated(ReportedNodeState nodeState) {
+        return nodeState.role() == NodeRole.REPLICA && nodeState.synced() && !nodeState.linkUp() && linkDownSeconds < 0;
     }
 
     /**

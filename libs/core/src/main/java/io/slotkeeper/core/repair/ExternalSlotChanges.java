@@ -66,7 +66,7 @@ final class ExternalSlotChanges {
         boolean differs = context.state().map().shards().stream().anyMatch(shard -> context.view(shard)
                 .primary()
                 .reportedState()
-                .filter(view -> !view.slots().equals(shard.slots()))
+                .filter(nodeState -> !nodeState.slots().equals(shard.slots()))
                 .isPresent());
         List<Shard> observed = differs ? observeShards().orElse(List.of()) : List.of();
         if (!observed.equals(lastObserved)) {
@@ -165,10 +165,10 @@ final class ExternalSlotChanges {
             if (shard.state() != ShardState.ACTIVE || !primary.isUpAs(NodeRole.PRIMARY)) {
                 return Optional.empty();
             }
-            ReportedNodeState view = primary.reportedState().orElseThrow();
-            claims.put(primary.id(), view.slots());
-            views.add(view);
-            shards.add(shard.withSlots(view.slots()));
+            ReportedNodeState nodeState = primary.reportedState().orElseThrow();
+            claims.put(primary.id(), nodeState.slots());
+            views.add(nodeState);
+            shards.add(shard.withSlots(nodeState.slots()));
         }
         SlotSet changed = changed(shards);
         SlotSet open = views.stream().map(v -> v.anomalies().open()).reduce(SlotSet.empty(), SlotSet::union);

@@ -61,7 +61,8 @@ final class LeftoverKeyRepair {
      * @param firstOperation the first operation after the last restart; the shard may have lost keys that earlier
      *     operations brought
      */
-    private record Primary(ReportedNodeState view, long epoch, long sinceNanos, long seenNanos, long firstOperation) {}
+    private record Primary(
+            ReportedNodeState nodeState, long epoch, long sinceNanos, long seenNanos, long firstOperation) {}
 
     LeftoverKeyRepair(LoopContext context, Leases leases, RepairDispatcher dispatcher) {
         this.context = context;
@@ -82,15 +83,17 @@ final class LeftoverKeyRepair {
         }
     }
 
-    private void observe(Shard shard, ReportedNodeState view) {
+    private void observe(Shard shard, ReportedNodeState nodeState) {
         long now = context.now().nanos();
-        Primary before = primaries.computeIfAbsent(shard.id(), first -> new Primary(view, shard.epoch(), now, now, 0));
-        boolean sameProcess = before.view.runId().equals(view.runId());
-        boolean restarted = !sameProcess && before.view.id().equals(view.id());
+        Primary before =
+                primaries.computeIfAbsent(shard.id(), first -> new Primary(nodeState, shard.epoch(), now, now, 0));
+        boolean sameProcess = before.nodeState.runId().equals(nodeState.runId());
+        boolean restarted = !sameProcess && before.nodeState.id().equals(nodeState.id());
         boolean unchanged = sameProcess && before.epoch == shard.epoch();
         long firstOperation = restarted ? context.state().operations().nextId() : before.firstOperation;
         primaries.put(
-                shard.id(), new Primary(view, shard.epoch(), unchanged ? before.sinceNanos : now, now, firstOperation));
+                shard.id(),
+                new Primary(nodeState, shard.epoch(), unchanged ? before.sinceNanos : now, now, firstOperation));
         if (!unchanged) {
             retain(move -> move.to().equals(shard.id()) ? SlotSet.empty() : move.slots());
         }
@@ -98,16 +101,17 @@ final class LeftoverKeyRepair {
             find(
                     shard,
                     before,
-                    view.anomalies()
+                    nodeState
+                            .anomalies()
                             .open()
-                            .union(view.slots().minus(shard.slots()))
-                            .minus(before.view.anomalies().open()));
+                            .union(nodeState.slots().minus(shard.slots()))
+                            .minus(before.nodeState.anomalies().open()));
         }
     }
 
     private void find(Shard holder, Primary before, SlotSet openSlots) {
         SlotSet unexplained = openSlots
-                .minus(before.view.slots())
+                .minus(before.nodeState.slots())
                 .minus(context.movingSlots())
                 .minus(context.manualMigrationsTo(holder.id()));
         if (unexplained.isEmpty()) {
@@ -139,11 +143,11 @@ final class LeftoverKeyRepair {
 
     /** Returns the slots that the shard's primary serves without redirecting any client. */
     private SlotSet servedBy(String owner) {
-        ReportedNodeState view = primaries.get(owner).view;
+        ReportedNodeState nodeState = primaries.get(owner).nodeState;
         return shard(owner)
                 .map(shard -> shard.slots()
-                        .intersect(view.slots())
-                        .minus(view.anomalies().open()))
+                        .intersect(nodeState.slots())
+                        .minus(nodeState.anomalies().open()))
                 .orElse(SlotSet.empty());
     }
 

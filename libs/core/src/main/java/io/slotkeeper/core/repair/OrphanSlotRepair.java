@@ -130,7 +130,7 @@ final class OrphanSlotRepair {
         return shard.state() == ShardState.ACTIVE
                 && primary.isUpAs(NodeRole.PRIMARY)
                 && primary.reportedState()
-                        .filter(view -> view.slots().contains(slot))
+                        .filter(nodeState -> nodeState.slots().contains(slot))
                         .isPresent();
     }
 
@@ -192,11 +192,11 @@ final class OrphanSlotRepair {
     }
 
     private void reopen(Work begun, Node target) {
-        SlotStateChange mark = new SlotStateChange(
+        SlotStateChange stateChange = new SlotStateChange(
                 SlotStateChange.Kind.IMPORTING,
                 begun.orphan.slots(),
                 begun.owner.primary().id());
-        send(begun, target, new SlotCommand.SetSlots(List.of(mark)), outcome -> countAt(begun, target));
+        send(begun, target, new SlotCommand.SetSlots(List.of(stateChange)), outcome -> countAt(begun, target));
     }
 
     private void countAt(Work begun, Node other) {

@@ -108,7 +108,7 @@ final class OrphanSlotTracker {
                 .map()
                 .ownerOf(orphan.slot)
                 .flatMap(owner -> context.observed(owner.primary()).reportedState())
-                .filter(view -> view.slots().contains(orphan.slot))
+                .filter(nodeState -> nodeState.slots().contains(orphan.slot))
                 .isPresent();
     }
 

@@ -25,13 +25,13 @@ final class RestartedPrimaries {
     private static final String CODE = "PRIMARY_RESTARTED";
 
     private final LoopContext context;
-    private final LossEvents notes;
+    private final LossEvents lossEvents;
     /** By shard, the run ID of a primary that was already running before Slotkeeper was responsible for its writes. */
     private final Map<String, String> initialRunIds = new HashMap<>();
 
     RestartedPrimaries(LoopContext context) {
         this.context = context;
-        this.notes = new LossEvents(context, CODE);
+        this.lossEvents = new LossEvents(context, CODE);
     }
 
     /** Reports a restarted primary once it accepts writes. */
@@ -62,7 +62,7 @@ final class RestartedPrimaries {
         }
         Optional<ReportedNodeState> previous = before.filter(
                 former -> former.role() == NodeRole.PRIMARY && !former.runId().equals(current.runId()));
-        return notes.ensureCommitted(
+        return lossEvents.ensureCommitted(
                 shard.id(),
                 current.runId(),
                 () -> primary.name() + " has restarted, and shard " + shard.id()

@@ -176,7 +176,9 @@ final class StaleSlotViews {
         return primaries()
                 .map(context::view)
                 .noneMatch(shard -> shard.anyNode(node -> {
-                    node.reportedState().filter(view -> node.isUp()).ifPresent(view -> digests.add(view.viewDigest()));
+                    node.reportedState()
+                            .filter(nodeState -> node.isUp())
+                            .ifPresent(nodeState -> digests.add(nodeState.viewDigest()));
                     return digests.size() > 1;
                 }));
     }
@@ -188,7 +190,7 @@ final class StaleSlotViews {
                 && !context.isBlacklisted(shard.primary())
                 && primary.isUpAs(NodeRole.PRIMARY)
                 && primary.reportedState()
-                        .filter(view -> view.slots().equals(shard.slots()))
+                        .filter(nodeState -> nodeState.slots().equals(shard.slots()))
                         .isPresent();
     }
 

@@ -109,14 +109,16 @@ final class SpareNodes {
         if (Formation.isFresh(observed)) {
             return Optional.empty();
         }
-        ReportedNodeState view = observed.reportedState().get();
-        if (view.role() != NodeRole.PRIMARY || view.keys() > 0 || !view.slots().isEmpty()) {
+        ReportedNodeState nodeState = observed.reportedState().get();
+        if (nodeState.role() != NodeRole.PRIMARY
+                || nodeState.keys() > 0
+                || !nodeState.slots().isEmpty()) {
             return Optional.of("holds keys or slots, or is a replica; choose an empty node");
         }
         if (context.state().maintenance().membership().departed().anyMatch(node.id()::equals)) {
             return Optional.of("is still leaving the cluster; try again in a moment");
         }
-        return mayKnowCluster && knowsThisCluster(view)
+        return mayKnowCluster && knowsThisCluster(nodeState)
                 ? Optional.empty()
                 : Optional.of("already knows other cluster nodes; to detach it from them, run CLUSTER RESET on it");
     }

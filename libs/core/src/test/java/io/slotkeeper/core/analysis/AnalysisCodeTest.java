@@ -19,6 +19,7 @@ import static io.slotkeeper.core.analysis.AnalysisCode.WRONG_PRIMARY;
 import static io.slotkeeper.core.analysis.Views.agentMoved;
 import static io.slotkeeper.core.analysis.Views.down;
 import static io.slotkeeper.core.analysis.Views.following;
+import static io.slotkeeper.core.analysis.Views.nodeState;
 import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.probedPrimary;
 import static io.slotkeeper.core.analysis.Views.replacedAtAddress;
@@ -26,7 +27,6 @@ import static io.slotkeeper.core.analysis.Views.resumed;
 import static io.slotkeeper.core.analysis.Views.shard;
 import static io.slotkeeper.core.analysis.Views.silent;
 import static io.slotkeeper.core.analysis.Views.up;
-import static io.slotkeeper.core.analysis.Views.view;
 import static io.slotkeeper.core.analysis.Views.with;
 import static io.slotkeeper.core.analysis.Views.withWriteObstacle;
 import static io.slotkeeper.core.analysis.Views.withoutLeaseEnforcement;
@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * listed next to the row that it resembles.
  */
 class AnalysisCodeTest {
-    private static final ReportedNodeState EMPTY = with(view(1), "another", 0, 0);
+    private static final ReportedNodeState EMPTY = with(nodeState(1), "another", 0, 0);
 
     static Stream<Arguments> rows() {
         ObservedNode unlinked2 = observed(2, ProcessState.UP, following(2, 1, false, true));
@@ -73,14 +73,20 @@ class AnalysisCodeTest {
                         PRIMARY_CRASHED),
                 row("the primary's agent now manages a node at another address", shard(agentMoved(1), up(2), up(3))),
                 row("primary down, no replicas", shard(down(1)), SHARD_LOST, PRIMARY_CRASHED),
-                row("primary hangs", shard(observed(1, ProcessState.HUNG, view(1)), up(2)), PRIMARY_HUNG),
-                row("primary is busy", shard(observed(1, ProcessState.BUSY, view(1)), up(2)), PRIMARY_BUSY),
-                row("primary does not respond", shard(observed(1, ProcessState.SILENT, view(1)), up(2)), PRIMARY_BUSY),
-                row("primary is loading", shard(observed(1, ProcessState.LOADING, view(1)), up(2)), PRIMARY_LOADING),
+                row("primary hangs", shard(observed(1, ProcessState.HUNG, nodeState(1)), up(2)), PRIMARY_HUNG),
+                row("primary is busy", shard(observed(1, ProcessState.BUSY, nodeState(1)), up(2)), PRIMARY_BUSY),
+                row(
+                        "primary does not respond",
+                        shard(observed(1, ProcessState.SILENT, nodeState(1)), up(2)),
+                        PRIMARY_BUSY),
+                row(
+                        "primary is loading",
+                        shard(observed(1, ProcessState.LOADING, nodeState(1)), up(2)),
+                        PRIMARY_LOADING),
                 row(
                         "primary is loading data that no replica has",
                         shard(
-                                observed(1, ProcessState.LOADING, view(1)),
+                                observed(1, ProcessState.LOADING, nodeState(1)),
                                 observed(2, ProcessState.UP, following(2, 1, false, false)))),
                 row(
                         "the primary's disk is full",
@@ -95,13 +101,15 @@ class AnalysisCodeTest {
                         shard(up(1), withWriteObstacle(up(2), WriteObstacle.DUMP_FAILS)),
                         REPLICA_REFUSES_WRITES),
                 row("restarted empty", shard(observed(1, ProcessState.UP, EMPTY), up(2)), PRIMARY_RESTARTED_EMPTY),
-                row("restarted with data", shard(observed(1, ProcessState.UP, with(view(1), "another", 1, 0)), up(2))),
-                row("flushed", shard(observed(1, ProcessState.UP, with(view(1), "history", 0, 900)), up(2))),
+                row(
+                        "restarted with data",
+                        shard(observed(1, ProcessState.UP, with(nodeState(1), "another", 1, 0)), up(2))),
+                row("flushed", shard(observed(1, ProcessState.UP, with(nodeState(1), "history", 0, 900)), up(2))),
                 row(
                         "replica empty too",
                         shard(
                                 observed(1, ProcessState.UP, EMPTY),
-                                observed(2, ProcessState.UP, with(view(2), "history", 0, 9)))),
+                                observed(2, ProcessState.UP, with(nodeState(2), "history", 0, 9)))),
                 row(
                         "restarted empty together with a replica that has its data",
                         shard(
@@ -115,11 +123,11 @@ class AnalysisCodeTest {
                                 observed(2, ProcessState.UP, following(2, 1, true, false)))),
                 row(
                         "restarted from an old RDB",
-                        shard(observed(1, ProcessState.UP, resumed(view(1), "history", 500)), up(2)),
+                        shard(observed(1, ProcessState.UP, resumed(nodeState(1), "history", 500)), up(2)),
                         PRIMARY_RESTARTED_EMPTY),
                 row(
                         "restarted from a complete RDB",
-                        shard(observed(1, ProcessState.UP, resumed(view(1), "history", 5_000_000)), up(2))),
+                        shard(observed(1, ProcessState.UP, resumed(nodeState(1), "history", 5_000_000)), up(2))),
                 row("primary unreachable", shard(silent(1, false), unlinked2, unlinked3), PRIMARY_UNREACHABLE),
                 row(
                         "no replica reaches the primary",
@@ -171,8 +179,8 @@ class AnalysisCodeTest {
                 row("wrong password for the primary", shard(wrongPassword(1), up(2)), NODE_UNUSABLE),
                 row("replica down", shard(up(1), down(2), up(3)), REPLICA_DOWN),
                 row("another node at a replica's address", shard(up(1), replacedAtAddress(2), up(3)), REPLICA_DOWN),
-                row("replica hangs", shard(up(1), observed(2, ProcessState.SILENT, view(2)), up(3)), REPLICA_DOWN),
-                row("replica is loading", shard(up(1), observed(2, ProcessState.LOADING, view(2)), up(3))),
+                row("replica hangs", shard(up(1), observed(2, ProcessState.SILENT, nodeState(2)), up(3)), REPLICA_DOWN),
+                row("replica is loading", shard(up(1), observed(2, ProcessState.LOADING, nodeState(2)), up(3))),
                 row("no replica up", shard(up(1), down(2), down(3)), REPLICA_DOWN, SHARD_WITHOUT_REPLICA),
                 row("no replica configured", shard(up(1))));
     }

@@ -6,9 +6,9 @@ import static io.slotkeeper.core.analysis.DataComparison.DIVERGED;
 import static io.slotkeeper.core.analysis.DataComparison.LESS;
 import static io.slotkeeper.core.analysis.DataComparison.UNKNOWN;
 import static io.slotkeeper.core.analysis.Views.following;
+import static io.slotkeeper.core.analysis.Views.nodeState;
 import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.resumed;
-import static io.slotkeeper.core.analysis.Views.view;
 import static io.slotkeeper.core.analysis.Views.with;
 import static io.slotkeeper.core.analysis.Views.withPendingDataReport;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,7 +39,7 @@ class DataComparisonTest {
                 row("a replica without data", primary("other", 0), replica(with(REPLICA, "history", 0, 0)), ALL),
                 row(
                         "a primary without data",
-                        observed(1, ProcessState.UP, with(view(1), "other", 0, 0)),
+                        observed(1, ProcessState.UP, with(nodeState(1), "other", 0, 0)),
                         replica(REPLICA),
                         LESS),
                 row("the RDB of a clean shutdown", startedFromRdb(1001), replica(REPLICA), ALL),
@@ -60,7 +60,7 @@ class DataComparisonTest {
                                 observed(
                                         1,
                                         ProcessState.UP,
-                                        with(resumed(view(1), "history", 500), "new", 50, MANY_BYTES)),
+                                        with(resumed(nodeState(1), "history", 500), "new", 50, MANY_BYTES)),
                                 OLD,
                                 4),
                         withDataReport(replicaStartedFromRdb(900), OLD, 4),
@@ -68,7 +68,8 @@ class DataComparisonTest {
                 row(
                         "an RDB from before the promotion, detectable only by the replica's offset",
                         withDataReport(
-                                observed(1, ProcessState.UP, with(resumed(view(1), "before", 500), "new", 50, 499)),
+                                observed(
+                                        1, ProcessState.UP, with(resumed(nodeState(1), "before", 500), "new", 50, 499)),
                                 OLD,
                                 4),
                         withDataReport(replica(REPLICA), OLD, 5),
@@ -207,7 +208,7 @@ class DataComparisonTest {
                 row("agents of an earlier release", primary("other", 0), replica(REPLICA), ALL),
                 row(
                         "agents of an earlier release, and far fewer keys",
-                        observed(1, ProcessState.UP, with(view(1), "other", 9, 0)),
+                        observed(1, ProcessState.UP, with(nodeState(1), "other", 9, 0)),
                         replica(REPLICA),
                         LESS));
     }
@@ -220,11 +221,11 @@ class DataComparisonTest {
     }
 
     private static ObservedNode primary(String history, long offset) {
-        return observed(1, ProcessState.UP, with(view(1), history, 50, offset));
+        return observed(1, ProcessState.UP, with(nodeState(1), history, 50, offset));
     }
 
     private static ObservedNode fenced(long offset) {
-        return observed(1, ProcessState.UP, Views.fenced(with(view(1), "other", 50, offset)));
+        return observed(1, ProcessState.UP, Views.fenced(with(nodeState(1), "other", 50, offset)));
     }
 
     private static ObservedNode withoutWritesSinceStart(ObservedNode primary) {
@@ -236,15 +237,15 @@ class DataComparisonTest {
     }
 
     private static ObservedNode elected(long keys) {
-        return observed(1, ProcessState.UP, Views.elected(with(view(1), "other", keys, 1000)));
+        return observed(1, ProcessState.UP, Views.elected(with(nodeState(1), "other", keys, 1000)));
     }
 
-    private static ObservedNode replica(ReportedNodeState view) {
-        return observed(2, ProcessState.UP, view);
+    private static ObservedNode replica(ReportedNodeState nodeState) {
+        return observed(2, ProcessState.UP, nodeState);
     }
 
     private static ObservedNode startedFromRdb(long offset) {
-        return observed(1, ProcessState.UP, resumed(view(1), "history", offset));
+        return observed(1, ProcessState.UP, resumed(nodeState(1), "history", offset));
     }
 
     private static ObservedNode replicaStartedFromRdb(long offset) {
@@ -257,11 +258,11 @@ class DataComparisonTest {
      * @param seconds the uptime of a primary, or the time for which a replica's link has been down
      */
     private static ObservedNode withDataReport(ObservedNode node, String history, long seconds) {
-        ReportedNodeState view = node.reportedState().orElseThrow();
+        ReportedNodeState nodeState = node.reportedState().orElseThrow();
         DataReport report = new DataReport(
                 node.node().agent(),
-                view.runId(),
-                view.replicationId(),
+                nodeState.runId(),
+                nodeState.replicationId(),
                 Optional.ofNullable(history).map(ReplicationHistory::parse),
                 seconds,
                 seconds,

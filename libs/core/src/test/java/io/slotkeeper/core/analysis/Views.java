@@ -23,27 +23,27 @@ public final class Views {
     private Views() {}
 
     public static ObservedNode up(int number) {
-        return observed(number, ProcessState.UP, view(number));
+        return observed(number, ProcessState.UP, nodeState(number));
     }
 
     public static ObservedNode down(int number) {
-        return observed(number, ProcessState.GONE, view(number));
+        return observed(number, ProcessState.GONE, nodeState(number));
     }
 
     /** Returns a node whose agent reports that another node answers at its address. */
     public static ObservedNode replacedAtAddress(int number) {
-        return observed(number, ProcessState.UP, view(9));
+        return observed(number, ProcessState.UP, nodeState(9));
     }
 
     /** Returns a node whose agent now manages another node at another address. */
     public static ObservedNode agentMoved(int number) {
-        AgentReport report = Samples.report(9, "i1", 1, ProcessState.UP, view(9));
+        AgentReport report = Samples.report(9, "i1", 1, ProcessState.UP, nodeState(9));
         return new ObservedNode(
                 Samples.node(number), Optional.of(report), true, false, Optional.empty(), Optional.empty());
     }
 
-    public static ObservedNode observed(int number, ProcessState process, ReportedNodeState view) {
-        AgentReport report = Samples.report(number, "i1", 1, process, view);
+    public static ObservedNode observed(int number, ProcessState process, ReportedNodeState nodeState) {
+        AgentReport report = Samples.report(number, "i1", 1, process, nodeState);
         return new ObservedNode(
                 Samples.node(number), Optional.of(report), true, false, Optional.empty(), Optional.empty());
     }
@@ -153,7 +153,7 @@ public final class Views {
                 s.agentMoved());
     }
 
-    public static ReportedNodeState view(int number) {
+    public static ReportedNodeState nodeState(int number) {
         return number == 1 ? Samples.primaryView(1) : Samples.replicaView(number, 1);
     }
 

@@ -73,7 +73,7 @@ class ProbeResultsTest {
     }
 
     private static ReportedNodeState linked() {
-        return Views.view(2);
+        return Views.nodeState(2);
     }
 
     private static ReportedNodeState disconnected() {

@@ -29,9 +29,9 @@ class FollowerWarmUpTest {
     void receiveHeartbeats() {
         step(new ControlEvent.StateReplaced(Samples.formed()));
         for (int agent = 1; agent <= 6; agent++) {
-            var view = agent == 1 || agent == 4 ? Samples.primaryView(agent) : Samples.replicaView(agent, 1);
-            step(new ControlEvent.HeartbeatReceived(
-                    Heartbeat.of(FeatureLevel.LATEST, Samples.report(agent, "i" + agent, 1, ProcessState.UP, view))));
+            var nodeState = agent == 1 || agent == 4 ? Samples.primaryView(agent) : Samples.replicaView(agent, 1);
+            step(new ControlEvent.HeartbeatReceived(Heartbeat.of(
+                    FeatureLevel.LATEST, Samples.report(agent, "i" + agent, 1, ProcessState.UP, nodeState))));
         }
     }
 

@@ -52,40 +52,40 @@ class OverviewTest {
                 .containsExactly("a1", "a2", "a4");
     }
 
-    private void report(ReportedNodeState view, int agent) {
-        report(view, agent, ProcessState.UP);
+    private void report(ReportedNodeState nodeState, int agent) {
+        report(nodeState, agent, ProcessState.UP);
     }
 
-    private void report(ReportedNodeState view, int agent, ProcessState process) {
+    private void report(ReportedNodeState nodeState, int agent, ProcessState process) {
         loop.step(
                 new ControlEvent.HeartbeatReceived(Heartbeat.of(
-                        FeatureLevel.LATEST, Samples.report(agent, "i" + agent, ++sequence, process, view))),
+                        FeatureLevel.LATEST, Samples.report(agent, "i" + agent, ++sequence, process, nodeState))),
                 NOW);
     }
 
-    private static ReportedNodeState withClusterStateFail(ReportedNodeState view) {
+    private static ReportedNodeState withClusterStateFail(ReportedNodeState nodeState) {
         return new ReportedNodeState(
-                view.id(),
-                view.runId(),
-                view.serverVersion(),
-                view.role(),
-                view.primary(),
-                view.replicationId(),
-                view.offset(),
-                view.linkUp(),
-                view.synced(),
-                view.keys(),
-                view.configEpoch(),
-                view.slots(),
-                view.viewDigest(),
-                view.knownNodes(),
-                view.anomalies(),
+                nodeState.id(),
+                nodeState.runId(),
+                nodeState.serverVersion(),
+                nodeState.role(),
+                nodeState.primary(),
+                nodeState.replicationId(),
+                nodeState.offset(),
+                nodeState.linkUp(),
+                nodeState.synced(),
+                nodeState.keys(),
+                nodeState.configEpoch(),
+                nodeState.slots(),
+                nodeState.viewDigest(),
+                nodeState.knownNodes(),
+                nodeState.anomalies(),
                 false,
-                view.fenced(),
-                view.fullSyncBlocked(),
-                view.configured(),
-                view.config(),
-                view.replicaRequirement(),
+                nodeState.fenced(),
+                nodeState.fullSyncBlocked(),
+                nodeState.configured(),
+                nodeState.config(),
+                nodeState.replicaRequirement(),
                 ResumePoint.UNKNOWN);
     }
 }

@@ -92,8 +92,8 @@ class PeerLeaseSwitchoverTest {
                 Heartbeat.of(FeatureLevel.LATEST, report(3, Samples.replicaView(3, 1)))));
     }
 
-    private AgentReport report(int number, ReportedNodeState view) {
-        return Samples.report(number, "i", sequence, ProcessState.UP, view);
+    private AgentReport report(int number, ReportedNodeState nodeState) {
+        return Samples.report(number, "i", sequence, ProcessState.UP, nodeState);
     }
 
     /** Runs one step and executes its effects immediately, as the coordinator would. */

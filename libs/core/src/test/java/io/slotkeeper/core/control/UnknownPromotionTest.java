@@ -58,9 +58,9 @@ class UnknownPromotionTest {
                 .toList();
     }
 
-    private static ControlEvent report(int number, long sequence, ReportedNodeState view) {
+    private static ControlEvent report(int number, long sequence, ReportedNodeState nodeState) {
         return new ControlEvent.HeartbeatReceived(
-                Heartbeat.of(FeatureLevel.LATEST, Samples.report(number, "i", sequence, ProcessState.UP, view)));
+                Heartbeat.of(FeatureLevel.LATEST, Samples.report(number, "i", sequence, ProcessState.UP, nodeState)));
     }
 
     private static Moment at(long millis) {

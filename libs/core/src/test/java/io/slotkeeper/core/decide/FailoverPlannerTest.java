@@ -2,13 +2,13 @@ package io.slotkeeper.core.decide;
 
 import static io.slotkeeper.core.analysis.Views.down;
 import static io.slotkeeper.core.analysis.Views.following;
+import static io.slotkeeper.core.analysis.Views.nodeState;
 import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.probedPrimary;
 import static io.slotkeeper.core.analysis.Views.shard;
 import static io.slotkeeper.core.analysis.Views.silent;
 import static io.slotkeeper.core.analysis.Views.unkillable;
 import static io.slotkeeper.core.analysis.Views.up;
-import static io.slotkeeper.core.analysis.Views.view;
 import static io.slotkeeper.core.analysis.Views.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,8 +69,8 @@ class FailoverPlannerTest {
     void aLeaderWithoutAHeartbeatFromThePrimaryPromotesNoFlushedReplica() {
         ObservedNode withoutHeartbeat =
                 new ObservedNode(Samples.node(1), Optional.empty(), false, true, Optional.of(false), Optional.empty());
-        ObservedNode emptied = observed(2, ProcessState.UP, with(view(2), "history", 0, 1));
-        ObservedNode neverWrittenTo = observed(2, ProcessState.UP, with(view(2), "history", 0, 0));
+        ObservedNode emptied = observed(2, ProcessState.UP, with(nodeState(2), "history", 0, 1));
+        ObservedNode neverWrittenTo = observed(2, ProcessState.UP, with(nodeState(2), "history", 0, 0));
 
         assertThat(ranking(shard(withoutHeartbeat, emptied), Map.of()).exclusion(emptied))
                 .contains(Exclusion.NOT_SYNCED);
@@ -139,12 +139,12 @@ class FailoverPlannerTest {
 
     @Test
     void hungPrimaryIsKilledFirstOrLeftAlone() {
-        ObservedNode hung = observed(1, ProcessState.HUNG, view(1));
+        ObservedNode hung = observed(1, ProcessState.HUNG, nodeState(1));
         Decision.Promote promote = (Decision.Promote) decide(shard(hung, up(2)), NO_OBSTACLES);
         assertThat(promote.fenceFirst()).isTrue();
 
         assertThat(skip(shard(unkillable(hung), up(2)), NO_OBSTACLES)).isEqualTo(SkipReason.CANNOT_FENCE);
-        assertThat(decide(shard(observed(1, ProcessState.BUSY, view(1)), up(2)), NO_OBSTACLES))
+        assertThat(decide(shard(observed(1, ProcessState.BUSY, nodeState(1)), up(2)), NO_OBSTACLES))
                 .isInstanceOf(Decision.NoAction.class);
     }
 
@@ -166,7 +166,7 @@ class FailoverPlannerTest {
                 .isEqualTo(Exclusion.FOLLOWS_ANOTHER);
         assertThat(exclusion(observed(2, ProcessState.UP, following(2, 1, true, false))))
                 .isEqualTo(Exclusion.NOT_SYNCED);
-        assertThat(exclusion(observed(2, ProcessState.UP, with(view(2), "another", 0, 1))))
+        assertThat(exclusion(observed(2, ProcessState.UP, with(nodeState(2), "another", 0, 1))))
                 .as("flushed for a full sync that did not complete")
                 .isEqualTo(Exclusion.NOT_SYNCED);
         assertThat(exclusion(at(2, 899))).isEqualTo(Exclusion.LAGGING);
@@ -185,12 +185,12 @@ class FailoverPlannerTest {
         assertThat(((Decision.Skip) decide(shard(down(1), up(2)), paused)).text())
                 .contains("`slotkeeper failover s1`", "`slotkeeper resume`", "`slotkeeper resume --shard s1`");
         assertThat(decide(shard(up(1), up(2)), paused)).isInstanceOf(Decision.NoAction.class);
-        ObservedNode emptied = observed(1, ProcessState.UP, with(view(1), "another history", 0, 0));
+        ObservedNode emptied = observed(1, ProcessState.UP, with(nodeState(1), "another history", 0, 0));
         assertThat(decide(shard(emptied, up(2)), paused)).isInstanceOf(Decision.Promote.class);
     }
 
     private static ObservedNode at(int number, long offset) {
-        return observed(number, ProcessState.UP, with(view(number), "history", 50, offset));
+        return observed(number, ProcessState.UP, with(nodeState(number), "history", 50, offset));
     }
 
     private static Exclusion exclusion(ObservedNode replica) {

@@ -2,10 +2,10 @@ package io.slotkeeper.core.decide;
 
 import static io.slotkeeper.core.analysis.Views.down;
 import static io.slotkeeper.core.analysis.Views.following;
+import static io.slotkeeper.core.analysis.Views.nodeState;
 import static io.slotkeeper.core.analysis.Views.observed;
 import static io.slotkeeper.core.analysis.Views.shard;
 import static io.slotkeeper.core.analysis.Views.silent;
-import static io.slotkeeper.core.analysis.Views.view;
 import static io.slotkeeper.core.analysis.Views.withPendingDataReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +24,7 @@ class PendingReplicasTest {
     @ParameterizedTest
     @EnumSource(names = {"UNKNOWN", "LOADING", "SILENT", "BUSY", "HUNG"})
     void waitsForAReplicaThatMayBeLoading(ProcessState state) {
-        assertThat(reasonToWaitFor(observed(3, state, view(3)))).contains(SkipReason.REPLICA_AWAITED);
+        assertThat(reasonToWaitFor(observed(3, state, nodeState(3)))).contains(SkipReason.REPLICA_AWAITED);
     }
 
     @Test

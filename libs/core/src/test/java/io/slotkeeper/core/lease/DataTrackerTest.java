@@ -34,8 +34,8 @@ class DataTrackerTest {
     void detectsAProcessThatRestartedWithOlderData(
             String description, String rdbHistory, long firstMissing, boolean older) {
         DataTracker tracker = new DataTracker();
-        tracker.onProbe(view("run-1", HISTORY, ResumePoint.UNKNOWN));
-        tracker.onProbe(view("run-2", "cccccccccccc", new ResumePoint(rdbHistory, firstMissing)));
+        tracker.onProbe(nodeState("run-1", HISTORY, ResumePoint.UNKNOWN));
+        tracker.onProbe(nodeState("run-2", "cccccccccccc", new ResumePoint(rdbHistory, firstMissing)));
         assertThat(tracker.mayHaveLostData("run-2")).isEqualTo(older);
         assertThat(tracker.mayHaveLostData("run-3")).isFalse();
     }
@@ -46,11 +46,11 @@ class DataTrackerTest {
     void withoutAReplicationHistoryOnlyTheRdbCanVerifyARestart(
             String description, String rdbHistory, long firstMissing, boolean older) {
         DataTracker tracker = new DataTracker();
-        tracker.onProbe(view("run-1", HISTORY, ResumePoint.UNKNOWN));
+        tracker.onProbe(nodeState("run-1", HISTORY, ResumePoint.UNKNOWN));
         tracker.onDataRead(new DataReport("a1", "run-1", HISTORY, Optional.empty(), 1, -1, 0, ""), 900);
         assertThat(tracker.mayHaveLostData("run-1")).isFalse();
 
-        tracker.onProbe(view("run-2", "cccccccccccc", new ResumePoint(rdbHistory, firstMissing)));
+        tracker.onProbe(nodeState("run-2", "cccccccccccc", new ResumePoint(rdbHistory, firstMissing)));
 
         assertThat(tracker.mayHaveLostData("run-2")).isEqualTo(older);
     }
@@ -80,18 +80,18 @@ class DataTrackerTest {
     @Test
     void aPrimaryThatSurvivesAnElectionWritesAMarkerSoon() {
         DataTracker tracker = new DataTracker();
-        ReportedNodeState view = view("run-1", HISTORY, ResumePoint.UNKNOWN);
-        tracker.onProbe(view);
+        ReportedNodeState nodeState = nodeState("run-1", HISTORY, ResumePoint.UNKNOWN);
+        tracker.onProbe(nodeState);
         tracker.onDataRead(report(tracker.nextHistory(HISTORY, 5)), 900);
         assertThat(tracker.isUnmarked()).isFalse();
 
         tracker.onCommand(new AgentCommand.ResumeWrites(false), 7);
 
         assertThat(tracker.isUnmarked()).isTrue();
-        assertThat(tracker.isDue(view, 300_000_000)).isTrue();
+        assertThat(tracker.isDue(nodeState, 300_000_000)).isTrue();
         tracker.onDataRead(report(tracker.nextHistory(HISTORY, 5)), 900);
         assertThat(tracker.isUnmarked()).isFalse();
-        assertThat(tracker.isDue(view, 300_000_000)).isFalse();
+        assertThat(tracker.isDue(nodeState, 300_000_000)).isFalse();
         assertThat(tracker.nextHistory(HISTORY, 5).survivedElection()).isEqualTo(7);
     }
 
@@ -106,10 +106,10 @@ class DataTrackerTest {
     void aMarkerFollowsAWriteWithinHalfASecond(
             String description, NodeRole role, long offset, long millis, boolean due) {
         DataTracker tracker = new DataTracker();
-        tracker.onProbe(view("run-1", HISTORY, ResumePoint.UNKNOWN, role, 900));
+        tracker.onProbe(nodeState("run-1", HISTORY, ResumePoint.UNKNOWN, role, 900));
         tracker.onDataRead(report(tracker.nextHistory(HISTORY, 900)), 900);
 
-        ReportedNodeState later = view("run-1", HISTORY, ResumePoint.UNKNOWN, role, offset);
+        ReportedNodeState later = nodeState("run-1", HISTORY, ResumePoint.UNKNOWN, role, offset);
         tracker.onProbe(later);
 
         assertThat(tracker.isDue(later, millis * 1_000_000)).isEqualTo(due);
@@ -122,16 +122,17 @@ class DataTrackerTest {
     @Test
     void aRestartIsReportedEvenIfTheReplicationIdChanges() {
         DataTracker tracker = new DataTracker();
-        tracker.onProbe(Views.starting(Views.with(Views.view(1), "first", 50, 0)));
+        tracker.onProbe(Views.starting(Views.with(Views.nodeState(1), "first", 50, 0)));
         assertThat(tracker.restart()).contains(new PeerLeaseRequest.Restart("first", ""));
 
         ReplicationHistory file = ReplicationHistory.NONE.advancedTo(HISTORY, 900, 1);
-        tracker.onDataRead(new DataReport("a1", Views.view(1).runId(), "first", Optional.of(file), 1, -1, 0, ""), 0);
-        tracker.onProbe(Views.fenced(Views.with(Views.view(1), "second", 50, 0)));
+        tracker.onDataRead(
+                new DataReport("a1", Views.nodeState(1).runId(), "first", Optional.of(file), 1, -1, 0, ""), 0);
+        tracker.onProbe(Views.fenced(Views.with(Views.nodeState(1), "second", 50, 0)));
         assertThat(tracker.restart()).contains(new PeerLeaseRequest.Restart("second", file.text()));
 
-        tracker.onProbe(Views.with(Views.view(1), "second", 50, 0));
-        tracker.onProbe(Views.fenced(Views.with(Views.view(1), "second", 50, 0)));
+        tracker.onProbe(Views.with(Views.nodeState(1), "second", 50, 0));
+        tracker.onProbe(Views.fenced(Views.with(Views.nodeState(1), "second", 50, 0)));
         assertThat(tracker.restart()).as("after the primary has served clients").isEmpty();
     }
 
@@ -163,11 +164,11 @@ class DataTrackerTest {
         return new DataReport("a1", "run-1", HISTORY, Optional.of(history), 1, -1, 0, "");
     }
 
-    private static ReportedNodeState view(String runId, String history, ResumePoint resumed) {
-        return view(runId, history, resumed, NodeRole.PRIMARY, 900);
+    private static ReportedNodeState nodeState(String runId, String history, ResumePoint resumed) {
+        return nodeState(runId, history, resumed, NodeRole.PRIMARY, 900);
     }
 
-    private static ReportedNodeState view(
+    private static ReportedNodeState nodeState(
             String runId, String history, ResumePoint resumed, NodeRole role, long offset) {
         return new ReportedNodeState(
                 new NodeId("0".repeat(39) + "1"),

@@ -91,21 +91,26 @@ class PeerLeaseGranterTest {
         assertThat(answerFenced(2, linked, 3).granted()).isTrue();
     }
 
-    private PeerLeaseReply answerFenced(long theirs, ReportedNodeState view, long own) {
+    private PeerLeaseReply answerFenced(long theirs, ReportedNodeState nodeState, long own) {
         PeerLeaseRequest request = new PeerLeaseRequest(
                 1, Samples.id(2), Samples.id(1), "x", TIMING, Optional.of(theirs), Optional.empty());
         Optional<ReplicationHistory> history = Optional.of(ReplicationHistory.parse("aaaaaaaaaaaa:900:" + own));
-        data.onDataRead(new DataReport("a2", view.runId(), view.replicationId(), history, 60, 1, 0, ""), view.offset());
-        return granter.answer(PeerLeaseRequest.decode(request.encode()), Optional.of(view), data, 0);
+        data.onDataRead(
+                new DataReport("a2", nodeState.runId(), nodeState.replicationId(), history, 60, 1, 0, ""),
+                nodeState.offset());
+        return granter.answer(PeerLeaseRequest.decode(request.encode()), Optional.of(nodeState), data, 0);
     }
 
     private PeerLeaseReply requestLease(String run, long millis) {
         return answer(run, Optional.of(Samples.replicaView(2, 1)), millis);
     }
 
-    private PeerLeaseReply answer(String run, Optional<ReportedNodeState> view, long millis) {
+    private PeerLeaseReply answer(String run, Optional<ReportedNodeState> nodeState, long millis) {
         return granter.answer(
-                new PeerLeaseRequest(1, Samples.id(2), Samples.id(1), run, TIMING), view, data, millis * 1_000_000);
+                new PeerLeaseRequest(1, Samples.id(2), Samples.id(1), run, TIMING),
+                nodeState,
+                data,
+                millis * 1_000_000);
     }
 
     private Optional<String> promotionRefusal(String harmlessRun, long millis) {

@@ -27,13 +27,13 @@ class ImportExpiryTest {
         ImportExpiry expiry = new ImportExpiry(0);
         StringBuilder due = new StringBuilder();
         for (int second = 0; second < fenced.length(); second++) {
-            ReportedNodeState view = view(version, role, fenced.charAt(second) == 'f');
-            due.append(expiry.pollDue(Optional.of(view), second * 1_000_000_000L) ? 'x' : '.');
+            ReportedNodeState nodeState = nodeState(version, role, fenced.charAt(second) == 'f');
+            due.append(expiry.pollDue(Optional.of(nodeState), second * 1_000_000_000L) ? 'x' : '.');
         }
         assertThat(due).hasToString(expected);
     }
 
-    private static ReportedNodeState view(String version, NodeRole role, boolean fenced) {
+    private static ReportedNodeState nodeState(String version, NodeRole role, boolean fenced) {
         ReportedNodeState v = Samples.primaryView(1);
         return new ReportedNodeState(
                 v.id(),

@@ -85,7 +85,7 @@ public final class LegacyReceiver {
                 FeatureLevel.V0_2,
                 report,
                 Optional.ofNullable(notes.get(agent))
-                        .filter(note -> note.instance().equals(instance)),
+                        .filter(leaseStatus -> leaseStatus.instance().equals(instance)),
                 Optional.ofNullable(data.get(agent)),
                 Optional.ofNullable(conditions.get(agent))
                         .filter(condition -> condition.instance().equals(instance)),

@@ -44,9 +44,9 @@ public final class DataFingerprint {
     }
 
     private static DataFingerprint of(DataSet data, HostAndPort[] owners) {
-        DataFingerprint print = new DataFingerprint(data.keys());
-        Pipelines.run(data, owners, CHUNK, (primary, keys) -> print.read(data, primary, keys));
-        return print;
+        DataFingerprint fingerprint = new DataFingerprint(data.keys());
+        Pipelines.run(data, owners, CHUNK, (primary, keys) -> fingerprint.read(data, primary, keys));
+        return fingerprint;
     }
 
     /** Returns the total number of keys on the primaries among these nodes, including keys outside the data set. */

@@ -47,7 +47,7 @@ final class SimulatedAgent {
     private final Listener listener;
     private Optional<LeaseGrant> lease = Optional.empty();
     private Optional<DataReport> data = Optional.empty();
-    private ReportedNodeState view;
+    private ReportedNodeState nodeState;
     private long sequence;
     private long beats;
 
@@ -61,11 +61,11 @@ final class SimulatedAgent {
     }
 
     SimulatedAgent(
-            SimulatedCluster cluster, int node, AgentIdentity identity, MessageTransport lines, Listener listener) {
+            SimulatedCluster cluster, int node, AgentIdentity identity, MessageTransport transport, Listener listener) {
         this.cluster = cluster;
         this.node = node;
         this.identity = identity;
-        this.heartbeats = new Heartbeats(lines);
+        this.heartbeats = new Heartbeats(transport);
         this.condition = NodeCondition.of(
                 identity.name(),
                 identity.instance(),
@@ -74,12 +74,12 @@ final class SimulatedAgent {
                 Optional.of(Map.of()));
         this.listener = listener;
         this.beats = node;
-        lines.subscribe(identity.leaseAddress(), message -> onLeaseGranted(LeaseGrant.decode(message)));
-        lines.handleRequests(
+        transport.subscribe(identity.leaseAddress(), message -> onLeaseGranted(LeaseGrant.decode(message)));
+        transport.handleRequests(
                 identity.commandAddress(),
                 message -> Future.succeededFuture(
                         execute(GuardedCommand.decode(message)).encode()));
-        lines.handleRequests(AddressNames.frames(identity.name()), frame -> Future.succeededFuture(new byte[0]));
+        transport.handleRequests(AddressNames.frames(identity.name()), frame -> Future.succeededFuture(new byte[0]));
     }
 
     /** Sends a periodic heartbeat. Call this ten times a second. */
@@ -96,12 +96,12 @@ final class SimulatedAgent {
         AgentReport report = buildReport();
         String name = identity.name();
         if (readsData) {
-            ReplicationHistory history =
-                    ReplicationHistory.parse(view.replicationId().substring(0, 12) + ":" + view.offset() + ":0");
+            ReplicationHistory history = ReplicationHistory.parse(
+                    nodeState.replicationId().substring(0, 12) + ":" + nodeState.offset() + ":0");
             data = Optional.of(new DataReport(
                     name,
-                    view.runId(),
-                    view.replicationId(),
+                    nodeState.runId(),
+                    nodeState.replicationId(),
                     Optional.of(history),
                     beats / BEATS_PER_SECOND,
                     -1,
@@ -119,8 +119,8 @@ final class SimulatedAgent {
                 Optional.of(condition),
                 Optional.of(new ExternalAddressReport(name, Optional.empty())),
                 measuresLoad
-                        ? Optional.of(
-                                new NodeLoad(name, Map.of(NodeLoad.MEMORY_BYTES, view.offset(), NodeLoad.CLIENTS, 1L)))
+                        ? Optional.of(new NodeLoad(
+                                name, Map.of(NodeLoad.MEMORY_BYTES, nodeState.offset(), NodeLoad.CLIENTS, 1L)))
                         : Optional.empty(),
                 Optional.empty()));
     }
@@ -129,9 +129,9 @@ final class SimulatedAgent {
         long now = System.nanoTime();
         boolean up = cluster.isUp(node);
         if (up) {
-            view = cluster.view(node, (now - START_NANOS) / NANOS_PER_BYTE);
+            nodeState = cluster.nodeState(node, (now - START_NANOS) / NANOS_PER_BYTE);
         }
-        GuardStatus guarding = new GuardStatus(true, true, identity.host(), identity.port(), 0, 0);
+        GuardStatus guardStatus = new GuardStatus(true, true, identity.host(), identity.port(), 0, 0);
         return new AgentReport(
                 identity,
                 ++sequence,
@@ -140,8 +140,8 @@ final class SimulatedAgent {
                 up ? 0 : 1,
                 0,
                 NodeProblem.NONE,
-                guarding,
-                Optional.of(view));
+                guardStatus,
+                Optional.of(nodeState));
     }
 
     private void onLeaseGranted(LeaseGrant grant) {

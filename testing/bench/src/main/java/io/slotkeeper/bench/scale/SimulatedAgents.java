@@ -60,7 +60,7 @@ final class SimulatedAgents implements Disposable, SimulatedAgent.Listener {
     SimulatedAgents(int shards, int maxConnections, Set<SocketAddress> coordinators) {
         cluster = new SimulatedCluster(shards);
         context.runOnContext(begin -> {
-            List<ConnectionManager> stations = Stream.generate(() -> new ConnectionManager(vertx))
+            List<ConnectionManager> managers = Stream.generate(() -> new ConnectionManager(vertx))
                     .limit(Math.min(maxConnections, cluster.size()))
                     .toList();
             for (int node = 0; node < cluster.size(); node++) {
@@ -68,10 +68,10 @@ final class SimulatedAgents implements Disposable, SimulatedAgent.Listener {
                         cluster,
                         node,
                         identity(node),
-                        stations.get(node % maxConnections).transport(),
+                        managers.get(node % maxConnections).transport(),
                         this));
             }
-            stations.forEach(station -> station.dial(() -> coordinators));
+            managers.forEach(station -> station.dial(() -> coordinators));
             PeriodicTimer.start(vertx, HEARTBEAT_MILLIS / TICKS_PER_HEARTBEAT, this::beat);
         });
     }

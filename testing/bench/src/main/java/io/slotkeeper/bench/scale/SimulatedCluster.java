@@ -103,7 +103,7 @@ final class SimulatedCluster {
      *
      * @param offset the replication offset of every shard
      */
-    ReportedNodeState view(int node, long offset) {
+    ReportedNodeState nodeState(int node, long offset) {
         SimulatedShard shard = shards.get(node / 2);
         boolean primary = shard.primary == node;
         return new ReportedNodeState(

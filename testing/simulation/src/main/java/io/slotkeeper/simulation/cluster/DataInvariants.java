@@ -42,8 +42,8 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     private boolean checking;
 
     private record Progress(String runId, String replicationId, long offset, long keys) {
-        Progress(ReportedNodeState view) {
-            this(view.runId(), view.replicationId(), view.offset(), view.keys());
+        Progress(ReportedNodeState nodeState) {
+            this(nodeState.runId(), nodeState.replicationId(), nodeState.offset(), nodeState.keys());
         }
     }
 
@@ -68,16 +68,16 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     }
 
     /** Records that an agent has read the state of its node. */
-    void onNodeRead(ReportedNodeState view) {
+    void onNodeRead(ReportedNodeState nodeState) {
         if (checking) {
-            readNanos.put(new Progress(view), cluster.nanos());
+            readNanos.put(new Progress(nodeState), cluster.nanos());
         }
     }
 
     void onProposed(FakeCoordinator proposer, SlotMapRecord record) {
         if (checking && record instanceof PrimaryElected elected) {
             long heartbeatNanos = proposer.lastReportedState(elected.election().oldPrimary())
-                    .map(view -> readNanos.get(new Progress(view)))
+                    .map(nodeState -> readNanos.get(new Progress(nodeState)))
                     .orElse(Long.MIN_VALUE);
             checker.onElectionProposed(elected.election(), heartbeatNanos);
         }

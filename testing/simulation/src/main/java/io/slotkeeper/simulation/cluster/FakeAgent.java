@@ -41,7 +41,7 @@ public final class FakeAgent {
     private final Map<CommandType, Deque<Reaction>> reactions = new EnumMap<>(CommandType.class);
     private AgentIdentity identity;
     private NodeProblem problem = NodeProblem.NONE;
-    private Optional<ReportedNodeState> lastView = Optional.empty();
+    private Optional<ReportedNodeState> lastState = Optional.empty();
     private Optional<DataReport> sentData = Optional.empty();
     private Optional<NodeCondition> condition = Optional.empty();
     private long sequence;
@@ -96,12 +96,12 @@ public final class FakeAgent {
     }
 
     /** Returns whether the node is empty, or has restarted with less data than its previous process held. */
-    boolean lacksData(ReportedNodeState view) {
-        return view.keys() == 0 || dataMemory().mayHaveLostData(view.runId());
+    boolean lacksData(ReportedNodeState nodeState) {
+        return nodeState.keys() == 0 || dataMemory().mayHaveLostData(nodeState.runId());
     }
 
     DataTracker dataMemory() {
-        return data.memory();
+        return data.dataTracker();
     }
 
     FakeExecutor executor() {
@@ -112,8 +112,8 @@ public final class FakeAgent {
         return guard;
     }
 
-    Optional<ReportedNodeState> lastView() {
-        return lastView;
+    Optional<ReportedNodeState> lastState() {
+        return lastState;
     }
 
     void onPeerLeaseRequest(PeerLeaseRequest request, FakeGuard requester) {
@@ -163,7 +163,7 @@ public final class FakeAgent {
         sequence = 0;
         pacer = new HeartbeatPacer(HEARTBEAT_MILLIS);
         dueNanos = clockNanos();
-        lastView = Optional.empty();
+        lastState = Optional.empty();
         condition = Optional.empty();
         guard.stop();
         guard = new FakeGuard(cluster, this);
@@ -196,7 +196,7 @@ public final class FakeAgent {
      * history from the previous probe.
      */
     Heartbeat heartbeat() {
-        sentData = data.memory().newest();
+        sentData = data.dataTracker().newest();
         AgentReport report = report();
         return new Heartbeat(
                 FeatureLevel.LATEST,
@@ -211,8 +211,8 @@ public final class FakeAgent {
 
     /** Returns whether the agent has read a replication history that must not wait for the next periodic heartbeat. */
     boolean hasUnreportedData() {
-        return !data.memory().newest().equals(sentData)
-                && sentData.filter(data.memory().newest().orElseThrow()::isUnchangedSince)
+        return !data.dataTracker().newest().equals(sentData)
+                && sentData.filter(data.dataTracker().newest().orElseThrow()::isUnchangedSince)
                         .isEmpty();
     }
 
@@ -231,10 +231,10 @@ public final class FakeAgent {
     private AgentReport probeNode() {
         ProcessState state = processState();
         if (state == ProcessState.UP && !node.hung) {
-            ReportedNodeState view = redis.view(node);
-            lastView = Optional.of(view);
-            cluster.dataInvariants().onNodeRead(view);
-            data.onProbe(view);
+            ReportedNodeState nodeState = redis.nodeState(node);
+            lastState = Optional.of(nodeState);
+            cluster.dataInvariants().onNodeRead(nodeState);
+            data.onProbe(nodeState);
         }
         guard.probeNode();
         long down = state == ProcessState.GONE ? DOWN_MICROS : 0;
@@ -247,7 +247,7 @@ public final class FakeAgent {
                 0,
                 problem,
                 new GuardStatus(true, guard.guards(), name(), node.port, 0, guard.peerDigest()),
-                lastView);
+                lastState);
     }
 
     private ProcessState processState() {

@@ -140,7 +140,7 @@ public final class FakeCoordinator implements Effect.Handler {
     Optional<ReportedNodeState> lastReportedState(NodeId node) {
         return loop.overview(now()).nodes().stream()
                 .flatMap(status -> status.reportedState().stream())
-                .filter(view -> view.id().equals(node))
+                .filter(nodeState -> nodeState.id().equals(node))
                 .findFirst();
     }
 
@@ -165,8 +165,9 @@ public final class FakeCoordinator implements Effect.Handler {
         if (ignoredPrimaries.isEmpty()) {
             return false;
         }
-        String shard =
-                report.nodeState().map(view -> ignoredPrimaries.get(view.id())).orElse(null);
+        String shard = report.nodeState()
+                .map(nodeState -> ignoredPrimaries.get(nodeState.id()))
+                .orElse(null);
         return shard != null
                 && report.process() != ProcessState.GONE
                 && cluster.consensus().state().map().shard(shard).isPresent()

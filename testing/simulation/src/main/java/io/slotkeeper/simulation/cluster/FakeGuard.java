@@ -60,10 +60,12 @@ final class FakeGuard {
         if (!node.up) {
             step(new LeaseEvent.NodeDown());
         } else if (!node.hung) {
-            ReportedNodeState view = cluster.redis().view(node);
-            fences.onView(view, agent.clockNanos());
-            boolean primary = view.role() == NodeRole.PRIMARY && !view.slots().isEmpty();
-            step(new LeaseEvent.NodeProbed(view.id(), view.runId(), primary, view.fenced(), agent.lacksData(view)));
+            ReportedNodeState nodeState = cluster.redis().nodeState(node);
+            fences.onView(nodeState, agent.clockNanos());
+            boolean primary =
+                    nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
+            step(new LeaseEvent.NodeProbed(
+                    nodeState.id(), nodeState.runId(), primary, nodeState.fenced(), agent.lacksData(nodeState)));
         }
         step(new LeaseEvent.Tick());
     }
@@ -105,7 +107,7 @@ final class FakeGuard {
 
     void onPromoting(AgentCommand.Promote command, Guard guard) {
         step(new LeaseEvent.Promoted(
-                cluster.redis().view(agent.node()).runId(), agent.clockNanos(), command.timing(), guard));
+                cluster.redis().nodeState(agent.node()).runId(), agent.clockNanos(), command.timing(), guard));
     }
 
     void onFenceCommand(long epoch) {
@@ -232,7 +234,7 @@ final class FakeGuard {
 
     /** Answers another agent's request for a peer lease. */
     void onPeerLeaseRequest(PeerLeaseRequest request, FakeGuard requester) {
-        PeerLeaseReply reply = peerLeases.answer(request, agent.lastView(), agent.dataMemory(), agent.clockNanos());
+        PeerLeaseReply reply = peerLeases.answer(request, agent.lastState(), agent.dataMemory(), agent.clockNanos());
         cluster.trace(() -> requester.agent.name() + " asks " + agent.name() + " for a peer lease for "
                 + request.runId() + ": " + (reply.granted() ? "granted" : "refused"));
         if (reply.granted()) {

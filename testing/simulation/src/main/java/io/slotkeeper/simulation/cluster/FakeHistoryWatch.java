@@ -18,7 +18,7 @@ final class FakeHistoryWatch {
 
     private final FakeCluster cluster;
     private final FakeAgent agent;
-    private final DataTracker memory = new DataTracker();
+    private final DataTracker dataTracker = new DataTracker();
     private long lastReadNanos = Long.MIN_VALUE / 2;
     private Write markedWrite;
 
@@ -27,54 +27,55 @@ final class FakeHistoryWatch {
         this.agent = agent;
     }
 
-    DataTracker memory() {
-        return memory;
+    DataTracker dataTracker() {
+        return dataTracker;
     }
 
     void onCommand(GuardedCommand command) {
-        memory.onCommand(command.command(), command.guard().epoch());
+        dataTracker.onCommand(command.command(), command.guard().epoch());
     }
 
     /** Processes the result of a successful probe of the node. */
-    void onProbe(ReportedNodeState view) {
-        memory.onProbe(view);
+    void onProbe(ReportedNodeState nodeState) {
+        dataTracker.onProbe(nodeState);
         long now = cluster.nanos();
-        if (!memory.isDue(view, now - lastReadNanos)) {
+        if (!dataTracker.isDue(nodeState, now - lastReadNanos)) {
             return;
         }
         lastReadNanos = now;
         FakeNode node = agent.node();
         boolean storesHistory = cluster.redis().storesHistory();
-        if (read(view, storesHistory ? Optional.of(node.history) : Optional.empty())) {
+        if (read(nodeState, storesHistory ? Optional.of(node.history) : Optional.empty())) {
             markedWrite = null;
         }
         if (storesHistory
-                && (node.data != markedWrite || memory.isUnmarked())
-                && DataTracker.mayWriteMarker(view)
+                && (node.data != markedWrite || dataTracker.isUnmarked())
+                && DataTracker.mayWriteMarker(nodeState)
                 && cluster.redis().acceptsWrites(node)) {
-            node.history = memory.nextHistory(view.replicationId(), view.offset());
+            node.history = dataTracker.nextHistory(nodeState.replicationId(), nodeState.offset());
             markedWrite = node.data;
             cluster.redis().replicateAgentWrite(node, HistoryMarker.bytes(node.history));
-            read(view, Optional.of(node.history));
+            read(nodeState, Optional.of(node.history));
         }
     }
 
-    private boolean read(ReportedNodeState view, Optional<ReplicationHistory> history) {
+    private boolean read(ReportedNodeState nodeState, Optional<ReplicationHistory> history) {
         long now = cluster.nanos();
         long down = agent.node().linkDownNanos(now);
         DataReport report = new DataReport(
                 agent.name(),
-                view.runId(),
-                view.replicationId(),
+                nodeState.runId(),
+                nodeState.replicationId(),
                 history,
                 (now - Math.max(0, agent.node().startedNanos)) / SECOND_NANOS,
                 down < 0 ? -1 : down / SECOND_NANOS,
                 agent.node().forkOffset(),
                 agent.node().link.authFails && down >= 0 ? "the primary refuses its password" : "");
-        boolean restarted = memory.newest()
-                .filter(before -> !before.runId().equals(view.runId()))
+        boolean restarted = dataTracker
+                .newest()
+                .filter(before -> !before.runId().equals(nodeState.runId()))
                 .isPresent();
-        memory.onDataRead(report, view.offset());
+        dataTracker.onDataRead(report, nodeState.offset());
         return restarted;
     }
 }

@@ -140,20 +140,21 @@ public final class FakeAgentCommands {
 
     private static Result setSlots(SlotCommand.SetSlots command, FakeNode node, FakeRedisCluster redis) {
         if (node.role == NodeRole.REPLICA) {
-            boolean upToDate = command.slotStates().stream().allMatch(mark -> knowsNewOwner(node, mark, redis));
+            boolean upToDate =
+                    command.slotStates().stream().allMatch(stateChange -> knowsNewOwner(node, stateChange, redis));
             return upToDate ? Result.DONE : Result.FAILED;
         }
-        command.slotStates().forEach(mark -> mark(node, mark, redis));
+        command.slotStates().forEach(stateChange -> mark(node, stateChange, redis));
         return Result.DONE;
     }
 
-    private static void mark(FakeNode primary, SlotStateChange mark, FakeRedisCluster redis) {
-        if (mark.kind() == SlotStateChange.Kind.IMPORTING) {
+    private static void mark(FakeNode primary, SlotStateChange stateChange, FakeRedisCluster redis) {
+        if (stateChange.kind() == SlotStateChange.Kind.IMPORTING) {
             redis.commands().bumpEpoch(primary);
         }
-        if (mark.kind() == SlotStateChange.Kind.NODE) {
-            boolean own = mark.node().equals(primary.id);
-            primary.own(own ? primary.slots.union(mark.slots()) : primary.slots.minus(mark.slots()));
+        if (stateChange.kind() == SlotStateChange.Kind.NODE) {
+            boolean own = stateChange.node().equals(primary.id);
+            primary.own(own ? primary.slots.union(stateChange.slots()) : primary.slots.minus(stateChange.slots()));
             redis.gossipSoon();
         }
     }
@@ -162,13 +163,14 @@ public final class FakeAgentCommands {
      * Returns whether a replica has learned the new owner of the slots, that is, whether or not they belong to its
      * primary.
      */
-    private static boolean knowsNewOwner(FakeNode replica, SlotStateChange mark, FakeRedisCluster redis) {
-        if (mark.kind() != SlotStateChange.Kind.NODE || mark.node().equals(replica.id)) {
+    private static boolean knowsNewOwner(FakeNode replica, SlotStateChange stateChange, FakeRedisCluster redis) {
+        if (stateChange.kind() != SlotStateChange.Kind.NODE
+                || stateChange.node().equals(replica.id)) {
             return true;
         }
-        boolean own = replica.primary.equals(Optional.of(mark.node()));
+        boolean own = replica.primary.equals(Optional.of(stateChange.node()));
         SlotSet believed = redis.slotsOfPrimary(replica);
-        return own ? believed.containsAll(mark.slots()) : !believed.intersects(mark.slots());
+        return own ? believed.containsAll(stateChange.slots()) : !believed.intersects(stateChange.slots());
     }
 
     private static Result yieldSlots(FakeNode node, FakeRedisCluster redis) {
@@ -225,7 +227,7 @@ public final class FakeAgentCommands {
         }
         node.elected = true;
         redis.commands().takeOver(node, command.formerPrimaries());
-        command.slotStates().forEach(mark -> mark(node, mark, redis));
+        command.slotStates().forEach(stateChange -> mark(node, stateChange, redis));
         return command.slots().isEmpty() || node.slots.intersects(command.slots()) ? Result.DONE : Result.FAILED;
     }
 

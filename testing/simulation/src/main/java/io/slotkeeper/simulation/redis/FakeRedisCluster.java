@@ -43,7 +43,7 @@ public final class FakeRedisCluster {
     private final FakeReplication replication;
     private final FakeNodeTables tables;
     private final FakeGossip gossip;
-    private final NodeStateBuilder views;
+    private final NodeStateBuilder nodeStates;
     private final FakeClusterCommands commands;
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
@@ -88,7 +88,7 @@ public final class FakeRedisCluster {
         this.tables = new FakeNodeTables(time, all);
         this.gossip = new FakeGossip(time, connected, nodes, all, replication, tables);
         this.commands = new FakeClusterCommands(connected, nodes, replication, tables, gossip);
-        this.views = new NodeStateBuilder(connected, all);
+        this.nodeStates = new NodeStateBuilder(connected, all);
     }
 
     public void add(FakeNode node) {
@@ -121,7 +121,7 @@ public final class FakeRedisCluster {
 
     /** Injects a bug: a replica that cannot authenticate reports its link as up. */
     public void hideBrokenLinks() {
-        views.hideBrokenLinks();
+        nodeStates.hideBrokenLinks();
     }
 
     /** Sets the server release to simulate. */
@@ -131,7 +131,7 @@ public final class FakeRedisCluster {
         tables.release(other);
         gossip.release(other);
         commands.release(other);
-        views.release(other);
+        nodeStates.release(other);
     }
 
     /** Sets the replication lag. */
@@ -345,8 +345,8 @@ public final class FakeRedisCluster {
         replication.replicate();
     }
 
-    public ReportedNodeState view(FakeNode node) {
+    public ReportedNodeState nodeState(FakeNode node) {
         replication.replicate();
-        return views.of(node, countGoodReplicas(node), hasJustStarted(node));
+        return nodeStates.of(node, countGoodReplicas(node), hasJustStarted(node));
     }
 }

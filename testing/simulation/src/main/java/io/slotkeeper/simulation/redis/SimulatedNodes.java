@@ -212,6 +212,6 @@ public final class SimulatedNodes {
 
     /** Returns the config epoch that a node shows for itself. */
     public long epochOf(int node) {
-        return redis.view(nodes.get(node)).configEpoch();
+        return redis.nodeState(nodes.get(node)).configEpoch();
     }
 }

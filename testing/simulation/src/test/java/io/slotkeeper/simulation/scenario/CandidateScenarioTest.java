@@ -86,7 +86,7 @@ class CandidateScenarioTest {
         cluster.run(1000);
         long startNanos = cluster.nanos();
         cluster.redis().start(replica.node(), false);
-        assertThat(cluster.redis().view(replica.node()).synced()).isTrue();
+        assertThat(cluster.redis().nodeState(replica.node()).synced()).isTrue();
 
         cluster.crash(old);
 

@@ -43,7 +43,7 @@ final class InheritedSlotStates {
                         SlotStateChange.Kind.MIGRATING, inTransit(own, theirs).minus(ofOperations), peer));
             }
         }
-        inherited.removeIf(mark -> mark.slots().isEmpty());
+        inherited.removeIf(stateChange -> stateChange.slots().isEmpty());
         return inherited;
     }
 
@@ -55,7 +55,8 @@ final class InheritedSlotStates {
     }
 
     /** One side of a migration: a shard and the last reported state of its primary. */
-    private record Side(Shard shard, Optional<ReportedNodeState> view, SlotSet leftoverKeys, SlotSet manualMigrations) {
+    private record Side(
+            Shard shard, Optional<ReportedNodeState> nodeState, SlotSet leftoverKeys, SlotSet manualMigrations) {
         Side(LoopContext context, Shard shard) {
             this(
                     shard,
@@ -69,7 +70,7 @@ final class InheritedSlotStates {
          * because a server that starts from an old RDB sets other shards' slots to IMPORTING by itself.
          */
         SlotSet importingFrom(Side source) {
-            return view.filter(ReportedNodeState::isUnverified).isPresent()
+            return nodeState.filter(ReportedNodeState::isUnverified).isPresent()
                     ? SlotSet.empty()
                     : slotsInState(Direction.IMPORTING, source).minus(leftoverKeys);
         }
@@ -81,7 +82,7 @@ final class InheritedSlotStates {
         SlotSet slotsInState(Direction direction, Side other) {
             SlotSet slots = SlotSet.empty();
             for (OpenSlotGroup mark :
-                    view.map(reported -> reported.anomalies().openSlots()).orElse(List.of())) {
+                    nodeState.map(reported -> reported.anomalies().openSlots()).orElse(List.of())) {
                 if (mark.direction() == direction
                         && other.shard.node(mark.peer()).isPresent()) {
                     slots = slots.union(mark.slots());

@@ -74,8 +74,8 @@ final class PromoteCommands {
         SlotSet claimed = stillClaimed(shard);
         List<SlotStateChange> slotStates =
                 new ArrayList<>(OpenSlots.slotStatesOf(context.state(), shard.id(), candidate.id()));
-        slotStates.removeIf(
-                mark -> mark.slots().intersects(claimed) || mark.slots().intersects(context.slotsWithNoKeysMoved()));
+        slotStates.removeIf(stateChange -> stateChange.slots().intersects(claimed)
+                || stateChange.slots().intersects(context.slotsWithNoKeysMoved()));
         if (context.heartbeats().hasCapability(candidate, Capability.VALKEY_CLUSTER)) {
             // Valkey keeps the copied keys of these slots only while the slots are IMPORTING.
             OpenSlots.importingStatesOf(context.state(), claimed).forEach(slotStates::add);
@@ -113,7 +113,7 @@ final class PromoteCommands {
         for (Shard other : context.state().map().shards()) {
             SlotSet claimed = context.observed(other.primary())
                     .reportedState()
-                    .map(view -> view.slots().union(reassigned))
+                    .map(nodeState -> nodeState.slots().union(reassigned))
                     .orElse(SlotSet.all());
             otherShardsSlots = otherShardsSlots.union(other.slots().intersect(claimed));
         }

@@ -93,12 +93,12 @@ public record Takeover(
     /** Returns the slot states of the command, without IMPORTING states for slots that the replica will own. */
     public List<SlotStateChange> slotStates() {
         List<SlotStateChange> slotStates = new ArrayList<>();
-        for (SlotStateChange mark : command.slotStates()) {
-            SlotSet slots = mark.kind() == SlotStateChange.Kind.IMPORTING
-                    ? mark.slots().minus(transferred()).minus(slotsToAdd())
-                    : mark.slots();
+        for (SlotStateChange stateChange : command.slotStates()) {
+            SlotSet slots = stateChange.kind() == SlotStateChange.Kind.IMPORTING
+                    ? stateChange.slots().minus(transferred()).minus(slotsToAdd())
+                    : stateChange.slots();
             if (!slots.isEmpty()) {
-                slotStates.add(new SlotStateChange(mark.kind(), slots, mark.node()));
+                slotStates.add(new SlotStateChange(stateChange.kind(), slots, stateChange.node()));
             }
         }
         return slotStates;
@@ -106,8 +106,8 @@ public record Takeover(
 
     private SlotSet slotsInState(SlotStateChange.Kind kind) {
         SlotSet slots = SlotSet.empty();
-        for (SlotStateChange mark : command.slotStates()) {
-            slots = mark.kind() == kind ? slots.union(mark.slots()) : slots;
+        for (SlotStateChange stateChange : command.slotStates()) {
+            slots = stateChange.kind() == kind ? slots.union(stateChange.slots()) : slots;
         }
         return slots;
     }
