@@ -43,10 +43,7 @@ public final class CoordinatorGroup implements Admission {
     private static final byte[] EMPTY = {};
     private static final long CONNECT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    /**
-     * How long to wait for another member with the same ID to disappear. The membership service detects a dead process
-     * within this time, even if its host is down.
-     */
+    /** Within this time, the membership service drops a dead member with the same ID, even if its host is down. */
     private static final long DUPLICATE_ID_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(12);
 
     private final ClusterBus bus;

@@ -2,10 +2,11 @@ package io.slotkeeper.core.context;
 
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Presence;
+import java.util.function.Consumer;
 
 /**
  * Probes a node whose agent has stopped sending heartbeats. The leader has no Redis password, so the other agents of
@@ -25,22 +26,22 @@ public final class SilentNodeProbe {
     }
 
     private static void probeFrom(LoopContext context, ObservedNode witness, ObservedNode target) {
-        NodeId from = witness.id();
-        NodeId to = target.id();
+        ask(context, witness.node(), target.node(), found -> context.onPeerProbe(witness.id(), target.id(), found));
+    }
+
+    /** Lets one node's agent probe another node. The callback is not called if that agent does not reply. */
+    public static void ask(LoopContext context, Node witness, Node target, Consumer<Presence> callback) {
         context.send(
-                witness.node(),
+                witness,
                 "",
                 0,
-                new AgentCommand.ProbeNode(Endpoint.of(target.node())),
+                new AgentCommand.ProbeNode(Endpoint.of(target)),
                 Long.MAX_VALUE,
                 TIMEOUT_MILLIS,
                 outcome -> {
                     if (outcome.report().isPresent()) {
-                        context.onPeerProbe(
-                                from,
-                                to,
-                                Presence.fromStats(outcome.stats())
-                                        .orElse(outcome.done() ? Presence.SOMEBODY : Presence.NOBODY));
+                        callback.accept(Presence.fromStats(outcome.stats())
+                                .orElse(outcome.done() ? Presence.SOMEBODY : Presence.NOBODY));
                     }
                 });
     }

@@ -2,39 +2,47 @@ package io.slotkeeper.core.membership;
 
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.context.SilentNodeProbe;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.DownNodesChanged;
 import io.slotkeeper.core.record.RecordType;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * Keeps the slot map's list of down nodes current, so that clients do not connect to them. The first matching row applies:
+ * Keeps the slot map's list of down nodes current, so that clients do not connect to them. The first matching row
+ * applies:
  *
  * <pre>
- * the node's agent is alive                           down if the process is down or hung
- * the leader's own probe has a result                 down if the probe failed
- * a replica's agent is silent for {@link #SILENT_MILLIS}    down
- * otherwise                                           unchanged
+ * the node's agent is alive                            down if the process is down or hung
+ * the leader's own probe has a result                  down if the probe failed
+ * a replica that another agent of the shard has probed down if the probe failed
+ * a replica of a shard whose agents are all lost       down if its primary is listed as down
+ * otherwise                                            unchanged
  * </pre>
  *
- * <p>A primary may still serve while its agent is silent, so silence alone never marks it as down. Changes are proposed on
- * the tick and not during an election, which keeps them out of the failover's path.
+ * <p>A node may still serve while its agent is silent, so silence alone never marks it as down. The results of the
+ * replica probes stay in this class, because no decision about data may depend on them. Changes are proposed on the
+ * tick and not during an election, which keeps them out of the failover's path.
  */
 public final class DownNodes {
-    /** Longer than a restart of the agent usually takes. */
-    private static final long SILENT_MILLIS = 3000;
+    private static final long PROBE_INTERVAL_MILLIS = 1000;
 
     private final LoopContext context;
-    private final long leadingSinceNanos;
+    /** For each replica whose agent is lost: whether its last probe failed. */
+    private final Map<NodeId, Boolean> probeFailed = new HashMap<>();
+
+    private final Map<NodeId, Long> probedNanos = new HashMap<>();
 
     public DownNodes(LoopContext context) {
         this.context = context;
-        this.leadingSinceNanos = context.now().nanos();
     }
 
     public void tick() {
@@ -49,6 +57,7 @@ public final class DownNodes {
     }
 
     private void update(Shard shard) {
+        shard.replicas().forEach(replica -> probeIfAgentLost(shard, replica));
         if (shard.nodes().anyMatch(node -> isDown(shard, node) != isListed(node))) {
             List<NodeId> down = shard.nodes()
                     .filter(node -> isDown(shard, node))
@@ -69,12 +78,30 @@ public final class DownNodes {
         }
         return observed.reachable()
                 .map(reached -> !reached)
-                .orElseGet(() -> isListed(node) || (!node.equals(shard.primary()) && isSilent(node)));
+                .or(() -> Optional.ofNullable(probeFailed.get(node.id())))
+                .orElseGet(() -> isListed(node) || (isListed(shard.primary()) && areAllAgentsLost(shard)));
     }
 
-    private boolean isSilent(Node node) {
-        long lastNanos =
-                context.sessionOf(node).map(AgentSession::receivedNanos).orElse(leadingSinceNanos);
-        return context.now().millisSince(lastNanos) > SILENT_MILLIS;
+    private boolean areAllAgentsLost(Shard shard) {
+        return shard.nodes().allMatch(node -> context.observed(node).agentLost());
+    }
+
+    private void probeIfAgentLost(Shard shard, Node replica) {
+        NodeId id = replica.id();
+        if (!context.observed(replica).agentLost()) {
+            probeFailed.remove(id);
+            probedNanos.remove(id);
+        } else if (!probedNanos.containsKey(id)
+                || context.now().millisSince(probedNanos.get(id)) >= PROBE_INTERVAL_MILLIS) {
+            probedNanos.put(id, context.now().nanos());
+            shard.nodes()
+                    .filter(witness -> context.observed(witness).agentAlive())
+                    .findFirst()
+                    .ifPresent(witness -> SilentNodeProbe.ask(
+                            context,
+                            witness,
+                            replica,
+                            found -> probeFailed.put(id, found == Presence.NOBODY || found == Presence.ANOTHER)));
+        }
     }
 }

@@ -73,10 +73,10 @@ class DownNodesScenarioTest {
     }
 
     @Test
-    void aRestartOfTheAgentChangesNothing() {
+    void aReplicaThatServesWithoutItsAgentIsNotDown() {
         long version = cluster.map().version();
         replica.stop();
-        cluster.run(2000);
+        cluster.run(10_000);
         replica.restart();
         cluster.run(3000);
 
