@@ -259,7 +259,7 @@ class RestoreIT {
             assertThat(CommandRun.of(
                                     s3.environment(), "backup", "verify", "s3://" + S3Server.BUCKET + "/" + keys.get(1))
                             .out())
-                    .contains("in 1 RDBs");
+                    .contains("in 1 RDB,");
             atPrimaries("FLUSHALL");
             succeedWith(s3, "restore", series);
             assertThat(keyCount()).isEqualTo(40);
