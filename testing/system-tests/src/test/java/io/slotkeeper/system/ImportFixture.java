@@ -79,6 +79,13 @@ abstract class ImportFixture {
         }
     }
 
+    /** Saves the source's RDB. The server refuses SAVE until it has reaped the child process of a full sync. */
+    void saveSource() {
+        Await.asserted(
+                SystemCluster.SOON, () -> assertThat(source.info("persistence")).contains("rdb_bgsave_in_progress:0"));
+        atSource("SAVE");
+    }
+
     void importWhile(Runnable changes) {
         List<String> arguments = List.of(
                 "import",

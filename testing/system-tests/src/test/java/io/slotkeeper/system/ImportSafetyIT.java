@@ -44,7 +44,9 @@ class ImportSafetyIT extends ImportFixture {
     void aSourceThatRestartsFromAnOldRdbStopsTheImport(String aclRule) throws IOException {
         source.aclSetUser("default", aclRule);
         try (RunningImport running = follow(ImportPlan.FRESH)) {
-            atSource("SET saved v", "SAVE", "SET saved newer", "SET unsaved v");
+            atSource("SET saved v");
+            saveSource();
+            atSource("SET saved newer", "SET unsaved v");
             awaitApplied();
             server.kill9();
             server.restart().awaitAnswering(SystemCluster.SOON);
