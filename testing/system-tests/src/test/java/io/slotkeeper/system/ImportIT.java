@@ -1,6 +1,7 @@
 package io.slotkeeper.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.local.FreePorts;
@@ -161,7 +162,9 @@ class ImportIT {
             Await.until(SystemCluster.SOON, importing::output, () -> client.exists("large"));
 
             importing.freeze();
-            atSource("SAVE");
+            // The server refuses SAVE until it has reaped the child process of the full sync.
+            Await.asserted(SystemCluster.SOON, () -> assertThatCode(() -> atSource("SAVE"))
+                    .doesNotThrowAnyException());
             source.restart().awaitAnswering(SystemCluster.SOON);
             // This overruns the backlog. As by default, the server waits before it begins the full sync.
             atSource("SET", "long", "x".repeat(12_000_000));
