@@ -342,7 +342,11 @@ public final class Coordinator {
 
     private ConsensusOptions consensusOptions() {
         return new ConsensusOptions(
-                options.id(), new TreeMap<>(options.peers()), options.dataDir(), options.identity());
+                options.id(),
+                new TreeMap<>(options.peers()),
+                options.dataDir(),
+                options.identity(),
+                Optional.of(options.host()).filter(host -> !isLocal(host)));
     }
 
     private BusOptions busOptions() {

@@ -1,6 +1,9 @@
 package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.bus.access.ClusterIdentity;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -20,12 +23,18 @@ import java.util.UUID;
  * @param dataDir a directory used only by this coordinator; created if missing
  * @param identity the certificates with which coordinators authenticate each other; if empty, any process that reaches
  *     the port may participate
+ * @param fallbackHost the address to bind to if this coordinator's host in {@code peers} does not resolve to an address of
+ *     this machine. DNS caches give no address or an outdated one for a pod that has just started
  */
 public record ConsensusOptions(
-        String id, SortedMap<String, String> peers, Path dataDir, Optional<ClusterIdentity> identity) {
+        String id,
+        SortedMap<String, String> peers,
+        Path dataDir,
+        Optional<ClusterIdentity> identity,
+        Optional<String> fallbackHost) {
     /** Creates the options for a group without certificates. */
     public ConsensusOptions(String id, Map<String, String> peers, Path dataDir) {
-        this(id, new TreeMap<>(peers), dataDir, Optional.empty());
+        this(id, new TreeMap<>(peers), dataDir, Optional.empty(), Optional.empty());
     }
 
     public ConsensusOptions {
@@ -45,10 +54,21 @@ public record ConsensusOptions(
         }
     }
 
-    /** Returns the host that this coordinator binds to. */
+    /** Returns the host that this coordinator binds to. May block on a DNS lookup. */
     String host() {
         String address = peers.get(id);
-        return address.substring(0, address.lastIndexOf(':'));
+        String host = address.substring(0, address.lastIndexOf(':'));
+        return fallbackHost.filter(fallback -> !isOfThisMachine(host)).orElse(host);
+    }
+
+    private static boolean isOfThisMachine(String host) {
+        try (Socket socket = new Socket()) {
+            socket.bind(new InetSocketAddress(host, 0));
+            return true;
+        } catch (IOException e) {
+            // The name does not resolve, or its address is on another machine.
+            return false;
+        }
     }
 
     /** Returns the port that this coordinator listens on. */

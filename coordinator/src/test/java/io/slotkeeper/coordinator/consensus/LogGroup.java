@@ -49,7 +49,7 @@ final class LogGroup implements AutoCloseable {
     }
 
     ConsensusOptions options(String id) {
-        return new ConsensusOptions(id, peers, directory.resolve(id), identity);
+        return new ConsensusOptions(id, peers, directory.resolve(id), identity, Optional.empty());
     }
 
     RatisConsensusLog start(String id) {

@@ -61,7 +61,7 @@ final class LoneFollower implements AutoCloseable {
 
     LoneFollower(Path directory) throws IOException {
         ConsensusOptions options = new ConsensusOptions(
-                "c3", new TreeMap<>(Map.of("c3", "127.0.0.1:" + port)), directory, Optional.empty());
+                "c3", new TreeMap<>(Map.of("c3", "127.0.0.1:" + port)), directory, Optional.empty(), Optional.empty());
         PeerRequests requests = new PeerRequests();
         RaftProperties properties = RatisProperties.of(options, directory, false, ConsensusTuning.DEFAULT);
         if (COMPOSE) {

@@ -5,6 +5,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Parses, resolves and probes host names and {@code host:port} pairs. Methods may block on DNS lookups. */
@@ -69,6 +71,22 @@ final class HostAddress {
             throw malformed(hostAndPort, e);
         }
         throw malformed(hostAndPort, null);
+    }
+
+    /**
+     * Returns all addresses of a resolved host name in the same IP family. The other family would only name the same
+     * hosts again.
+     */
+    static List<InetAddress> allOfSameFamily(InetSocketAddress resolved) {
+        InetAddress first = resolved.getAddress();
+        try {
+            return Arrays.stream(InetAddress.getAllByName(resolved.getHostString()))
+                    .filter(address -> address.getAddress().length == first.getAddress().length)
+                    .toList();
+        } catch (UnknownHostException e) {
+            // The name has just stopped resolving.
+            return List.of(first);
+        }
     }
 
     /** Returns whether the host in {@code host:port} is an IP address, so that it does not depend on DNS. */

@@ -9,9 +9,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /**
- * Resolves the seeds to the control addresses of coordinators. Thread-safe.
+ * Resolves the seeds to the control addresses of coordinators. A name may stand for several coordinators, as that of a
+ * headless Kubernetes Service does. Thread-safe.
  *
  * <p>A dedicated thread resolves the host names periodically, because an unresponsive DNS server must never block the
  * event loop that fences a node.
@@ -20,8 +22,8 @@ final class SeedResolver {
     private static final long RESOLVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<String> seeds;
-    /** The last resolved address of each seed. It is kept while the name does not resolve. */
-    private final Map<String, SocketAddress> resolved = new ConcurrentHashMap<>();
+    /** The last resolved addresses of each seed. They are kept while the name does not resolve. */
+    private final Map<String, List<SocketAddress>> resolved = new ConcurrentHashMap<>();
 
     private volatile boolean stopped;
 
@@ -47,7 +49,7 @@ final class SeedResolver {
 
     /** Returns the control addresses of the seeds, as IP addresses. */
     Set<SocketAddress> controlAddresses() {
-        return Set.copyOf(resolved.values());
+        return resolved.values().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
     }
 
     void stop() {
@@ -64,13 +66,14 @@ final class SeedResolver {
 
     private void resolve() {
         for (String seed : seeds) {
-            InetSocketAddress now = HostAddress.parse(seed);
-            if (!now.isUnresolved()) {
+            InetSocketAddress first = HostAddress.parse(seed);
+            if (!first.isUnresolved()) {
+                int port = ConnectionManager.controlPortFor(first.getPort());
                 resolved.put(
                         seed,
-                        SocketAddress.inetSocketAddress(
-                                ConnectionManager.controlPortFor(now.getPort()),
-                                now.getAddress().getHostAddress()));
+                        HostAddress.allOfSameFamily(first).stream()
+                                .map(address -> SocketAddress.inetSocketAddress(port, address.getHostAddress()))
+                                .toList());
             }
         }
     }
