@@ -1325,6 +1325,7 @@ components:
         clients: {type: [integer, 'null'], format: int64, description: Number of client connections}
         operationsPerSecond: {type: [integer, 'null'], format: int64}
         evictionsPerSecond: {type: [integer, 'null'], format: int64}
+        cpuMicrosPerSecond: {type: [integer, 'null'], format: int64}
         slowestAnswerMicros: {type: [integer, 'null'], format: int64, description: The slowest response time of the node that its agent measured}
     Trends:
       type: object

@@ -27,7 +27,8 @@ public final class LoadReporter {
             NodeRequests.of("INFO", "memory"),
             NodeRequests.of("INFO", "stats"),
             NodeRequests.of("INFO", "commandstats"),
-            NodeRequests.INFO_REPLICATION);
+            NodeRequests.INFO_REPLICATION,
+            NodeRequests.of("INFO", "cpu"));
     /**
      * The number of the agent's own connections: for probes, for the replication history marker, and for these
      * statistics.
@@ -36,6 +37,8 @@ public final class LoadReporter {
 
     private static final Pattern CALLS =
             Pattern.compile("(?m)^cmdstat_([a-z0-9_.-]+)(?:\\|[^:]+)?:calls=([0-9]{1,18}),");
+    private static final Pattern CPU_SECONDS = Pattern.compile("(?m)^used_cpu_(?:sys|user):([0-9]+\\.[0-9]+)");
+
     /** The commands that agents, replicas and client libraries send even when there is no application traffic. */
     private static final Set<String> BACKGROUND_COMMANDS = Set.of(
             "acl",
@@ -68,7 +71,7 @@ public final class LoadReporter {
      *
      * @param commands the number of commands, excluding {@link #BACKGROUND_COMMANDS}
      */
-    private record Counters(long atNanos, long commands, long evictions) {}
+    private record Counters(long atNanos, long commands, long evictions, long cpuMicros) {}
 
     /**
      * Creates the reporter without starting it.
@@ -122,7 +125,11 @@ public final class LoadReporter {
         slowestNanos = 0;
         addRates(
                 values,
-                new Counters(System.nanoTime(), operations(replies.get(3).text()), stats.number("evicted_keys", 0)));
+                new Counters(
+                        System.nanoTime(),
+                        operations(replies.get(3).text()),
+                        stats.number("evicted_keys", 0),
+                        cpuMicros(replies.get(5).text())));
         listener.accept(values);
     }
 
@@ -135,11 +142,21 @@ public final class LoadReporter {
                 .sum();
     }
 
+    /** Returns the server's CPU time in an {@code INFO cpu} reply. */
+    static long cpuMicros(String text) {
+        return CPU_SECONDS
+                .matcher(text)
+                .results()
+                .mapToLong(line -> Math.round(1e6 * Double.parseDouble(line.group(1))))
+                .sum();
+    }
+
     private void addRates(Map<String, Long> values, Counters now) {
         previousCounters.ifPresent(last -> {
             long nanos = now.atNanos - last.atNanos;
             values.put(NodeLoad.OPERATIONS_PER_SECOND, perSecond(now.commands - last.commands, nanos));
             values.put(NodeLoad.EVICTIONS_PER_SECOND, perSecond(now.evictions - last.evictions, nanos));
+            values.put(NodeLoad.CPU_MICROS_PER_SECOND, perSecond(now.cpuMicros - last.cpuMicros, nanos));
         });
         previousCounters = Optional.of(now);
     }

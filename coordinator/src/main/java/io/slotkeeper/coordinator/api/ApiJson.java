@@ -35,6 +35,7 @@ public final class ApiJson {
             NodeLoad.CLIENTS,
             NodeLoad.OPERATIONS_PER_SECOND,
             NodeLoad.EVICTIONS_PER_SECOND,
+            NodeLoad.CPU_MICROS_PER_SECOND,
             NodeLoad.SLOWEST_ANSWER_MICROS);
 
     private ApiJson() {}

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
@@ -39,6 +40,7 @@ final class ControlMetrics {
     private final AtomicLong loopLagMillis = new AtomicLong();
     private final AtomicLong leader = new AtomicLong();
     private final AtomicLong ready = new AtomicLong();
+    private final ShardLoadMetrics shardLoad;
     private final GaugeSeries findings;
     private final GaugeSeries heartbeatAges;
     private final GaugeSeries replicationLags;
@@ -62,6 +64,7 @@ final class ControlMetrics {
         Gauge.builder("slotkeeper.ready", ready, AtomicLong::get)
                 .description("1 while every slot has a primary that accepts writes")
                 .register(registry);
+        shardLoad = new ShardLoadMetrics(registry);
         findings = gauge("slotkeeper.finding", "1 while the finding with this reason code is active");
         heartbeatAges = gauge("slotkeeper.heartbeat.age.seconds", "age of the latest heartbeat of an agent");
         replicationLags = gauge(
@@ -144,7 +147,8 @@ final class ControlMetrics {
     }
 
     /** Updates the gauges from a cluster overview. */
-    void observe(ClusterOverview overview) {
+    void observe(ClusterOverview overview, ClusterLoad load) {
+        shardLoad.observe(overview.shards().stream().map(ShardStatus::shard).toList(), load::of);
         ready.set(overview.ready() ? 1 : 0);
         findings.set(findings(overview), labels -> labels, labels -> 1);
         heartbeatAges.set(

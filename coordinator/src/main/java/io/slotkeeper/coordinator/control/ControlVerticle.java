@@ -142,7 +142,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         step(new ControlEvent.Tick(lagMillis));
         if (++ticks % TICKS_PER_OBSERVATION == 0) {
             ClusterOverview overview = loop.overview(Clock.now());
-            metrics.observe(overview);
+            metrics.observe(overview, load);
             connectivity.observe(overview, leading);
             load.observe(overview, loop.state().history(), leading, ports.transport());
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.bus.BuildInfo;
+import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.overview.ClusterOverview;
@@ -32,15 +33,17 @@ class ControlMetricsTest {
         metrics.countEvent("AGENT_LOST");
         metrics.promoted(
                 new Effect.Promoted("s1", 2, "PRIMARY_CRASHED", "promoted", Map.of("detectMicros", 1L, "epoch", 2L)));
-        metrics.observe(new ClusterOverview(
-                true,
-                "active",
-                "All is well.",
-                List.of(),
-                List.of(),
-                List.of(),
-                Optional.of(new LiveProgress(3, 40, 4000, 900, 50, 5000, 12_500, "")),
-                List.of()));
+        metrics.observe(
+                new ClusterOverview(
+                        true,
+                        "active",
+                        "All is well.",
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Optional.of(new LiveProgress(3, 40, 4000, 900, 50, 5000, 12_500, "")),
+                        List.of()),
+                new ClusterLoad());
 
         String page = Files.readString(PAGE);
         assertThat(HELP.matcher(registry.scrape()).results().toList())

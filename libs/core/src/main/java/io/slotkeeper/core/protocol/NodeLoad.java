@@ -23,6 +23,9 @@ public record NodeLoad(String agent, SortedMap<String, Long> stats) {
     public static final String OPERATIONS_PER_SECOND = "operationsPerSecond";
     /** Evicted keys per second over the last two seconds. */
     public static final String EVICTIONS_PER_SECOND = "evictionsPerSecond";
+    /** The CPU time that the server used per second over the last two seconds, without its child processes. */
+    public static final String CPU_MICROS_PER_SECOND = "cpuMicrosPerSecond";
+
     /** The slowest response to the agent in the last two seconds. Clients had to wait as long. */
     public static final String SLOWEST_ANSWER_MICROS = "slowestAnswerMicros";
 
