@@ -30,6 +30,14 @@ spec:
       name: "Reason"
       priority: 0
       type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Progressing\")].reason"
+      name: "Progress"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Progressing\")].message"
+      name: "Details"
+      priority: 1
+      type: "string"
     - jsonPath: ".status.mapVersion"
       name: "Map"
       priority: 1
@@ -213,6 +221,99 @@ spec:
                     \ or s3"
                   reason: "FieldValueInvalid"
                   rule: "has(self.volumeClaim) != has(self.s3)"
+              containerSecurityContext:
+                description: "Overrides of the security context of all containers.\
+                  \ Default: no capabilities, no privilege escalation, and a read-only\
+                  \ root file system."
+                properties:
+                  allowPrivilegeEscalation:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "boolean"
+                  appArmorProfile:
+                    description: "As in a pod. Default: see the enclosing field."
+                    properties:
+                      localhostProfile:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      type:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                    type: "object"
+                  capabilities:
+                    description: "As in a pod. Default: see the enclosing field."
+                    properties:
+                      add:
+                        description: "As in a pod. Default: see the enclosing field."
+                        items:
+                          type: "string"
+                        type: "array"
+                      drop:
+                        description: "As in a pod. Default: see the enclosing field."
+                        items:
+                          type: "string"
+                        type: "array"
+                    type: "object"
+                  privileged:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "boolean"
+                  procMount:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "string"
+                  readOnlyRootFilesystem:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "boolean"
+                  runAsGroup:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "integer"
+                  runAsNonRoot:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "boolean"
+                  runAsUser:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "integer"
+                  seLinuxOptions:
+                    description: "As in a pod. Default: see the enclosing field."
+                    properties:
+                      level:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      role:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      type:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      user:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                    type: "object"
+                  seccompProfile:
+                    description: "As in a pod. Default: see the enclosing field."
+                    properties:
+                      localhostProfile:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      type:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                    type: "object"
+                  windowsOptions:
+                    description: "As in a pod. Default: see the enclosing field."
+                    properties:
+                      gmsaCredentialSpec:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      gmsaCredentialSpecName:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      hostProcess:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "boolean"
+                      runAsUserName:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                    type: "object"
+                type: "object"
               coordinators:
                 default:
                   count: 3
@@ -235,8 +336,8 @@ spec:
                   count:
                     default: 3
                     description: "Number of coordinators: 1, 3 or 5. Three tolerate\
-                      \ the loss of one, and five tolerate the loss of two. Cannot\
-                      \ be changed later. Default: 3."
+                      \ the loss of one, and five tolerate the loss of two. Can be\
+                      \ changed while the cluster runs. Default: 3."
                     type: "integer"
                     x-kubernetes-validations:
                     - message: "the number of coordinators must be 1, 3 or 5: an even\
@@ -244,10 +345,6 @@ spec:
                         \ it"
                       reason: "FieldValueInvalid"
                       rule: "self in [1, 3, 5]"
-                    - message: "the number of coordinators cannot be changed: the\
-                        \ members of the group are recorded in the Raft log"
-                      reason: "FieldValueForbidden"
-                      rule: "self == oldSelf"
                   image:
                     description: "Container image of the coordinators. Default: the\
                       \ coordinator image that the Kubernetes operator was installed\
@@ -560,6 +657,103 @@ spec:
                     - "Preferred"
                     - "Required"
                     type: "string"
+                type: "object"
+              podSecurityContext:
+                description: "Overrides of the security context of all pods. If it\
+                  \ is set, the pods get no fixed user ID, so {} lets OpenShift choose\
+                  \ one. Default: user and group 999, and the restricted Pod Security\
+                  \ Standard."
+                properties:
+                  appArmorProfile:
+                    description: "As in a pod. Default: see the enclosing field."
+                    properties:
+                      localhostProfile:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      type:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                    type: "object"
+                  fsGroup:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "integer"
+                  fsGroupChangePolicy:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "string"
+                  runAsGroup:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "integer"
+                  runAsNonRoot:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "boolean"
+                  runAsUser:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "integer"
+                  seLinuxChangePolicy:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "string"
+                  seLinuxOptions:
+                    description: "As in a pod. Default: see the enclosing field."
+                    properties:
+                      level:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      role:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      type:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      user:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                    type: "object"
+                  seccompProfile:
+                    description: "As in a pod. Default: see the enclosing field."
+                    properties:
+                      localhostProfile:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      type:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                    type: "object"
+                  supplementalGroups:
+                    description: "As in a pod. Default: see the enclosing field."
+                    items:
+                      type: "integer"
+                    type: "array"
+                  supplementalGroupsPolicy:
+                    description: "As in a pod. Default: see the enclosing field."
+                    type: "string"
+                  sysctls:
+                    description: "As in a pod. Default: see the enclosing field."
+                    items:
+                      properties:
+                        name:
+                          description: "As in a pod. Default: see the enclosing field."
+                          type: "string"
+                        value:
+                          description: "As in a pod. Default: see the enclosing field."
+                          type: "string"
+                      type: "object"
+                    type: "array"
+                  windowsOptions:
+                    description: "As in a pod. Default: see the enclosing field."
+                    properties:
+                      gmsaCredentialSpec:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      gmsaCredentialSpecName:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                      hostProcess:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "boolean"
+                      runAsUserName:
+                        description: "As in a pod. Default: see the enclosing field."
+                        type: "string"
+                    type: "object"
                 type: "object"
               redis:
                 default:
@@ -1091,7 +1285,7 @@ spec:
             properties:
               conditions:
                 description: "The conditions Ready, Progressing, Degraded, ScalingBlocked,\
-                  \ UpdateBlocked and BackupFailed."
+                  \ UpdateBlocked, BackupFailed and PodsColocated."
                 items:
                   properties:
                     lastTransitionTime:
@@ -1112,7 +1306,7 @@ spec:
                       type: "string"
                     type:
                       description: "Ready, Progressing, Degraded, ScalingBlocked,\
-                        \ UpdateBlocked or BackupFailed."
+                        \ UpdateBlocked, BackupFailed or PodsColocated."
                       type: "string"
                   required:
                   - "type"

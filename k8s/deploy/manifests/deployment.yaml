@@ -28,17 +28,23 @@ spec:
         image: "ghcr.io/slotkeeper/operator:0.3.0"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
+          failureThreshold: 6
           httpGet:
             path: "/health/live"
             port: 8080
+          periodSeconds: 10
+          timeoutSeconds: 10
         name: "operator"
         ports:
         - containerPort: 8080
           name: "http"
         readinessProbe:
+          failureThreshold: 3
           httpGet:
             path: "/health/ready"
             port: 8080
+          periodSeconds: 5
+          timeoutSeconds: 5
         resources:
           limits:
             memory: "512Mi"
@@ -51,12 +57,18 @@ spec:
             drop:
             - "ALL"
           readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 300
+          httpGet:
+            path: "/health/live"
+            port: 8080
+          periodSeconds: 2
+          timeoutSeconds: 2
         volumeMounts:
         - mountPath: "/tmp"
           name: "tmp"
       securityContext:
         runAsNonRoot: true
-        runAsUser: 999
         seccompProfile:
           type: "RuntimeDefault"
       serviceAccountName: "slotkeeper-operator"

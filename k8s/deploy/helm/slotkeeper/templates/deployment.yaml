@@ -28,35 +28,39 @@ spec:
         image: "{{ .Values.images.operator }}"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
+          failureThreshold: 6
           httpGet:
             path: "/health/live"
             port: 8080
+          periodSeconds: 10
+          timeoutSeconds: 10
         name: "operator"
         ports:
         - containerPort: 8080
           name: "http"
         readinessProbe:
+          failureThreshold: 3
           httpGet:
             path: "/health/ready"
             port: 8080
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - "ALL"
-          readOnlyRootFilesystem: true
+          periodSeconds: 5
+          timeoutSeconds: 5
+        startupProbe:
+          failureThreshold: 300
+          httpGet:
+            path: "/health/live"
+            port: 8080
+          periodSeconds: 2
+          timeoutSeconds: 2
         volumeMounts:
         - mountPath: "/tmp"
           name: "tmp"
+        securityContext: {{ toJson (.Values.securityContext | default (fromJson `{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"readOnlyRootFilesystem":true}`)) }}
         resources: {{ toJson .Values.resources }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        seccompProfile:
-          type: "RuntimeDefault"
       serviceAccountName: "slotkeeper-operator"
       volumes:
       - emptyDir: {}
         name: "tmp"
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
       tolerations: {{ toJson .Values.tolerations }}
+      securityContext: {{ toJson (.Values.podSecurityContext | default (fromJson `{"runAsNonRoot":true,"seccompProfile":{"type":"RuntimeDefault"}}`)) }}

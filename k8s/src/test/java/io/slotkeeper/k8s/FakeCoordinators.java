@@ -7,6 +7,7 @@ import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Operation;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Progress;
 import io.slotkeeper.k8s.coordinators.Finding;
+import io.slotkeeper.k8s.coordinators.GroupMember;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,8 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** In-memory coordinators with a slot map, spare nodes, and operations that the test completes. Not thread-safe. */
 public final class FakeCoordinators implements CoordinatorApi {
@@ -35,6 +39,9 @@ public final class FakeCoordinators implements CoordinatorApi {
     private final Set<String> silent = new HashSet<>();
     private final Set<String> drained = new HashSet<>();
     private final List<String> undrainRequests = new ArrayList<>();
+    private final SortedSet<String> voters = new TreeSet<>();
+    private final SortedSet<String> waiting = new TreeSet<>();
+    private boolean hasLeader = true;
     private long keysOfSpares;
     private boolean reachable = true;
     private boolean formed = true;
@@ -144,14 +151,20 @@ public final class FakeCoordinators implements CoordinatorApi {
                 List<Finding> shardFindings = findings.containsKey(id) ? List.of(findings.get(id)) : List.of();
                 views.add(new CoordinatorsView.Shard(id, "active", 16384 / shards.size(), shardFindings));
                 agents.forEach(agent -> nodes.add(new CoordinatorsView.Node(
-                        agent, Optional.of(id), agent.equals(primary(id)), !silent.contains(agent), true, 1)));
+                        agent,
+                        Optional.of(id),
+                        agent.equals(primary(id)),
+                        !silent.contains(agent),
+                        true,
+                        1,
+                        Optional.empty())));
                 spares.removeAll(agents);
             });
         }
-        spares.forEach(agent ->
-                nodes.add(new CoordinatorsView.Node(agent, Optional.empty(), false, true, false, keysOfSpares)));
+        spares.forEach(agent -> nodes.add(new CoordinatorsView.Node(
+                agent, Optional.empty(), false, true, false, keysOfSpares, Optional.empty())));
         return new CoordinatorsView(
-                Optional.of(cluster + "-coordinator-0"),
+                Optional.of(cluster + "-coordinator-0").filter(id -> hasLeader),
                 formed ? 7 : 0,
                 formed,
                 "All shards serve.",
@@ -276,5 +289,40 @@ public final class FakeCoordinators implements CoordinatorApi {
         if (refusal.isPresent()) {
             throw new CoordinatorsException(code, refusal.get(), null);
         }
+    }
+
+    /** Sets whether the coordinators have a leader. */
+    public void hasLeader(boolean yes) {
+        hasLeader = yes;
+    }
+
+    /** Returns the mutable set of voters. While it is empty, the coordinators behave like those of release 0.1. */
+    public SortedSet<String> voters() {
+        return voters;
+    }
+
+    /** Returns the mutable set of coordinators that wait to be added. */
+    public SortedSet<String> waiting() {
+        return waiting;
+    }
+
+    @Override
+    public List<GroupMember> group(Optional<String> leader) {
+        return Stream.concat(voters.stream(), waiting.stream())
+                .map(id -> new GroupMember(id, id + ":6701", voters.contains(id)))
+                .toList();
+    }
+
+    @Override
+    public void addCoordinator(GroupMember member) {
+        refuseIfConfigured("COORDINATOR_NOT_READY");
+        waiting.remove(member.id());
+        voters.add(member.id());
+    }
+
+    @Override
+    public void removeCoordinator(String id) {
+        refuseIfConfigured("MAJORITY_AWAY");
+        voters.remove(id);
     }
 }

@@ -27,18 +27,13 @@ import java.util.Objects;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CoordinatorsSpec(
         @JsonPropertyDescription("Number of coordinators: 1, 3 or 5. Three tolerate the loss of"
-                + " one, and five tolerate the loss of two. Cannot be changed later.")
+                + " one, and five tolerate the loss of two. Can be changed while the cluster runs.")
         @Default("3")
         @ValidationRule(
                 value = "self in [1, 3, 5]",
                 message = "the number of coordinators must be 1, 3 or 5: an even number"
                         + " tolerates no more failures than the odd number below it",
                 reason = "FieldValueInvalid")
-        @ValidationRule(
-                value = "self == oldSelf",
-                message = "the number of coordinators cannot be changed: the"
-                        + " members of the group are recorded in the Raft log",
-                reason = "FieldValueForbidden")
         Integer count,
 
         @JsonPropertyDescription("Container image of the coordinators. Default: the coordinator"
@@ -76,6 +71,9 @@ public record CoordinatorsSpec(
                 message = "the port must be 0, or from 1024 to 65535 except 5701, 6701 and 8080",
                 reason = "FieldValueInvalid")
         Integer bridgePort) {
+    /** The highest number of coordinators. */
+    public static final int MAX_COUNT = 5;
+
     public CoordinatorsSpec {
         count = Objects.requireNonNullElse(count, 3);
         storageSize = Objects.requireNonNullElse(storageSize, "1Gi");

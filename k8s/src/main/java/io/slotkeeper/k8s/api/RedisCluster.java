@@ -25,6 +25,15 @@ import io.fabric8.kubernetes.model.annotation.Version;
         type = AdditionalPrinterColumn.Type.STRING,
         jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason")
 @AdditionalPrinterColumn(
+        name = "Progress",
+        type = AdditionalPrinterColumn.Type.STRING,
+        jsonPath = ".status.conditions[?(@.type==\"Progressing\")].reason")
+@AdditionalPrinterColumn(
+        name = "Details",
+        type = AdditionalPrinterColumn.Type.STRING,
+        jsonPath = ".status.conditions[?(@.type==\"Progressing\")].message",
+        priority = 1)
+@AdditionalPrinterColumn(
         name = "Map",
         type = AdditionalPrinterColumn.Type.INTEGER,
         jsonPath = ".status.mapVersion",

@@ -8,6 +8,8 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +23,8 @@ import java.util.Objects;
  * @param storage the volume of each Redis pod; null for a cache, where a pod's data is lost with the pod
  * @param placement the scheduling constraints
  * @param imagePullSecrets the image pull secrets of all pods
+ * @param podSecurityContext overrides of the pods' security context; null to run as user 999
+ * @param containerSecurityContext overrides of the containers' security context; null for none
  * @param auth the Redis password; null for none
  * @param users the ACL users that are managed on all nodes
  * @param coordinators the coordinators
@@ -84,6 +88,15 @@ public record RedisClusterSpec(
                 "Secrets in the same namespace that are used to pull the images of all pods. Default: none.")
         @Size(max = 16)
         List<LocalObjectReference> imagePullSecrets,
+
+        @JsonPropertyDescription(
+                "Overrides of the security context of all pods. If it is set, the pods get no fixed user"
+                        + " ID, so {} lets OpenShift choose one. Default: user and group 999, and the restricted Pod Security Standard.")
+        PodSecurityContext podSecurityContext,
+
+        @JsonPropertyDescription("Overrides of the security context of all containers."
+                + " Default: no capabilities, no privilege escalation, and a read-only root file system.")
+        SecurityContext containerSecurityContext,
 
         @JsonPropertyDescription(
                 "Password of the Redis servers. Cannot be added or removed later. Default: no password.")

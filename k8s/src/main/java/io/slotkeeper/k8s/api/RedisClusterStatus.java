@@ -21,7 +21,7 @@ import java.util.List;
  * @param users the ACL users that are managed because the spec listed them; those that the spec no longer lists are
  *     removed
  * @param lastBackup the completion time of the last successful scheduled backup, in UTC; null if there is none
- * @param conditions Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked and BackupFailed
+ * @param conditions Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked, BackupFailed and PodsColocated
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisClusterStatus(
@@ -53,7 +53,7 @@ public record RedisClusterStatus(
         String lastBackup,
 
         @JsonPropertyDescription(
-                "The conditions Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked and BackupFailed.")
+                "The conditions Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked, BackupFailed and PodsColocated.")
         List<Condition> conditions) {
     public RedisClusterStatus {
         shards = shards == null ? List.of() : List.copyOf(shards);

@@ -2,6 +2,7 @@ package io.slotkeeper.k8s.coordinators;
 
 import io.slotkeeper.k8s.api.MigrationSpec;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The Kubernetes operator's client for the coordinators of one cluster. Methods block and may be called from any
@@ -76,4 +77,26 @@ public interface CoordinatorApi {
      * @throws CoordinatorsException if the request was refused or its outcome is unknown
      */
     void resetSetting(String name);
+
+    /**
+     * Returns the members of the group. Returns an empty list if the coordinators run release 0.1, which cannot list them.
+     *
+     * @param leader the coordinator to ask; empty to ask any, whose answer may be outdated
+     * @throws CoordinatorsException if no answer arrives
+     */
+    List<GroupMember> group(Optional<String> leader);
+
+    /**
+     * Makes a waiting coordinator a voter. Safe to repeat.
+     *
+     * @throws CoordinatorsException if the request was refused or its outcome is unknown
+     */
+    void addCoordinator(GroupMember member);
+
+    /**
+     * Removes a voter from the group. The coordinator then exits, and cannot start again with its volume.
+     *
+     * @throws CoordinatorsException if the request was refused or its outcome is unknown
+     */
+    void removeCoordinator(String id);
 }

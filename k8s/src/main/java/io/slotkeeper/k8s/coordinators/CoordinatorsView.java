@@ -59,8 +59,16 @@ public record CoordinatorsView(
      * @param up whether the server responds and its agent sends heartbeats
      * @param linkUp whether the node is a replica whose replication link is up
      * @param keys the key count when the node last responded; 0 if it has never responded; or {@link #UNKNOWN_KEY_COUNT}
+     * @param memory empty if the agent has not reported it recently, or runs release 0.1
      */
-    public record Node(String agent, Optional<String> shard, boolean primary, boolean up, boolean linkUp, long keys) {
+    public record Node(
+            String agent,
+            Optional<String> shard,
+            boolean primary,
+            boolean up,
+            boolean linkUp,
+            long keys,
+            Optional<Memory> memory) {
         /**
          * The key count of a node that has responded before or is loading its data, but whose keys the leader has not
          * counted.
@@ -88,6 +96,14 @@ public record CoordinatorsView(
             return up && (primary || linkUp);
         }
     }
+
+    /**
+     * The memory of a server.
+     *
+     * @param usedBytes its {@code used_memory}
+     * @param limitBytes its {@code maxmemory}; 0 if there is none
+     */
+    public record Memory(long usedBytes, long limitBytes) {}
 
     /**
      * A long-running operation of the coordinators.

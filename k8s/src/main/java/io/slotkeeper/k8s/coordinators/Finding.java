@@ -1,5 +1,7 @@
 package io.slotkeeper.k8s.coordinators;
 
+import java.util.regex.Pattern;
+
 /**
  * A diagnosis that the coordinators report for a shard.
  *
@@ -7,6 +9,8 @@ package io.slotkeeper.k8s.coordinators;
  * @param text one sentence for the user
  */
 public record Finding(String code, String text) {
+    private static final Pattern FORGET_ADVICE = Pattern.compile(" [^.]*`slotkeeper forget [^`]*`[^.]*\\.");
+
     /** What a finding means for the shard's primary. Every finding blocks the restart of a healthy pod, whatever its impact. */
     enum Impact {
         /** The primary serves and holds all data that its replicas hold. */
@@ -34,8 +38,16 @@ public record Finding(String code, String text) {
         };
     }
 
-    /** Returns {@code CODE: sentence}, for conditions and events. */
+    /** Returns whether the primary serves and holds all data of the shard despite this finding. */
+    public boolean sparesPrimary() {
+        return impact() == Impact.NONE;
+    }
+
+    /**
+     * Returns {@code CODE: sentence}, for conditions and events. It omits the advice to forget a lost node, because the
+     * node's pod will return with the same identity.
+     */
     public String message() {
-        return code + ": " + text;
+        return code + ": " + FORGET_ADVICE.matcher(text).replaceAll("");
     }
 }

@@ -25,12 +25,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Implements {@link CoordinatorApi} with the REST API that docs/protocol.md describes. */
 public final class RestCoordinators implements CoordinatorApi {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int SWITCHOVER_TIMEOUT_MILLIS = 2000;
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration GROUP_CHANGE_TIMEOUT = Duration.ofSeconds(45);
+    private static final String UNKNOWN_PATH = "UNKNOWN_PATH";
 
     /** This finding is ignored: every finding blocks a rolling update, but only the update can resolve this one. */
     private static final String BOOT_GUARD_MISSING = "BOOT_GUARD_MISSING";
@@ -149,9 +152,52 @@ public final class RestCoordinators implements CoordinatorApi {
         post("/v1/declared", JSON.createObjectNode().put("setting", name).put("remove", true));
     }
 
-    private void post(String path, ObjectNode body) {
+    @Override
+    public List<GroupMember> group(Optional<String> leader) {
+        String body;
         try {
-            client.post(path, body.toString(), RESPONSE_TIMEOUT);
+            body = call(() -> leader.map(byId::get).orElse(client).get("/v1/coordinators"));
+        } catch (CoordinatorsException e) {
+            if (e.code().equals(UNKNOWN_PATH)) {
+                return List.of();
+            }
+            throw e;
+        }
+        try {
+            List<GroupMember> members = new ArrayList<>();
+            for (JsonNode each : JSON.readTree(body).path("coordinators")) {
+                members.add(new GroupMember(
+                        each.path("id").asText(),
+                        each.path("address").asText(),
+                        each.path("votes").asBoolean()));
+            }
+            return members;
+        } catch (JsonProcessingException e) {
+            throw new CoordinatorsException(CoordinatorsException.UNREACHABLE, e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void addCoordinator(GroupMember member) {
+        String body = JSON.createObjectNode()
+                .put("id", member.id())
+                .put("address", member.address())
+                .toString();
+        call(() -> client.post("/v1/coordinators", body, GROUP_CHANGE_TIMEOUT));
+    }
+
+    @Override
+    public void removeCoordinator(String id) {
+        call(() -> client.delete("/v1/coordinators/" + id, GROUP_CHANGE_TIMEOUT));
+    }
+
+    private void post(String path, ObjectNode body) {
+        call(() -> client.post(path, body.toString(), RESPONSE_TIMEOUT));
+    }
+
+    private static String call(Supplier<String> request) {
+        try {
+            return request.get();
         } catch (ProblemException e) {
             throw new CoordinatorsException(code(e), e.getMessage(), e);
         } catch (CommandFailure e) {
@@ -224,7 +270,12 @@ public final class RestCoordinators implements CoordinatorApi {
                 json.path("process").asText().equals("up")
                         && json.path("agentAlive").asBoolean(),
                 json.path("linkUp").asBoolean(),
-                json.path("keys").asLong(hasRun ? Node.UNKNOWN_KEY_COUNT : 0));
+                json.path("keys").asLong(hasRun ? Node.UNKNOWN_KEY_COUNT : 0),
+                Optional.of(json.path("load"))
+                        .filter(load -> load.hasNonNull("memoryBytes"))
+                        .map(load -> new CoordinatorsView.Memory(
+                                load.path("memoryBytes").asLong(),
+                                load.path("memoryLimitBytes").asLong())));
     }
 
     private static Optional<String> text(JsonNode json, String field) {

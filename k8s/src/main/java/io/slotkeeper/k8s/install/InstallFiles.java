@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Generates the files in {@code deploy/kubernetes}: plain manifests for kustomize, and a Helm chart. Both come from the
@@ -24,6 +26,9 @@ public final class InstallFiles {
 
     private static final String CHART = "helm/slotkeeper/";
     private static final String PLAIN = "manifests/";
+
+    private static final Pattern QUOTED_PLACEHOLDER =
+            Pattern.compile("\"\\{\\{ toJson (?:[^\"\\\\]|\\\\.)*\"", Pattern.DOTALL);
 
     private InstallFiles() {}
 
@@ -106,6 +111,15 @@ public final class InstallFiles {
                   requests: {cpu: %s, memory: %s}
                   limits: {memory: %s}
                 tolerations: []
+
+                # Security contexts of the operator's pods and container. The image runs as user 999, and any other ID works too.
+                podSecurityContext:
+                  runAsNonRoot: true
+                  seccompProfile: {type: RuntimeDefault}
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities: {drop: [ALL]}
+                  readOnlyRootFilesystem: true
                 """.formatted(
                         installation().operatorImage(),
                         images.coordinator(),
@@ -123,6 +137,11 @@ public final class InstallFiles {
         pod.setAdditionalProperty("imagePullSecrets", placeholder("imagePullSecrets"));
         pod.setAdditionalProperty("tolerations", placeholder("tolerations"));
         Container operator = pod.getContainers().get(0);
+        pod.setAdditionalProperty("securityContext", placeholder("podSecurityContext", pod.getSecurityContext()));
+        pod.setSecurityContext(null);
+        operator.setAdditionalProperty(
+                "securityContext", placeholder("securityContext", operator.getSecurityContext()));
+        operator.setSecurityContext(null);
         operator.setResources(null);
         operator.setAdditionalProperty("resources", placeholder("resources"));
     }
@@ -131,12 +150,22 @@ public final class InstallFiles {
         return "{{ toJson .Values." + value + " }}";
     }
 
+    /** Returns a placeholder with a fallback, because {@code helm upgrade --reuse-values} ignores values that a chart adds. */
+    private static String placeholder(String value, Object fallback) {
+        return "{{ toJson (.Values." + value + " | default (fromJson `" + Serialization.asJson(fallback) + "`)) }}";
+    }
+
     /**
-     * Removes the quotes around {@code toJson} placeholders, so that their output is parsed as YAML and not as a
-     * string.
+     * Removes the quoting of {@code toJson} placeholders, so that their output is parsed as YAML and not as a string. The
+     * YAML writer may have folded a long placeholder into several lines.
      */
     private static String template(HasMetadata resource) {
-        return yaml(resource).replaceAll("\"(\\{\\{ toJson [^\"]* }})\"", "$1");
+        return QUOTED_PLACEHOLDER
+                .matcher(yaml(resource))
+                .replaceAll(
+                        quoted -> Matcher.quoteReplacement(Serialization.unmarshal("text: " + quoted.group(), Map.class)
+                                .get("text")
+                                .toString()));
     }
 
     private static String fileName(HasMetadata resource) {
@@ -151,6 +180,6 @@ public final class InstallFiles {
 
     /** Returns the names of the sample files, which are not generated. */
     static List<String> samples() {
-        return List.of("minimal.yaml", "production.yaml", "cache.yaml", "s3-backup.yaml");
+        return List.of("minimal.yaml", "production.yaml", "cache.yaml", "s3-backup.yaml", "autoscaling.yaml");
     }
 }

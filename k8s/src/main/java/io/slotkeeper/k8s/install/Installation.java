@@ -3,6 +3,8 @@ package io.slotkeeper.k8s.install;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -36,7 +38,7 @@ record Installation(String namespace, String operatorImage, Images images) {
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final int REPLICAS = 2;
     private static final int HTTP_PORT = 8080;
-    private static final long USER_ID = 999;
+
     /** Sorted, so that every build generates identical files. */
     private static final Map<String, String> LABELS = Collections.unmodifiableMap(new TreeMap<>(
             Map.of("app.kubernetes.io/name", ResourceNames.MANAGER, "app.kubernetes.io/part-of", "slotkeeper")));
@@ -113,8 +115,8 @@ record Installation(String namespace, String operatorImage, Images images) {
                 .withNewSpec()
                 .withServiceAccountName(ResourceNames.MANAGER)
                 .withNewSecurityContext()
+                // The user comes from the image, so that OpenShift can assign another one.
                 .withRunAsNonRoot(true)
-                .withRunAsUser(USER_ID)
                 .withNewSeccompProfile()
                 .withType("RuntimeDefault")
                 .endSeccompProfile()
@@ -137,19 +139,11 @@ record Installation(String namespace, String operatorImage, Images images) {
                 .addToRequests("memory", new Quantity(MEMORY))
                 .addToLimits("memory", new Quantity(MEMORY_LIMIT))
                 .endResources()
-                .withNewLivenessProbe()
-                .withNewHttpGet()
-                .withPath("/health/live")
-                .withNewPort(HTTP_PORT)
-                .endHttpGet()
-                .endLivenessProbe()
+                // With its small CPU request, the JVM can take minutes to start on a busy node.
+                .withStartupProbe(probe("/health/live", 2, 300))
+                .withLivenessProbe(probe("/health/live", 10, 6))
                 // An instance that is waiting to be elected already runs its watches, so it is ready too.
-                .withNewReadinessProbe()
-                .withNewHttpGet()
-                .withPath("/health/ready")
-                .withNewPort(HTTP_PORT)
-                .endHttpGet()
-                .endReadinessProbe()
+                .withReadinessProbe(probe("/health/ready", 5, 3))
                 .withNewSecurityContext()
                 .withAllowPrivilegeEscalation(false)
                 .withReadOnlyRootFilesystem(true)
@@ -170,6 +164,18 @@ record Installation(String namespace, String operatorImage, Images images) {
                 .endSpec()
                 .endTemplate()
                 .endSpec()
+                .build();
+    }
+
+    private static Probe probe(String path, int periodSeconds, int failures) {
+        return new ProbeBuilder()
+                .withNewHttpGet()
+                .withPath(path)
+                .withNewPort(HTTP_PORT)
+                .endHttpGet()
+                .withPeriodSeconds(periodSeconds)
+                .withTimeoutSeconds(periodSeconds)
+                .withFailureThreshold(failures)
                 .build();
     }
 }

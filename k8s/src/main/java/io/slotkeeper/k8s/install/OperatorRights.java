@@ -33,7 +33,8 @@ public final class OperatorRights {
                 rule("batch", List.of("jobs"), "list", "watch"),
                 // The StatefulSets create the pods. The operator annotates them with their zone and replaces them.
                 rule("", List.of("pods"), "get", "list", "watch", "patch", "delete"),
-                // The StatefulSets create the claims. The operator expands them, and deletes those of removed replicas.
+                // The StatefulSets create the claims. The operator annotates and expands them, and deletes those of
+                // removed pods.
                 rule("", List.of("persistentvolumeclaims"), "list", "patch", "delete"),
                 // Secrets are read by name only: those that a RedisCluster refers to, and its API token Secret, which
                 // the operator creates if it is missing.

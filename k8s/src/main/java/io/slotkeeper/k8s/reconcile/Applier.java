@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -33,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes all of the Kubernetes operator's calls to the API server, except for the watches.
+ * Makes the Kubernetes operator's calls to the API server, except for the watches and for {@link Claims}.
  *
  * <p>Resources are changed by server-side apply with the field manager {@link ResourceNames#MANAGER}, so repeating a
  * change has no effect. Methods block. The class is stateless.
@@ -123,49 +122,9 @@ public final class Applier {
         }
     }
 
-    /**
-     * Returns whether volume claims of a deleted cluster with the same name are still being deleted, or will be deleted
-     * together with their StatefulSets.
-     */
-    boolean hasClaimsPendingDeletion(ResourceNames names) {
-        return client
-                .persistentVolumeClaims()
-                .inNamespace(names.namespace())
-                .withLabel(ResourceNames.CLUSTER, names.cluster())
-                .list()
-                .getItems()
-                .stream()
-                .anyMatch(claim -> claim.getMetadata().getDeletionTimestamp() != null
-                        || !claim.getMetadata().getOwnerReferences().isEmpty());
-    }
-
-    /** Requests the expansion of the Redis volumes that are smaller than the given size. */
-    void expandVolumes(ResourceNames names, String size) {
-        Quantity desired = new Quantity(size);
-        client
-                .persistentVolumeClaims()
-                .inNamespace(names.namespace())
-                .withLabels(names.selector(ResourceNames.REDIS))
-                .list()
-                .getItems()
-                .stream()
-                .filter(claim -> claim.getSpec()
-                                .getResources()
-                                .getRequests()
-                                .get("storage")
-                                .compareTo(desired)
-                        < 0)
-                .forEach(claim -> {
-                    LOG.info(
-                            "Expanding the volume claim {}/{} to {}.",
-                            names.namespace(),
-                            claim.getMetadata().getName(),
-                            size);
-                    client.resource(claim)
-                            .patch(
-                                    PatchContext.of(PatchType.JSON_MERGE),
-                                    "{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"" + size + "\"}}}}");
-                });
+    /** Returns the access to the volume claims of a cluster. */
+    Claims claims(ResourceNames names) {
+        return new Claims(client, names);
     }
 
     /** Changes only the retention policy, so it is safe while the cluster is paused. */
@@ -176,26 +135,6 @@ public final class Applier {
                 set.getMetadata().getName());
         String patch = "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Retain\"}}}";
         tryUnlessChanged(() -> client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
-    }
-
-    /** Deletes a volume claim if it exists. Kubernetes keeps the claim until its pod has stopped. */
-    void deleteClaim(String namespace, String name) {
-        LOG.info("Deleting the volume claim {}/{} of a removed replica.", namespace, name);
-        try {
-            client.persistentVolumeClaims()
-                    .inNamespace(namespace)
-                    .withName(name)
-                    .delete();
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != FORBIDDEN) {
-                throw e;
-            }
-            LOG.warn(
-                    "The Kubernetes operator is not permitted to delete the volume claim"
-                            + " {}/{}. Delete the claim manually, and reapply the operator's ClusterRole.",
-                    namespace,
-                    name);
-        }
     }
 
     /** Deletes a resource that the spec no longer needs. Does nothing if the resource is already gone. */
@@ -224,7 +163,7 @@ public final class Applier {
     }
 
     /** Runs an API call. Returns false if the resource was concurrently changed or deleted, which is not an error. */
-    private static boolean tryUnlessChanged(Runnable call) {
+    static boolean tryUnlessChanged(Runnable call) {
         try {
             call.run();
             return true;

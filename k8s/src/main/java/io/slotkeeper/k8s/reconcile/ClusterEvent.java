@@ -31,7 +31,7 @@ record ClusterEvent(boolean warning, String reason, String text) {
                 switch (ConditionType.valueOf(now.getType())) {
                     case Progressing -> false;
                     case Ready -> isTrue != wasTrue;
-                    case Degraded, ScalingBlocked, UpdateBlocked, BackupFailed ->
+                    case Degraded, ScalingBlocked, UpdateBlocked, BackupFailed, PodsColocated ->
                         isTrue && !(wasTrue && before.get().getReason().equals(now.getReason()));
                 };
         boolean becameReady = now.getType().equals(ConditionType.Ready.name()) && isTrue;

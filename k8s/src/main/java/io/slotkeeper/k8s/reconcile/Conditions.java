@@ -36,7 +36,9 @@ final class Conditions {
         /** A change cannot be rolled out, for example because no outdated pod can be replaced. */
         UpdateBlocked,
         /** The last scheduled backup has failed or cannot start. */
-        BackupFailed
+        BackupFailed,
+        /** One Kubernetes node runs a quorum of the coordinators, or all pods of a shard that has replicas. */
+        PodsColocated
     }
 
     Conditions(List<Condition> before, long generation, Instant now) {
@@ -67,6 +69,10 @@ final class Conditions {
                         .withLastTransitionTime(since)
                         .withObservedGeneration(generation)
                         .build());
+    }
+
+    boolean isTrue(ConditionType type) {
+        return conditions.get(type).getStatus().equals("True");
     }
 
     private Optional<Condition> previous(ConditionType type) {

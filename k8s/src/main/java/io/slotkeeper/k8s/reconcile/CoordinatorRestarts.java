@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * </ul>
  *
  * @param pods the coordinator pods
- * @param count the desired number of coordinators
+ * @param count the desired number of coordinator pods
  * @param formed whether the cluster has ever had a slot map; until then, a coordinator that is not ready has no state
  *     to lose
  */
@@ -61,7 +61,7 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
      */
     Optional<String> initialSize(RedisClusterSpec spec, List<StatefulSet> sets) {
         if (!formed) {
-            return Optional.of(spec.shards() + "x" + spec.podsPerShard());
+            return Optional.of(spec.shards() + "x" + spec.podsPerShard() + "/" + count);
         }
         return sets.stream()
                 .map(set -> set.getSpec()
@@ -93,7 +93,8 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
     /** Returns the pods to delete so that they are recreated from the template of the given live StatefulSet. */
     List<ReplacePod> podsToDelete(StatefulSet set) {
         return pods.stream()
-                .filter(pod -> isOutdated(pod, set) && !isTerminating(pod) && ordinal(pod) >= partition(set))
+                .filter(pod -> isOutdated(pod, set) || hasOtherInitialSize(pod, set))
+                .filter(pod -> !isTerminating(pod) && ordinal(pod) >= partition(set))
                 .filter(pod -> !isRunning(pod) || isSoleBlocker(pod))
                 .map(pod -> new ReplacePod(
                         pod.getMetadata().getName(), pod.getMetadata().getUid()))
@@ -135,6 +136,18 @@ record CoordinatorRestarts(List<Pod> pods, int count, boolean formed) {
                         .getMetadata()
                         .getAnnotations()
                         .get(ResourceNames.RENDERED));
+    }
+
+    /** A coordinator that waits for the members of a group of another size would wait forever. */
+    private boolean hasOtherInitialSize(Pod pod, StatefulSet set) {
+        return !formed
+                && !Objects.equals(
+                        pod.getMetadata().getAnnotations().get(ResourceNames.FIRST_SIZE),
+                        set.getSpec()
+                                .getTemplate()
+                                .getMetadata()
+                                .getAnnotations()
+                                .get(ResourceNames.FIRST_SIZE));
     }
 
     private static boolean isTerminating(Pod pod) {

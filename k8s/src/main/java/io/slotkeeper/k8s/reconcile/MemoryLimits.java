@@ -75,6 +75,15 @@ record MemoryLimits(RedisSpec spec, List<StatefulSet> sets, List<Pod> pods) {
                 .orElse(NO_LIMIT);
     }
 
+    /** Returns the lowest memory limit of the Redis containers, now or after the update. Infinite if there is none. */
+    double lowestLimit() {
+        return pods.stream()
+                .flatMap(pod -> pod.getSpec().getContainers().stream())
+                .filter(container -> container.getName().equals("redis"))
+                .mapToDouble(container -> limit(container.getResources()))
+                .reduce(limit(spec.resources()), Math::min);
+    }
+
     private static double limit(ResourceRequirements resources) {
         return Optional.ofNullable(resources)
                 .map(all -> all.getLimits().get("memory"))

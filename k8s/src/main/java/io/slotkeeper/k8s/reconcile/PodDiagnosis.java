@@ -1,5 +1,7 @@
 package io.slotkeeper.k8s.reconcile;
 
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -100,8 +102,17 @@ final class PodDiagnosis {
                         + pod.getMetadata().getName() + " is waiting: " + waiting(container));
     }
 
+    /** Describes a waiting container. After a crash, its last log line tells more than the kubelet's message. */
     private static String waiting(ContainerStatus container) {
         var waiting = container.getState().getWaiting();
-        return waiting.getMessage() == null ? waiting.getReason() : waiting.getReason() + ", " + waiting.getMessage();
+        Optional<String> lastLogLine = Optional.ofNullable(container.getLastState())
+                .map(ContainerState::getTerminated)
+                .map(ContainerStateTerminated::getMessage)
+                .flatMap(log -> log.lines().filter(line -> !line.isBlank()).reduce((earlier, later) -> later));
+        return waiting.getReason()
+                + lastLogLine
+                        .or(() -> Optional.ofNullable(waiting.getMessage()))
+                        .map(text -> ", " + text)
+                        .orElse("");
     }
 }

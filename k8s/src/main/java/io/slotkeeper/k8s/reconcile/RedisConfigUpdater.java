@@ -70,19 +70,22 @@ final class RedisConfigUpdater {
      * @param file the ConfigMap that pods read at startup, as the last reconciliation left it; empty if it has been
      *     deleted
      * @param sets the Redis StatefulSets, whose annotations also record the hashed and the pending directives
+     * @param recorded the directives that the volume claims record; a resource that is created again starts with them
      */
     RedisConfigUpdater(
             RedisClusterSpec spec,
             boolean formed,
             Optional<CoordinatorApi> coordinators,
             Optional<ConfigMap> file,
-            List<StatefulSet> sets) {
+            List<StatefulSet> sets,
+            Optional<SortedMap<String, String>> recorded) {
         this.spec = spec;
-        this.formed = formed;
+        this.formed = formed || recorded.isPresent();
         this.coordinators = coordinators;
         List<HasMetadata> annotated =
                 Stream.<HasMetadata>concat(file.stream(), sets.stream()).toList();
-        this.written = new TreeMap<>(file.map(Directives::writtenIn).orElseGet(() -> Directives.desired(spec)));
+        this.written = new TreeMap<>(
+                file.map(Directives::writtenIn).or(() -> recorded).orElseGet(() -> Directives.desired(spec)));
         this.hashed = new TreeMap<>(annotated.stream()
                 .flatMap(resource -> Directives.hashedIn(resource).stream())
                 .findFirst()

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
+import io.slotkeeper.k8s.api.RedisClusterSpec;
 import java.util.List;
 
 /**
@@ -12,9 +13,11 @@ import java.util.List;
  */
 final class RedisVolumes {
     private final Applier applier;
+    private final Claims claims;
 
-    RedisVolumes(Applier applier) {
+    RedisVolumes(Applier applier, Claims claims) {
         this.applier = applier;
+        this.claims = claims;
     }
 
     /** Corrects the StatefulSets of releases up to 0.2.0, which have {@code whenScaled: Delete}. No pod restarts for this. */
@@ -52,8 +55,20 @@ final class RedisVolumes {
             for (PersistentVolumeClaim template : set.getSpec().getVolumeClaimTemplates()) {
                 String claim = template.getMetadata().getName() + "-"
                         + set.getMetadata().getName() + "-" + ordinal;
-                applier.deleteClaim(set.getMetadata().getNamespace(), claim);
+                claims.delete(claim);
             }
         }
+    }
+
+    /**
+     * Returns the size for the volume claim templates. The templates of a StatefulSet are immutable, so they keep their
+     * original size and the claims are expanded afterwards.
+     */
+    static String templateSize(RedisClusterSpec spec, List<StatefulSet> sets) {
+        return sets.stream()
+                .flatMap(set -> set.getSpec().getVolumeClaimTemplates().stream())
+                .map(claim -> Claims.size(claim).toString())
+                .findFirst()
+                .orElseGet(() -> spec.storage() == null ? "" : spec.storage().size());
     }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.k8s.reconcile;
 
-import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterStatus.UpdateStep;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
@@ -14,17 +13,16 @@ import java.util.Optional;
 /**
  * Executes the actions that the {@link RollPlanner} has chosen in one reconciliation, and reports them. Methods block.
  */
-record RollingUpdate(
-        RedisCluster cluster, Applier applier, Optional<CoordinatorApi> coordinators, StatusReport report) {
+record RollingUpdate(ClusterActions actions, Optional<CoordinatorApi> coordinators) {
     /** Executes the planned actions. If a blocker is present, reports it and executes nothing. */
     void execute(RollPlan roll, Optional<RollPlan.Blocked> blocker) {
+        StatusReport report = actions.report();
         List<UpdateStep> steps = new ArrayList<>(roll.steps());
         report.rolling(roll);
         blocker.ifPresent(blocked -> report.updateBlocked(blocked.reason().name(), blocked.text()));
         for (RollPlan.Action action : blocker.isPresent() ? List.<RollPlan.Action>of() : roll.actions()) {
-            if (action instanceof RollPlan.ReplacePod pod
-                    && applier.deletePod(pod, cluster.getMetadata().getNamespace())) {
-                recordEvent(
+            if (action instanceof RollPlan.ReplacePod pod && actions.deletePod(pod)) {
+                actions.recordEvent(
                         "PodReplaced",
                         "pod " + pod.pod() + " is outdated and was deleted to be recreated from the new template");
                 steps.removeIf(step -> step.pod().equals(pod.pod()));
@@ -42,17 +40,14 @@ record RollingUpdate(
     private void switchOver(String shard) {
         try {
             coordinators.orElseThrow().switchover(shard);
-            recordEvent(
+            actions.recordEvent(
                     "HandedOver",
                     "shard " + shard
                             + " was switched over to a replica, so that the pod of the old primary can be replaced");
         } catch (CoordinatorsException e) {
-            report.updateBlocked(
-                    "SwitchoverRefused", "shard " + shard + " cannot be switched over yet: " + e.getMessage());
+            actions.report()
+                    .updateBlocked(
+                            "SwitchoverRefused", "shard " + shard + " cannot be switched over yet: " + e.getMessage());
         }
-    }
-
-    private void recordEvent(String reason, String text) {
-        applier.recordEvent(cluster, new ClusterEvent(false, reason, text), report.now());
     }
 }

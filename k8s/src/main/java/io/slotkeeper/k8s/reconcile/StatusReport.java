@@ -1,23 +1,23 @@
 package io.slotkeeper.k8s.reconcile;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterStatus;
 import io.slotkeeper.k8s.api.RedisClusterStatus.OperationSummary;
 import io.slotkeeper.k8s.api.RedisClusterStatus.ShardSummary;
 import io.slotkeeper.k8s.api.RedisClusterStatus.UpdateStep;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
+import io.slotkeeper.k8s.coordinators.Finding;
 import io.slotkeeper.k8s.reconcile.Conditions.ConditionType;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.roll.RollPlan;
 import io.slotkeeper.k8s.scale.ScalePlan;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Collects the results of one reconciliation and builds the cluster's status from them. Not thread-safe. */
@@ -32,11 +32,13 @@ final class StatusReport {
     private Optional<String> lastBackup = Optional.empty();
     private Optional<String> stopReason = Optional.empty();
     private Optional<String> unreachable = Optional.empty();
-    private boolean rolling;
+    private boolean degraded;
+    private boolean hasExistingGroup;
+    private int outdatedRedisPods;
+    private int outdatedCoordinators;
     private Optional<RollPlan.Blocked> rollBlocked = Optional.empty();
-    private String rollingText = "";
-    private boolean scaling;
-    private String scalingText = "";
+    private String rollRemark = "";
+    private final List<String> scalingTexts = new ArrayList<>();
 
     StatusReport(RedisCluster cluster, Instant now) {
         this.cluster = cluster;
@@ -62,7 +64,32 @@ final class StatusReport {
     /** Reports that the reconciliation stopped early, and that the user must act. */
     void refused(String reason, String text) {
         stopReason = Optional.of(reason);
+        degraded = true;
         conditions.set(ConditionType.Degraded, true, reason, text);
+    }
+
+    /** Reports that a resource which the cluster needs has another owner, and stops the reconciliation. */
+    void nameTaken(HasMetadata taken, String remark) {
+        refused("NameTaken", nameTakenText(taken) + remark);
+    }
+
+    static String nameTakenText(HasMetadata taken) {
+        return "the " + taken.getKind() + " " + taken.getMetadata().getName()
+                + " already exists and does not belong to this"
+                + " cluster, so it was not changed: create the RedisCluster with another name";
+    }
+
+    /** Reports a problem that does not stop the reconciliation. The first problem is shown. */
+    void degraded(String reason, String text) {
+        if (!degraded) {
+            conditions.set(ConditionType.Degraded, true, reason, text);
+        }
+        degraded = true;
+    }
+
+    /** Reports that the volumes hold a group of coordinators, which should have a leader soon after its pods have started. */
+    void expectLeader() {
+        hasExistingGroup = true;
     }
 
     void paused() {
@@ -75,11 +102,12 @@ final class StatusReport {
     }
 
     void scaling(ScalePlan scale) {
-        scaling = scale.isInProgress();
+        if (scale.isInProgress()) {
+            scalingTexts.add(scale.text());
+        }
         scale.blocked()
                 .ifPresent(blocked ->
                         conditions.set(ConditionType.ScalingBlocked, true, blocked.reason(), blocked.text()));
-        scalingText = scale.text();
     }
 
     void updateBlocked(String reason, String text) {
@@ -88,15 +116,20 @@ final class StatusReport {
 
     /** Appends a remark to the messages about the rolling update. */
     void appendToRollMessage(String text) {
-        rollingText += "; " + text;
+        rollRemark += "; " + text;
         rollBlocked.ifPresent(blocked -> updateBlocked(blocked.reason().name(), blocked.text() + "; " + text));
     }
 
+    /** Reports the pods that an update has yet to replace, whether or not it can proceed now. */
+    void outdated(int redisPods, int coordinators) {
+        outdatedRedisPods = redisPods;
+        outdatedCoordinators = coordinators;
+    }
+
     void rolling(RollPlan roll) {
-        rolling = roll.outdated() > 0 || !roll.steps().isEmpty();
+        outdatedRedisPods = roll.outdated();
         roll.blocked().ifPresent(blocked -> updateBlocked(blocked.reason().name(), blocked.text()));
         rollBlocked = roll.blocked();
-        rollingText = roll.outdated() + " pods are still to be replaced";
     }
 
     void steps(List<UpdateStep> now) {
@@ -107,6 +140,11 @@ final class StatusReport {
         users = declared;
     }
 
+    /** Returns the ACL users that the spec manages. */
+    List<String> users() {
+        return users;
+    }
+
     void backups(BackupStatus backups) {
         lastBackup = backups.lastSuccessfulTime();
         backups.problem()
@@ -115,55 +153,84 @@ final class StatusReport {
     }
 
     /** Sets the conditions that follow from the state at the end of the reconciliation. */
-    void observed(
-            Optional<CoordinatorsView> seen,
-            List<StatefulSet> sets,
-            List<Pod> pods,
-            Function<StatefulSet, Optional<String>> podCreationFailure) {
+    void observed(Optional<CoordinatorsView> seen, PodOverview pods) {
         view = seen;
-        Optional<String> missing = sets.stream()
-                .flatMap(set -> PodDiagnosis.of(set, pods, podCreationFailure).stream())
-                .findFirst();
         String text = view.map(CoordinatorsView::text)
                 .orElseGet(() -> unreachable.orElse("no coordinator pod has an IP address yet"));
-        boolean serves = view.filter(CoordinatorsView::ready).isPresent();
-        conditions.set(ConditionType.Ready, serves, serves ? "AllShardsServe" : notReadyReason(), text);
-        String problem = missing.map(cause -> "; " + cause).orElse("");
-        if (scaling) {
-            conditions.set(ConditionType.Progressing, true, "Scaling", scalingText + problem);
-        } else if (rolling) {
-            conditions.set(ConditionType.Progressing, true, "RollingUpdate", rollingText + problem);
-        }
-        if (stopReason.isPresent()) {
+        conditions.set(ConditionType.Ready, serves(), serves() ? "AllShardsServe" : notReadyReason(), text);
+        pods.colocation().ifPresent(shared -> conditions.set(ConditionType.PodsColocated, true, "SharedNode", shared));
+        if (cluster.getSpec().paused()) {
             return;
         }
-        if (!rolling && !scaling && (missing.isPresent() || !serves)) {
+        Optional<String> missing = pods.whyNotReady();
+        String problem = missing.map(cause -> "; " + cause).orElse("");
+        if (isScaling()) {
+            conditions.set(ConditionType.Progressing, true, "Scaling", String.join("; ", scalingTexts) + problem);
+        } else if (isRolling()) {
+            conditions.set(ConditionType.Progressing, true, "RollingUpdate", rollingText() + problem);
+        } else if (missing.isPresent() || (!serves() && stopReason.isEmpty())) {
             conditions.set(ConditionType.Progressing, true, "WaitingForPods", missing.orElse(text));
         }
+        reportCoordinators(pods, text, problem);
+        pods.stuckPod().ifPresent(cause -> degraded("PodCannotStart", cause));
+        boolean disruptionExpected = isScaling() || (isRollingRedis() && rollBlocked.isEmpty());
+        view.filter(snapshot -> !disruptionExpected)
+                .flatMap(snapshot -> firstFinding(snapshot, pods))
+                .ifPresent(finding -> degraded("ShardsNotWell", finding));
+    }
+
+    private void reportCoordinators(PodOverview pods, String text, String podProblem) {
         boolean formed = before.mapVersion() != null && before.mapVersion() > 0;
-        if (view.isEmpty() && formed) {
-            conditions.set(ConditionType.Degraded, true, "CoordinatorsUnreachable", text);
+        boolean leaderOverdue = (formed || hasExistingGroup) && !pods.areCoordinatorsStarting();
+        if (view.isEmpty() && (formed || leaderOverdue)) {
+            degraded("CoordinatorsUnreachable", text + podProblem);
+        } else if (leaderOverdue && view.flatMap(CoordinatorsView::leader).isEmpty()) {
+            degraded(
+                    "NoLeader",
+                    "the coordinators have no leader, so no shard can fail over: a majority of them must run with their volumes"
+                            + podProblem);
         }
-        boolean disruptionExpected = scaling || (rolling && rollBlocked.isEmpty());
-        view.flatMap(StatusReport::firstFinding)
-                .filter(finding -> !disruptionExpected)
-                .ifPresent(finding -> conditions.set(ConditionType.Degraded, true, "ShardsNotWell", finding));
+    }
+
+    private boolean serves() {
+        return view.filter(CoordinatorsView::ready).isPresent();
+    }
+
+    private boolean isScaling() {
+        return !scalingTexts.isEmpty();
+    }
+
+    private boolean isRollingRedis() {
+        return outdatedRedisPods > 0 || !steps.isEmpty();
+    }
+
+    private boolean isRolling() {
+        return isRollingRedis() || outdatedCoordinators > 0;
+    }
+
+    private String rollingText() {
+        return (outdatedRedisPods + outdatedCoordinators) + " pods are still to be replaced"
+                + (outdatedCoordinators > 0 ? ", " + outdatedCoordinators + " of them among the coordinators" : "")
+                + rollRemark;
     }
 
     private String notReadyReason() {
         return stopReason.orElseGet(() -> view.isEmpty() ? "CoordinatorsUnreachable" : "ShardsNotServing");
     }
 
-    private static Optional<String> firstFinding(CoordinatorsView snapshot) {
+    /** Returns the most urgent finding of the first shard that has one. Ignores a replica that is missing while its pod restarts. */
+    private static Optional<String> firstFinding(CoordinatorsView snapshot, PodOverview pods) {
         return snapshot.shards().stream()
                 .filter(shard -> !shard.findings().isEmpty())
+                .filter(shard -> !shard.findings().stream().allMatch(Finding::sparesPrimary)
+                        || snapshot.nodesOf(shard.id()).stream().noneMatch(node -> pods.isRestarting(node.agent())))
                 .map(shard ->
                         "shard " + shard.id() + ": " + shard.findings().get(0).message())
                 .findFirst();
     }
 
     boolean isInProgress() {
-        return rolling || scaling || view.filter(CoordinatorsView::ready).isEmpty();
+        return conditions.isTrue(ConditionType.Progressing) || !serves();
     }
 
     RedisClusterStatus toStatus() {

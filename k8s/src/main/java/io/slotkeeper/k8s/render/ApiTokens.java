@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,16 +45,14 @@ public final class ApiTokens {
                 .build();
     }
 
-    /** Returns the problem and its remedy, or empty if the Secret is usable. */
-    public static Optional<String> problem(Secret secret) {
-        String missing = Stream.of(FILE, ADMIN)
-                .filter(key -> data(secret, key).isEmpty())
-                .collect(Collectors.joining(" and "));
-        return missing.isEmpty()
-                ? Optional.empty()
-                : Optional.of("the Secret " + secret.getMetadata().getName() + " lacks " + missing
-                        + ": add the missing data, or delete the Secret so"
-                        + " that the Kubernetes operator creates a new one");
+    /** Returns whether the Kubernetes operator has created this Secret. Any other may belong to an application. */
+    public static boolean isCreatedByOperator(Secret secret) {
+        return ResourceNames.MANAGER.equals(secret.getMetadata().getLabels().get("app.kubernetes.io/managed-by"));
+    }
+
+    /** Returns the keys that a Secret needs in order to be usable, but lacks. */
+    public static List<String> missingKeys(Secret secret) {
+        return Stream.of(FILE, ADMIN).filter(key -> data(secret, key).isEmpty()).toList();
     }
 
     /** Returns the admin token. */

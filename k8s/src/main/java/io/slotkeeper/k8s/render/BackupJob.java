@@ -94,9 +94,8 @@ final class BackupJob {
                 .addAllToEnv(target.environment())
                 .withWorkingDir(target.workingDirectory().orElse(null))
                 .withResources(target.resources())
-                .withSecurityContext(Pods.containerSecurity())
-                // This policy lets the operator report why a backup has failed.
-                .withTerminationMessagePolicy("FallbackToLogsOnError")
+                .withSecurityContext(SecurityContexts.ofContainer(spec))
+                .withTerminationMessagePolicy(Pods.LOGS_ON_ERROR)
                 .withVolumeMounts(access.mounts(mounts))
                 .build();
     }
@@ -111,7 +110,7 @@ final class BackupJob {
                 "--to=" + target.location(),
                 "--keep=" + backup.keep(),
                 "--throttle=" + backup.throttle(),
-                "--coordinator=" + CoordinatorPods.urls(request),
+                "--coordinator=" + CoordinatorPods.urls(names, request.coordinatorPods()),
                 "--api-token-file=" + Pods.API_DIR + "/" + ApiTokens.ADMIN));
         if (spec.auth() != null) {
             arguments.add(RedisPods.PASSWORD_ARGUMENT);

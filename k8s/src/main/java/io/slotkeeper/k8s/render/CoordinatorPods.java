@@ -14,12 +14,12 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategyBuilder;
 import io.slotkeeper.k8s.api.CoordinatorsSpec;
 import io.slotkeeper.k8s.api.FailoverSpec;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
  *
  * <p>The coordinators address each other by the DNS names of their pods, because IP addresses change. The pods start in
  * parallel, because a new Raft group forms only when all its members are up. Updates restart one pod at a time.
+ *
+ * <p>No pod template depends on the number of coordinators, so changing that number restarts nothing.
  */
 final class CoordinatorPods {
     private static final String DATA_DIR = "/data";
@@ -58,7 +60,7 @@ final class CoordinatorPods {
         return new StatefulSetBuilder()
                 .withMetadata(names.metadata(names.coordinators(), names.labels(ResourceNames.COORDINATOR)))
                 .withNewSpec()
-                .withReplicas(coordinators.count())
+                .withReplicas(request.coordinatorPods())
                 .withServiceName(names.coordinators())
                 .withPodManagementPolicy("Parallel")
                 .withUpdateStrategy(strategy(digest))
@@ -131,6 +133,7 @@ final class CoordinatorPods {
                         coordinators.image(), request.images().coordinator()))
                 .withImagePullPolicy(Pods.PULL_POLICY)
                 .withArgs(arguments())
+                .withTerminationMessagePolicy(Pods.LOGS_ON_ERROR)
                 .withEnv(
                         Pods.fieldEnv("POD_IP", "status.podIP"),
                         Pods.fieldEnv("POD_NAME", "metadata.name"),
@@ -147,7 +150,7 @@ final class CoordinatorPods {
                         Pods.port("topology", Ports.TOPOLOGY))
                 .withResources(Objects.requireNonNullElseGet(
                         coordinators.resources(), () -> Pods.resources("250m", "512Mi", "1280Mi")))
-                .withSecurityContext(Pods.containerSecurity())
+                .withSecurityContext(SecurityContexts.ofContainer(spec))
                 // Allow an hour: coordinators of the first release respond only when their group has formed, and may be
                 // waiting for others that cannot start.
                 .withStartupProbe(Pods.httpProbe("/health/live", Ports.HTTP, 2, 1800))
@@ -166,7 +169,7 @@ final class CoordinatorPods {
 
     private List<String> arguments() {
         FailoverSpec failover = spec.failover();
-        List<String> arguments = new ArrayList<>(List.of(
+        return List.of(
                 "--config=" + CONFIG_DIR + "/coordinator.yaml",
                 "--id=$(POD_NAME)",
                 "--host=$(POD_IP)",
@@ -176,47 +179,47 @@ final class CoordinatorPods {
                 "--bridge-port=" + coordinators.bridgePort(),
                 "--data-dir=" + DATA_DIR + "/log",
                 "--api-tokens-file=" + Pods.API_DIR + "/" + ApiTokens.FILE,
-                "--seeds=" + addresses(request, Ports.CLUSTER),
                 "--failover-min-interval=" + failover.minIntervalMillis() + "ms",
                 "--lease=" + failover.leaseMillis() + "ms",
                 "--promote-partitioned=" + failover.promotePartitioned(),
-                "--write-safety=" + failover.writeSafety().name().toLowerCase(Locale.ROOT)));
-        if (coordinators.count() > 1) {
-            // A claim stays bound to its volume, so an empty data directory means that the data was lost.
-            arguments.add("--replace-when-empty");
-        }
-        arguments.add("--peers="
-                + names.coordinatorIds(coordinators.count()).stream()
-                        .map(id -> id + "=" + names.coordinatorHost(id) + ":" + Ports.RAFT)
-                        .collect(Collectors.joining(",")));
-        return arguments;
+                "--write-safety=" + failover.writeSafety().name().toLowerCase(Locale.ROOT));
     }
 
     /**
-     * Renders the configuration file with the initial cluster size, which matters only until the cluster is formed.
-     * Until then, the {@link ResourceNames#FIRST_SIZE} annotation restarts the pods when the size changes.
+     * Renders the configuration file, which a coordinator reads when it starts. It has the settings that a running group
+     * does not need: the members of the group, and the initial cluster size. Until the cluster is formed, the
+     * {@link ResourceNames#FIRST_SIZE} annotation restarts the pods when these change.
      */
     ConfigMap configuration() {
+        // A group passes through an even size when it grows or shrinks, but a coordinator accepts only 1, 3 or 5 peers.
+        List<String> ids = names.coordinatorIds(request.coordinatorPods() | 1);
+        String text = "shards: " + spec.shards() + "\nreplicas: " + spec.replicasPerShard() + "\n"
+                + yamlList("seeds", ids, id -> names.coordinatorHost(id) + ":" + Ports.CLUSTER)
+                + yamlList("peers", ids, id -> id + "=" + names.coordinatorHost(id) + ":" + Ports.RAFT)
+                // A claim stays bound to its volume, so an empty data directory means that the data was lost.
+                + (ids.size() > 1 ? "replace-when-empty: true\n" : "");
         return new ConfigMapBuilder()
                 .withMetadata(names.metadata(names.coordinators(), names.labels(ResourceNames.COORDINATOR)))
-                .addToData(
-                        "coordinator.yaml",
-                        "shards: " + spec.shards() + "\nreplicas: " + spec.replicasPerShard() + "\n")
+                .addToData("coordinator.yaml", text)
                 .build();
     }
 
-    /** Returns the {@code host:port} of all coordinators, separated by commas. */
-    static String addresses(RenderRequest request, int port) {
-        ResourceNames names = request.names();
-        return names.coordinatorIds(request.spec().coordinators().count()).stream()
-                .map(id -> names.coordinatorHost(id) + ":" + port)
-                .collect(Collectors.joining(","));
+    private static String yamlList(String key, List<String> ids, UnaryOperator<String> item) {
+        return ids.stream().map(item).collect(Collectors.joining("\", \"", key + ": [\"", "\"]\n"));
     }
 
-    /** Returns the REST base URLs of all coordinators, separated by commas. */
-    static String urls(RenderRequest request) {
-        ResourceNames names = request.names();
-        return names.coordinatorIds(request.spec().coordinators().count()).stream()
+    /**
+     * Returns the seeds of the agents. The headless Service resolves to all coordinators. The first pod, which always
+     * exists, is named too, because agents before 0.3 use only one address of each name.
+     */
+    static String seeds(ResourceNames names) {
+        return names.coordinatorHost(names.coordinatorId(0)) + ":" + Ports.CLUSTER + "," + names.coordinatorsHost()
+                + ":" + Ports.CLUSTER;
+    }
+
+    /** Returns the REST base URLs of the first {@code count} coordinators, separated by commas. */
+    static String urls(ResourceNames names, int count) {
+        return names.coordinatorIds(count).stream()
                 .map(id -> "http://" + names.coordinatorHost(id) + ":" + Ports.HTTP)
                 .collect(Collectors.joining(","));
     }

@@ -90,13 +90,14 @@ public record Directives(
     }
 
     /** Formats directives as lines of {@code redis.conf}. */
-    static String text(Map<String, String> lines) {
+    public static String text(Map<String, String> lines) {
         return lines.entrySet().stream()
                 .map(line -> line.getKey() + " " + line.getValue() + "\n")
                 .collect(Collectors.joining());
     }
 
-    private static SortedMap<String, String> parse(String text) {
+    /** Parses lines of {@code redis.conf}. */
+    public static SortedMap<String, String> parse(String text) {
         return text.lines()
                 .map(line -> (line + " ").split(" ", 2))
                 .collect(Collectors.toMap(

@@ -10,8 +10,6 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodAffinityTermBuilder;
-import io.fabric8.kubernetes.api.model.PodSecurityContext;
-import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
@@ -19,8 +17,6 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
-import io.fabric8.kubernetes.api.model.SecurityContext;
-import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -30,11 +26,11 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.slotkeeper.k8s.api.PlacementSpec;
 import io.slotkeeper.k8s.api.PlacementSpec.Spread;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
+import java.util.List;
 import java.util.Map;
 
 /**
- * Builds the parts that all pods share: the settings for the "restricted" Pod Security Standard, spreading, volumes and
- * probes.
+ * Builds the parts that all pods share: spreading, volumes and probes.
  */
 final class Pods {
     /**
@@ -43,7 +39,9 @@ final class Pods {
      */
     static final String PULL_POLICY = "IfNotPresent";
 
-    private static final long USER_ID = 999;
+    /** Puts the last log lines of a failed container into the pod's status, from where the operator reports the cause. */
+    static final String LOGS_ON_ERROR = "FallbackToLogsOnError";
+
     private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
     private static final int ANTI_AFFINITY_WEIGHT = 100;
 
@@ -57,7 +55,7 @@ final class Pods {
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
                 .withImagePullSecrets(spec.imagePullSecrets())
-                .withSecurityContext(podSecurity())
+                .withSecurityContext(SecurityContexts.ofPod(spec))
                 .withNodeSelector(spec.placement().nodeSelector())
                 .withTolerations(spec.placement().tolerations())
                 .build();
@@ -68,34 +66,8 @@ final class Pods {
         PlacementSpec placement = request.spec().placement();
         return new PodSpecBuilder(baseSpec(request))
                 .withAffinity(antiAffinity(selector, placement.hosts()))
-                .withTopologySpreadConstraints(zoneSpread(selector, placement))
-                .build();
-    }
-
-    /**
-     * Runs the pod as the unprivileged user of the Redis images. The agent must run as the same user to kill a hung
-     * server.
-     */
-    private static PodSecurityContext podSecurity() {
-        return new PodSecurityContextBuilder()
-                .withRunAsNonRoot(true)
-                .withRunAsUser(USER_ID)
-                .withRunAsGroup(USER_ID)
-                .withFsGroup(USER_ID)
-                .withFsGroupChangePolicy("OnRootMismatch")
-                .withNewSeccompProfile()
-                .withType("RuntimeDefault")
-                .endSeccompProfile()
-                .build();
-    }
-
-    static SecurityContext containerSecurity() {
-        return new SecurityContextBuilder()
-                .withAllowPrivilegeEscalation(false)
-                .withReadOnlyRootFilesystem(true)
-                .withNewCapabilities()
-                .withDrop("ALL")
-                .endCapabilities()
+                .withTopologySpreadConstraints(spread(selector, placement.zoneLabel(), placement.zones()))
+                .addAllToTopologySpreadConstraints(hostSpread(selector, placement))
                 .build();
     }
 
@@ -123,12 +95,20 @@ final class Pods {
                         .build();
     }
 
-    /** Returns the constraint that spreads the selected pods evenly over the zones. */
-    private static TopologySpreadConstraint zoneSpread(Map<String, String> selector, PlacementSpec placement) {
+    /** Adds weight to the preferred anti-affinity, which alone can lose against the scheduler's other preferences. */
+    private static List<TopologySpreadConstraint> hostSpread(Map<String, String> selector, PlacementSpec placement) {
+        // The API server refuses two constraints with the same key.
+        return placement.zoneLabel().equals(HOSTNAME_LABEL)
+                ? List.of()
+                : List.of(spread(selector, HOSTNAME_LABEL, Spread.Preferred));
+    }
+
+    /** Returns a constraint that spreads the selected pods evenly over the values of a node label. */
+    private static TopologySpreadConstraint spread(Map<String, String> selector, String label, Spread strictness) {
         return new TopologySpreadConstraintBuilder()
                 .withMaxSkew(1)
-                .withTopologyKey(placement.zoneLabel())
-                .withWhenUnsatisfiable(placement.zones() == Spread.Required ? "DoNotSchedule" : "ScheduleAnyway")
+                .withTopologyKey(label)
+                .withWhenUnsatisfiable(strictness == Spread.Required ? "DoNotSchedule" : "ScheduleAnyway")
                 .withNewLabelSelector()
                 .withMatchLabels(selector)
                 .endLabelSelector()

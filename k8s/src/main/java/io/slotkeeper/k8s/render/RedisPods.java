@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.slotkeeper.k8s.api.CoordinatorsSpec;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.api.StorageSpec;
 import java.util.ArrayList;
@@ -135,10 +136,11 @@ final class RedisPods {
                 .withImage(spec.redis().image())
                 .withCommand("sh", CONF_DIR + "/start.sh")
                 .withEnv(redisEnvironment())
+                .withTerminationMessagePolicy(Pods.LOGS_ON_ERROR)
                 .withPorts(Pods.port("redis", Ports.REDIS), Pods.port("bus", Ports.REDIS_BUS))
                 .withResources(
                         Objects.requireNonNullElseGet(spec.redis().resources(), RedisPods::defaultRedisResources))
-                .withSecurityContext(Pods.containerSecurity())
+                .withSecurityContext(SecurityContexts.ofContainer(spec))
                 // No liveness probe: the agent can distinguish a hung server from a busy one, and kills the server when
                 // appropriate.
                 .withNewReadinessProbe()
@@ -203,7 +205,7 @@ final class RedisPods {
                 .withPorts(Pods.port("agent-http", Ports.AGENT_HTTP))
                 .withResources(
                         Objects.requireNonNullElseGet(spec.agent().resources(), RedisPods::defaultAgentResources))
-                .withSecurityContext(Pods.containerSecurity())
+                .withSecurityContext(SecurityContexts.ofContainer(spec))
                 // Allow five minutes: an agent responds only after it has found a coordinator, and may have to wait for
                 // one.
                 .withLivenessProbe(Pods.httpProbe("/health/live", Ports.AGENT_HTTP, 10, 30))
@@ -259,7 +261,7 @@ final class RedisPods {
                 "--zone-file=" + POD_DIR + "/zone",
                 "--cluster-port=" + Ports.AGENT_CLUSTER,
                 "--http-port=" + Ports.AGENT_HTTP,
-                "--seeds=" + CoordinatorPods.addresses(request, Ports.CLUSTER)));
+                "--seeds=" + CoordinatorPods.seeds(names)));
         if (spec.auth() != null) {
             arguments.add(PASSWORD_ARGUMENT);
         }
@@ -273,7 +275,8 @@ final class RedisPods {
         return List.of(
                 "slotkeeper",
                 "leave",
-                "--coordinator=" + CoordinatorPods.urls(request),
+                // The command skips the names that do not resolve.
+                "--coordinator=" + CoordinatorPods.urls(names, CoordinatorsSpec.MAX_COUNT),
                 "--api-token-file=" + Pods.API_DIR + "/" + ApiTokens.ADMIN,
                 "--timeout=" + (LEAVE_SECONDS - 5) + "s",
                 "--then-create=" + RUN_DIR + "/left");

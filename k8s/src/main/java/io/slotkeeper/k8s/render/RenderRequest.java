@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
  * @param images the default images of the installation
  * @param podsBySet the pod count of each StatefulSet, keyed by its number; covers the spec and the pods that are still
  *     in use
+ * @param coordinatorPods the pod count of the coordinators; covers the spec and the members of the group
  * @param directives the {@code redis.conf} directives
  * @param secretDigest the digest of the password Secret; empty if there is none
  * @param windowOpen whether a maintenance window is open
@@ -30,6 +31,7 @@ public record RenderRequest(
         RedisCluster cluster,
         Images images,
         SortedMap<Integer, Integer> podsBySet,
+        int coordinatorPods,
         Directives directives,
         String secretDigest,
         boolean windowOpen,
@@ -46,6 +48,7 @@ public record RenderRequest(
                 cluster,
                 images,
                 pods,
+                spec.coordinators().count(),
                 Directives.of(spec),
                 secretDigest,
                 true,

@@ -14,7 +14,7 @@ import java.util.List;
  * kind                 name                   purpose
  * ServiceAccount       pods                   has no token and no permissions
  * ConfigMap            nodes                  redis.conf and the container scripts
- * ConfigMap            coordinator            the initial cluster size
+ * ConfigMap            coordinator            the members of the group, and the initial cluster size
  * Service              CLUSTER                entry point for Redis clients
  * Service              stream                 REST and the slot map stream
  * Service              nodes, coordinator     headless, for discovery between pods

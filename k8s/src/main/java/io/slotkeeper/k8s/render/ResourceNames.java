@@ -38,8 +38,7 @@ public record ResourceNames(String namespace, String cluster) {
      */
     public static final String CORRECTED = "slotkeeper.io/corrected";
     /**
-     * The annotation of a coordinator pod that holds the last size in the spec before the cluster was formed. The
-     * format is shards by pods per shard, as in {@code 3x2}.
+     * The annotation of a coordinator pod that holds the last size in the spec before the cluster was formed. The format is shards by pods per shard, and the number of coordinators, as in {@code 3x2/3}.
      */
     public static final String FIRST_SIZE = "slotkeeper.io/first-size";
     /** The annotation of a Redis pod that holds the zone of its Kubernetes node. */
@@ -99,14 +98,24 @@ public record ResourceNames(String namespace, String cluster) {
         return cluster + "-shard-" + shard;
     }
 
-    /** Returns the coordinator IDs, which are the names of their pods. */
+    /** Returns the ID of a coordinator, which is the name of its pod. */
+    public String coordinatorId(int ordinal) {
+        return coordinators() + "-" + ordinal;
+    }
+
+    /** Returns the IDs of the first {@code count} coordinators. */
     public List<String> coordinatorIds(int count) {
-        return IntStream.range(0, count).mapToObj(i -> coordinators() + "-" + i).toList();
+        return IntStream.range(0, count).mapToObj(this::coordinatorId).toList();
+    }
+
+    /** Returns the DNS name that resolves to all coordinator pods. */
+    public String coordinatorsHost() {
+        return coordinators() + "." + namespace + ".svc";
     }
 
     /** Returns the stable DNS name of a coordinator pod. */
     public String coordinatorHost(String id) {
-        return id + "." + coordinators() + "." + namespace + ".svc";
+        return id + "." + coordinatorsHost();
     }
 
     /** Returns the metadata for a resource in the cluster's namespace. */

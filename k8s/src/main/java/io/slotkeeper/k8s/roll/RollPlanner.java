@@ -67,13 +67,18 @@ public final class RollPlanner {
         List<UpdateStep> openSteps = steps.stream()
                 .filter(step -> isStillNeeded(step, sets) && !isFinished(step, sets))
                 .toList();
-        int outdated = (int) sets.stream()
-                .flatMap(set -> set.pods().stream().filter(set::isOutdated))
-                .count();
+        int outdated = countOutdated(sets);
         if (outdated > 0 || openSteps.stream().anyMatch(this::hasTimedOut)) {
             decide(sets, openSteps);
         }
         return new RollPlan(actions, openSteps, blocked, outdated);
+    }
+
+    /** Returns the number of pods that do not have their StatefulSet's template. */
+    public static int countOutdated(List<ShardPods> sets) {
+        return (int) sets.stream()
+                .flatMap(set -> set.pods().stream().filter(set::isOutdated))
+                .count();
     }
 
     /** Returns the pods that rule 0 replaces. While there are any, a plan contains no other action. */

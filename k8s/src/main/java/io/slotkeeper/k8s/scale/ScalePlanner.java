@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Plans one step at a time towards the size in the spec. The first matching rule applies:
@@ -18,7 +20,8 @@ import java.util.Optional;
  * 1  While an operation is in progress, no other is started. A paused operation blocks scaling.
  * 2  A StatefulSet whose pods are in no shard becomes a shard once all its pods are up (add-shard).
  * 3  A pod that is in no shard joins the shard of its StatefulSet (add-replica).
- * 4  The shard of a surplus StatefulSet is removed, highest number first (remove-shard).
+ * 4  The shard of a surplus StatefulSet is removed, highest number first (remove-shard), if the
+ *    remaining shards have the memory for the keys of all surplus shards.
  * 5  A pod with a surplus ordinal leaves its shard (remove-replica), after a switchover if it is
  *    the primary. The pod stays while the primary is in doubt, because its volume is deleted with it.
  * 6  A surplus pod that still holds keys blocks scaling.
@@ -30,8 +33,9 @@ import java.util.Optional;
  *
  * @param shards the number of shards in the spec
  * @param podsPerShard the number of pods per shard in the spec
+ * @param memoryLimitBytes the memory limit of the Redis containers; infinite if there is none
  */
-public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, Instant now) {
+public record ScalePlanner(int shards, int podsPerShard, double memoryLimitBytes, CoordinatorsView view, Instant now) {
     /** The delay before an aborted operation is started again. */
     private static final Duration RETRY_BACKOFF = Duration.ofMinutes(1);
 
@@ -135,10 +139,18 @@ public record ScalePlanner(int shards, int podsPerShard, CoordinatorsView view, 
                                             "shard " + shard + " cannot be removed together with StatefulSet "
                                                     + set.number() + ": its node " + node.agent()
                                                     + " is not a pod of that StatefulSet; remove that node from the shard first"))
+                            .or(() -> new ScaleInCheck(view, memoryLimitBytes).objection(surplusShards(sets)))
                             .orElseGet(() -> ScalePlan.step(
                                     new StartOperation(REMOVE_SHARD, shard, List.of()),
                                     "migrating all slots off shard " + shard + " and removing it"));
                 });
+    }
+
+    private Set<String> surplusShards(List<RedisStatefulSet> sets) {
+        return sets.stream()
+                .filter(set -> set.number() >= shards)
+                .flatMap(set -> shardsOf(set).stream())
+                .collect(Collectors.toSet());
     }
 
     /** Applies rule 5. */

@@ -50,7 +50,7 @@ class CrdTest {
         assertThat(scale.getStatusReplicasPath()).isEqualTo(".status.replicas");
         assertThat(version.getAdditionalPrinterColumns())
                 .extracting("name")
-                .containsExactly("Shards", "Replicas", "Ready", "Reason", "Map", "Age");
+                .containsExactly("Shards", "Replicas", "Ready", "Reason", "Progress", "Details", "Map", "Age");
     }
 
     /**
@@ -61,7 +61,7 @@ class CrdTest {
         JsonNode ofTypes = new ObjectMapper()
                 .readTree(Serialization.asJson(new RedisClusterSpec(
                         null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-                        null, null, null, null)));
+                        null, null, null, null, null, null)));
         List<String> differing = new ArrayList<>();
         compare("spec", spec(), ofTypes, differing);
         assertThat(differing).isEmpty();

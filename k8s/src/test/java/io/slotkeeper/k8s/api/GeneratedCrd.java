@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Generates the CRD from the Java types, and adds what the generator cannot express. */
 final class GeneratedCrd {
@@ -55,7 +56,8 @@ final class GeneratedCrd {
             Map.entry("conditions.reason", "Machine-readable reason; docs/kubernetes.md lists the values."),
             Map.entry("conditions.status", "True or False."),
             Map.entry(
-                    "conditions.type", "Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked or BackupFailed."));
+                    "conditions.type",
+                    "Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked, BackupFailed or PodsColocated."));
 
     private GeneratedCrd() {}
 
@@ -84,9 +86,21 @@ final class GeneratedCrd {
                 .getProperties()
                 .get("config"));
         root.setDescription("A sharded Redis cluster and its Slotkeeper coordinators.");
+        Stream.of("podSecurityContext", "containerSecurityContext")
+                .map(root.getProperties().get("spec").getProperties()::get)
+                .forEach(GeneratedCrd::referToKubernetes);
         describe("", root);
         root.setRequired(List.of("spec"));
         return crd;
+    }
+
+    /** Describes the fields of a type that Kubernetes documents itself. */
+    private static void referToKubernetes(JSONSchemaProps schema) {
+        schema.getProperties().values().forEach(field -> {
+            field.setDescription("As in a pod. Default: see the enclosing field.");
+            referToKubernetes(
+                    field.getItems() == null ? field : field.getItems().getSchema());
+        });
     }
 
     /** Returns the position of a column's annotation. The generator sorts the columns by path instead. */

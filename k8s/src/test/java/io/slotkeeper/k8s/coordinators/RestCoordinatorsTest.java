@@ -74,7 +74,8 @@ class RestCoordinatorsTest {
                 .extracting(CoordinatorsView.Node::keys)
                 .containsExactly(0L, CoordinatorsView.Node.UNKNOWN_KEY_COUNT);
         assertThat(view.node("demo-shard-1-0"))
-                .hasValue(new CoordinatorsView.Node("demo-shard-1-0", Optional.empty(), false, false, false, 17));
+                .hasValue(new CoordinatorsView.Node(
+                        "demo-shard-1-0", Optional.empty(), false, false, false, 17, Optional.empty()));
         assertThat(view.operations())
                 .containsExactly(new CoordinatorsView.Operation(
                         3,

@@ -123,7 +123,9 @@ class InstallFilesTest {
     }
 
     private static String helm(String template, JsonNode values) {
-        Matcher placeholders = PLACEHOLDER.matcher(template);
+        // The values are all set, so no fallback applies.
+        Matcher placeholders =
+                PLACEHOLDER.matcher(template.replaceAll("\\((\\.Values\\.\\w+) \\| default .*\\)\\)", "$1"));
         return placeholders.replaceAll(placeholder -> {
             if (placeholder.group(2).equals("Release.Namespace")) {
                 return InstallFiles.NAMESPACE;
@@ -294,7 +296,7 @@ class InstallFilesTest {
                 "{storage: {size: 1Gi}}  | {storage: {size: 1Gi, storageClassName: fast}} | $.spec.storage.storageClassName",
                 "{}                      | {auth: {secretName: pw}}    | $.spec.auth",
                 "{auth: {secretName: a}} | {auth: {secretName: b}}     |",
-                "{}                      | {coordinators: {count: 5}}  | $.spec.coordinators.count",
+                "{}                      | {coordinators: {count: 5}}  |",
                 "{}                      | {coordinators: {storageClassName: fast}} | $.spec.coordinators.storageClassName",
                 "{shards: 3}             | {shards: 500}               |"
             })

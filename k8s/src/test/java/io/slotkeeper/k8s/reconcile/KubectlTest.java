@@ -115,8 +115,8 @@ class KubectlTest extends ReconcilerFixture {
         succeeds("apply", "-f", SAMPLE.toString());
         settle();
         List<String> lines = succeeds("get", "rdc").lines().toList();
-        assertThat(lines.get(0)).matches("NAME +SHARDS +REPLICAS +READY +REASON +AGE");
-        assertThat(lines.get(1)).matches("demo +3 +1 +True +AllShardsServe +\\d+s");
+        assertThat(lines.get(0)).matches("NAME +SHARDS +REPLICAS +READY +REASON +PROGRESS +AGE");
+        assertThat(lines.get(1)).matches("demo +3 +1 +True +AllShardsServe +AsExpected +\\d+s");
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.slotkeeper.k8s.reconcile;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -173,5 +175,58 @@ abstract class ReconcilerFixture {
 
     private static String text(HasMetadata resource) {
         return resource.getMetadata().getResourceVersion() + Serialization.asJson(resource);
+    }
+
+    /** Creates the volume claim of a pod, as its StatefulSet would. */
+    void createClaim(String pod, String size) {
+        String component = pod.contains("coordinator") ? ResourceNames.COORDINATOR : ResourceNames.REDIS;
+        api.client()
+                .resource(new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
+                        .withName("data-" + pod)
+                        .withNamespace("ns")
+                        .withLabels(new ResourceNames("ns", "demo").selector(component))
+                        .endMetadata()
+                        .withNewSpec()
+                        .withStorageClassName("standard")
+                        .withNewResources()
+                        .addToRequests("storage", new Quantity(size))
+                        .endResources()
+                        .endSpec()
+                        .build())
+                .create();
+    }
+
+    /** Returns the size of each volume claim, by pod name. */
+    Map<String, String> claimSizes() {
+        Map<String, String> sizes = new TreeMap<>();
+        api.client()
+                .persistentVolumeClaims()
+                .inNamespace("ns")
+                .list()
+                .getItems()
+                .forEach(claim -> sizes.put(
+                        claim.getMetadata().getName().substring("data-".length()),
+                        Claims.size(claim).toString()));
+        return sizes;
+    }
+
+    /** Makes the first coordinators voters, each with a volume claim. */
+    void formGroup(int size) {
+        for (String id : new ResourceNames("ns", "demo").coordinatorIds(size)) {
+            coordinators.voters().add(id);
+            createClaim(id, "1Gi");
+        }
+    }
+
+    int coordinatorSetSize() {
+        return api.client()
+                .apps()
+                .statefulSets()
+                .inNamespace("ns")
+                .withName("demo-coordinator")
+                .require()
+                .getSpec()
+                .getReplicas();
     }
 }

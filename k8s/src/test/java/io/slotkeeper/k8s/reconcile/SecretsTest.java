@@ -136,4 +136,23 @@ class SecretsTest extends ReconcilerFixture {
         assertThat(status("Degraded")).isEqualTo("False AsExpected");
         assertThat(status("Ready")).isEqualTo("True AllShardsServe");
     }
+
+    @Test
+    void anApplicationsSecretIsNeverAdvisedAway() {
+        api.client()
+                .resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName("demo-api")
+                        .withNamespace("ns")
+                        .endMetadata()
+                        .addToData("key", "bWluZQ==")
+                        .build())
+                .create();
+        applySpec("{}");
+
+        reconcileOnce();
+
+        assertThat(status("Degraded")).isEqualTo("True NameTaken");
+        assertThat(condition("Degraded").getMessage()).contains("another name").doesNotContain("delete");
+    }
 }

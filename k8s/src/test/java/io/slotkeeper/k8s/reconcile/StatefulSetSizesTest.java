@@ -34,7 +34,7 @@ class StatefulSetSizesTest {
     void aSurplusPodInNoShardIsKeptWhileItHasItsOwnKeys(boolean map, boolean up, boolean replica, long keys, int pods) {
         RedisCluster cluster = Clusters.of("demo", "{shards: 1, replicasPerShard: 0}");
         List<Shard> shards = map ? List.of(new Shard("s1", "active", 16_384, List.of())) : List.of();
-        Node node = new Node("demo-shard-0-1", Optional.empty(), false, up, replica, keys);
+        Node node = new Node("demo-shard-0-1", Optional.empty(), false, up, replica, keys, Optional.empty());
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, map, "", shards, List.of(node), List.of());
 
         assertThat(StatefulSetSizes.of(cluster.getSpec(), ResourceNames.of(cluster), List.of(), Optional.of(view), map))
@@ -46,7 +46,8 @@ class StatefulSetSizesTest {
     void aPodWithAnUnknownKeyCountIsNeitherDeletedNorRecreated(int pods) {
         RedisCluster cluster = Clusters.of("demo", "{shards: 1, replicasPerShard: 0}");
         List<Shard> shards = List.of(new Shard("s1", "active", 16_384, List.of()));
-        Node node = new Node("demo-shard-0-1", Optional.empty(), false, false, false, Node.UNKNOWN_KEY_COUNT);
+        Node node = new Node(
+                "demo-shard-0-1", Optional.empty(), false, false, false, Node.UNKNOWN_KEY_COUNT, Optional.empty());
         CoordinatorsView view = new CoordinatorsView(Optional.of("c"), 1, true, "", shards, List.of(node), List.of());
         StatefulSet set = new StatefulSetBuilder()
                 .withNewMetadata()

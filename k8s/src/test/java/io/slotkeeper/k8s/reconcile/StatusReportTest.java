@@ -30,7 +30,9 @@ class StatusReportTest {
         coordinators.finding("s1", "REPLICA_DOWN: demo-shard-0-1 is down.");
         report.rolling(new RollPlan(
                 List.of(), List.of(), Optional.ofNullable(blocked).map(reason -> new RollPlan.Blocked(reason, "")), 5));
-        report.observed(Optional.of(coordinators.view()), List.of(), List.of(), set -> Optional.empty());
+        report.observed(
+                Optional.of(coordinators.view()),
+                new PodOverview(List.of(), List.of(), set -> Optional.empty(), Instant.EPOCH));
 
         assertThat(condition("Degraded").getReason()).isEqualTo(degraded);
     }
@@ -42,7 +44,9 @@ class StatusReportTest {
                 .map(StatefulSet.class::cast)
                 .toList();
         report.rolling(new RollPlan(List.of(), List.of(), Optional.empty(), 5));
-        report.observed(Optional.of(coordinators.view()), sets, List.of(), set -> Optional.of("exceeded quota"));
+        report.observed(
+                Optional.of(coordinators.view()),
+                new PodOverview(sets, List.of(), set -> Optional.of("exceeded quota"), Instant.EPOCH));
 
         assertThat(condition("Progressing").getReason()).isEqualTo("RollingUpdate");
         assertThat(condition("Progressing").getMessage()).contains("5 pods", "exceeded quota");

@@ -33,15 +33,17 @@ class ScalePlannerTest {
         List<Finding> findings = finding == null ? List.of() : List.of(new Finding(finding, "details"));
         Shard shard = new Shard("s1", state, 16_384, findings);
         List<Node> nodes = List.of(
-                new Node(KEPT_POD, Optional.of("s1"), true, primaryUp, false, 0),
-                new Node(REMOVED_POD, Optional.of("s1"), false, false, false, 7));
+                new Node(KEPT_POD, Optional.of("s1"), true, primaryUp, false, 0, Optional.empty()),
+                new Node(REMOVED_POD, Optional.of("s1"), false, false, false, 7, Optional.empty()));
 
         assertThat(next(List.of(shard), nodes)).isEqualTo(expected);
     }
 
     @Test
     void keysInNoShardBlockWithoutAMapToo() {
-        assertThat(next(List.of(), List.of(new Node(REMOVED_POD, Optional.empty(), false, true, false, 7))))
+        assertThat(next(
+                        List.of(),
+                        List.of(new Node(REMOVED_POD, Optional.empty(), false, true, false, 7, Optional.empty()))))
                 .isEqualTo("KeysInNoShard");
     }
 
@@ -50,9 +52,9 @@ class ScalePlannerTest {
     void replicasLeaveBeforeASmallerShardIsAdded() {
         String added = "demo-shard-1-0";
         List<Node> nodes = List.of(
-                new Node(KEPT_POD, Optional.of("s1"), true, true, false, 7),
-                new Node(REMOVED_POD, Optional.of("s1"), false, true, true, 7),
-                new Node(added, Optional.empty(), false, true, false, 0));
+                new Node(KEPT_POD, Optional.of("s1"), true, true, false, 7, Optional.empty()),
+                new Node(REMOVED_POD, Optional.of("s1"), false, true, true, 7, Optional.empty()),
+                new Node(added, Optional.empty(), false, true, false, 0, Optional.empty()));
         CoordinatorsView view = new CoordinatorsView(
                 Optional.of("c"), 1, true, "", List.of(new Shard("s1", "active", 16_384, List.of())), nodes, List.of());
         List<RedisStatefulSet> sets = List.of(
@@ -64,7 +66,9 @@ class ScalePlannerTest {
                                 new RedisStatefulSet.Pod(REMOVED_POD, 1, true))),
                 new RedisStatefulSet(1, 1, List.of(new RedisStatefulSet.Pod(added, 0, true))));
 
-        assertThat(new ScalePlanner(2, 1, view, Instant.EPOCH).plan(sets).step())
+        assertThat(new ScalePlanner(2, 1, Double.POSITIVE_INFINITY, view, Instant.EPOCH)
+                        .plan(sets)
+                        .step())
                 .hasValue(new ScalePlan.StartOperation("remove-replica", "", List.of(REMOVED_POD)));
     }
 
@@ -75,7 +79,7 @@ class ScalePlannerTest {
                 0,
                 2,
                 List.of(new RedisStatefulSet.Pod(KEPT_POD, 0, true), new RedisStatefulSet.Pod(REMOVED_POD, 1, false)));
-        ScalePlan scale = new ScalePlanner(1, 1, view, Instant.EPOCH).plan(List.of(set));
+        ScalePlan scale = new ScalePlanner(1, 1, Double.POSITIVE_INFINITY, view, Instant.EPOCH).plan(List.of(set));
         return scale.step()
                 .map(step -> ((ScalePlan.StartOperation) step).kind())
                 .or(() -> scale.blocked().map(ScalePlan.Blocked::reason))

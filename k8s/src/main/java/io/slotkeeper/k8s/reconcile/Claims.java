@@ -1,0 +1,119 @@
+package io.slotkeeper.k8s.reconcile;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.slotkeeper.k8s.render.ResourceNames;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads and changes the volume claims of one cluster. An instance serves one reconciliation, and lists them once. Methods block. */
+final class Claims {
+    private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
+    private static final int FORBIDDEN = 403;
+
+    private final KubernetesClient client;
+    private final ResourceNames names;
+    private List<PersistentVolumeClaim> all;
+
+    Claims(KubernetesClient client, ResourceNames names) {
+        this.client = client;
+        this.names = names;
+    }
+
+    private List<PersistentVolumeClaim> all() {
+        if (all == null) {
+            all = client.persistentVolumeClaims()
+                    .inNamespace(names.namespace())
+                    .withLabel(ResourceNames.CLUSTER, names.cluster())
+                    .list()
+                    .getItems();
+        }
+        return all;
+    }
+
+    /** Returns the claims of a component's pods, sorted by name and without those that are being deleted. */
+    List<PersistentVolumeClaim> of(String component) {
+        return all().stream()
+                .filter(claim ->
+                        component.equals(claim.getMetadata().getLabels().get(ResourceNames.COMPONENT)))
+                .filter(claim -> claim.getMetadata().getName().matches("data-.*-[0-9]{1,4}"))
+                .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
+                .sorted(Comparator.comparing(claim -> claim.getMetadata().getName()))
+                .toList();
+    }
+
+    /**
+     * Returns whether claims of a deleted cluster with the same name are still being deleted, or will be deleted together
+     * with their StatefulSets.
+     */
+    boolean anyPendingDeletion() {
+        return all().stream()
+                .anyMatch(claim -> claim.getMetadata().getDeletionTimestamp() != null
+                        || !claim.getMetadata().getOwnerReferences().isEmpty());
+    }
+
+    /** Requests the expansion of a component's volumes that are smaller than the given size. */
+    void expand(String component, String size) {
+        for (PersistentVolumeClaim claim : of(component)) {
+            // The API server refuses to change a claim that has no volume yet.
+            boolean pending = claim.getStatus() != null
+                    && "Pending".equals(claim.getStatus().getPhase());
+            if (!pending && size(claim).compareTo(new Quantity(size)) < 0) {
+                LOG.info(
+                        "Expanding the volume claim {}/{} to {}.",
+                        names.namespace(),
+                        claim.getMetadata().getName(),
+                        size);
+                patch(claim, Map.of("spec", Map.of("resources", Map.of("requests", Map.of("storage", size)))));
+            }
+        }
+    }
+
+    static Quantity size(PersistentVolumeClaim claim) {
+        return claim.getSpec().getResources().getRequests().get("storage");
+    }
+
+    /** Sets annotations, unless the claim has them already or has been replaced since it was listed. */
+    void annotate(PersistentVolumeClaim claim, Map<String, String> annotations) {
+        ObjectMeta metadata = claim.getMetadata();
+        if (!metadata.getAnnotations().entrySet().containsAll(annotations.entrySet())) {
+            Applier.tryUnlessChanged(() ->
+                    patch(claim, Map.of("metadata", Map.of("uid", metadata.getUid(), "annotations", annotations))));
+        }
+    }
+
+    private void patch(PersistentVolumeClaim claim, Map<String, ?> fields) {
+        client.resource(claim)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        client.getKubernetesSerialization().asJson(fields));
+    }
+
+    /** Deletes a claim if it exists. Kubernetes keeps the claim until its pod has stopped. */
+    void delete(String name) {
+        LOG.info("Deleting the volume claim {}/{} of a removed pod.", names.namespace(), name);
+        try {
+            client.persistentVolumeClaims()
+                    .inNamespace(names.namespace())
+                    .withName(name)
+                    .delete();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != FORBIDDEN) {
+                throw e;
+            }
+            LOG.warn(
+                    "The Kubernetes operator is not permitted to delete the volume claim"
+                            + " {}/{}. Delete the claim manually, and reapply the operator's ClusterRole.",
+                    names.namespace(),
+                    name);
+        }
+    }
+}

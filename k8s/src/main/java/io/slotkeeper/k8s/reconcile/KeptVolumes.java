@@ -1,0 +1,150 @@
+package io.slotkeeper.k8s.reconcile;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.slotkeeper.k8s.api.CoordinatorsSpec;
+import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.render.Directives;
+import io.slotkeeper.k8s.render.ResourceNames;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Compares a spec with what the volumes hold. Volumes outlive their {@code RedisCluster}, and the CRD's rules about changes
+ * do not apply to a resource that is created again. So the coordinators' claims record what a later resource must know:
+ *
+ * <pre>
+ * difference                            result
+ * fewer coordinators, shards, replicas  all pods start, and the cluster is then scaled down
+ * runtime settings, users               changed as in a running cluster
+ * larger volumes                        the volumes grow
+ * smaller volumes, other storage class  reported; the volumes stay as they are
+ * no storage, other persistence files   refused, because the servers would start without their keys
+ * </pre>
+ *
+ * <p>Performs no I/O.
+ */
+record KeptVolumes(RedisCluster cluster, List<PersistentVolumeClaim> coordinators, List<PersistentVolumeClaim> redis) {
+    static final String REASON = "KeptVolumesDiffer";
+
+    /** Marks the volume of a coordinator that is or was a voter. */
+    static final String VOTER = "slotkeeper.io/voter";
+
+    private static final String DIRECTIVES = "slotkeeper.io/applied-directives";
+    private static final String USERS = "slotkeeper.io/applied-users";
+
+    /** The directives that decide which files a starting server loads, with their defaults. */
+    private static final SortedMap<String, String> FILE_DIRECTIVES = new TreeMap<>(Map.of(
+            "appendonly", "no",
+            "appenddirname", "appendonlydir",
+            "appendfilename", "appendonly.aof",
+            "dbfilename", "dump.rdb"));
+
+    /** Returns the annotations that record what has been applied to a formed cluster. */
+    static Map<String, String> appliedState(Directives directives, List<String> users) {
+        return Map.of(DIRECTIVES, Directives.text(directives.written()), USERS, String.join("\n", users));
+    }
+
+    /** Returns the ordinals of the coordinators whose volume has been that of a voter. */
+    Set<Integer> formerVoters() {
+        return coordinators.stream()
+                .filter(KeptVolumes::isOfVoter)
+                .map(KeptVolumes::ordinal)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the number of pods that the group on the volumes needs; 0 if they hold none. */
+    int groupSize() {
+        // Releases before 0.3 did not mark the claims.
+        return coordinators.stream()
+                .filter(claim -> isOfVoter(claim) || isOlderThanResource(claim))
+                .mapToInt(claim -> ordinal(claim) + 1)
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the directives that the servers last ran with, or empty if the claims do not record them. */
+    Optional<SortedMap<String, String>> directives() {
+        return annotation(DIRECTIVES).map(Directives::parse);
+    }
+
+    /** Returns the ACL users that a spec has last declared. */
+    List<String> users() {
+        return annotation(USERS).orElse("").lines().toList();
+    }
+
+    /** Returns why the pods of a new resource must not start on these volumes. */
+    Optional<String> refusal() {
+        if (redis.isEmpty()) {
+            return Optional.empty();
+        }
+        ResourceNames names = ResourceNames.of(cluster);
+        String kept = "the volumes of an earlier cluster " + names.cluster();
+        String discard = ". If their data is not needed, run kubectl delete pvc -n " + names.namespace() + " -l "
+                + ResourceNames.CLUSTER + "=" + names.cluster();
+        if (cluster.getSpec().storage() == null) {
+            return Optional.of(kept + " still exist, and a cluster without spec.storage would start without their keys:"
+                    + " create the resource again with spec.storage" + discard);
+        }
+        Map<String, String> desired = Directives.desired(cluster.getSpec());
+        return directives().flatMap(applied -> FILE_DIRECTIVES.keySet().stream()
+                .filter(name -> !value(applied, name).equals(value(desired, name)))
+                .findFirst()
+                .map(name -> kept + " were written with '" + name + " " + value(applied, name)
+                        + "', and servers with another value would not load them: set that value in redis.config, and"
+                        + " change it once the cluster is ready" + discard));
+    }
+
+    private static String value(Map<String, String> directives, String name) {
+        return directives.getOrDefault(name, FILE_DIRECTIVES.get(name)).replaceAll("[\"']", "");
+    }
+
+    /** Returns a difference between a kept volume and the spec that the Kubernetes operator cannot remove. */
+    Optional<String> mismatch() {
+        CoordinatorsSpec group = cluster.getSpec().coordinators();
+        return Optional.ofNullable(cluster.getSpec().storage())
+                .flatMap(storage -> mismatch(redis, storage.size(), storage.storageClassName()))
+                .or(() -> mismatch(coordinators, group.storageSize(), group.storageClassName()));
+    }
+
+    private Optional<String> mismatch(List<PersistentVolumeClaim> claims, String size, String storageClass) {
+        return claims.stream()
+                .filter(this::isOlderThanResource)
+                .filter(claim -> Claims.size(claim).compareTo(new Quantity(size)) > 0
+                        || (storageClass != null
+                                && !storageClass.equals(claim.getSpec().getStorageClassName())))
+                .findFirst()
+                .map(
+                        claim -> "the kept volume " + claim.getMetadata().getName() + " has " + Claims.size(claim)
+                                + " of class " + claim.getSpec().getStorageClassName()
+                                + ", and can neither shrink nor change its"
+                                + " class: match the spec to it, or replace the volumes one at a time as docs/kubernetes.md describes");
+    }
+
+    private Optional<String> annotation(String name) {
+        return coordinators.stream()
+                .map(claim -> claim.getMetadata().getAnnotations().get(name))
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    private static boolean isOfVoter(PersistentVolumeClaim claim) {
+        return claim.getMetadata().getAnnotations().containsKey(VOTER);
+    }
+
+    private boolean isOlderThanResource(PersistentVolumeClaim claim) {
+        return Instant.parse(claim.getMetadata().getCreationTimestamp())
+                .isBefore(Instant.parse(cluster.getMetadata().getCreationTimestamp()));
+    }
+
+    static int ordinal(PersistentVolumeClaim claim) {
+        return LivePods.ordinal(claim.getMetadata().getName());
+    }
+}
