@@ -41,6 +41,7 @@
     <module>testing/system-tests</module>
     <module>testing/bench</module>
     <module>testing/compatibility</module>
+    <module>testing/e2e</module>
     <module>examples</module>
   </modules>
 
@@ -856,20 +857,6 @@
         </property>
       </activation>
       <properties>
-        <rehearsal.skip>false</rehearsal.skip>
-        <packages.skip>false</packages.skip>
-      </properties>
-    </profile>
-    <!-- End-to-end tests, which need an idle machine. With 1 s leases, two busy cores still cause occasional errors
-         during rolling restarts. -->
-    <profile>
-      <id>e2e</id>
-      <modules>
-        <module>testing/e2e</module>
-      </modules>
-      <properties>
-        <tier.unit-tests/>
-        <tier.integration-tests/>
         <rehearsal.skip>false</rehearsal.skip>
         <packages.skip>false</packages.skip>
       </properties>

@@ -22,9 +22,11 @@ restore_policy() {
   if [ -n "$saved_policy" ]; then mv "$saved_policy" "$policy"; fi
 }
 
+# Installs the missing packages of the list above, and those given as arguments.
+# shellcheck disable=SC2120 # .ci/run passes no arguments
 install_packages() {
   local missing=() package
-  for package in "${packages[@]}"; do
+  for package in "${packages[@]}" "$@"; do
     dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || missing+=("$package")
   done
   command -v javac >/dev/null || [ -x "${JAVA_HOME:-}/bin/javac" ] || missing+=(default-jdk-headless)

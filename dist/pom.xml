@@ -274,7 +274,7 @@
                   <path>
                     <from>${project.build.directory}/lib</from>
                     <into>/usr/local/lib</into>
-                    <excludes>*.jsa</excludes>
+                    <excludes>*.jsa,embedded-redis-*.jar</excludes>
                   </path>
                 </paths>
                 <permissions>

@@ -10,77 +10,26 @@
   </parent>
   <artifactId>slotkeeper-e2e</artifactId>
   <name>Slotkeeper e2e</name>
-  <description>Tests only: a mock Kubernetes whose pods are real Slotkeeper processes.</description>
+  <description>Tests only: the Helm chart and the images on a real Kubernetes.</description>
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
-    <!-- As in k8s, the versions that the mock API server needs. The processes under test have their own class
-         paths. -->
-    <vertx.version>4.5.24</vertx.version>
-    <netty.version>4.1.130.Final</netty.version>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-k8s</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-k8s</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only sets the build order: the servers run from dist/target/lib. -->
     <dependency>
-      <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-dist</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-client-api</artifactId>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Dependencies of the k8s test-jar. -->
     <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-server-mock</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.cel</groupId>
-      <artifactId>compiler</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.cel</groupId>
-      <artifactId>runtime</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
