@@ -20,8 +20,12 @@ class LoadReporterTest {
 
     @Test
     void cpuTimeExcludesChildProcessesAndTheMainThreadsShare() {
-        String info = "# CPU\r\nused_cpu_sys:1.250000\r\nused_cpu_user:2.000001\r\nused_cpu_sys_children:9.000000\r\n"
-                + "used_cpu_user_main_thread:1.900000\r\n";
+        String info = String.join(
+                "\r\n",
+                "used_cpu_sys:1.250000",
+                "used_cpu_user:2.000001",
+                "used_cpu_sys_children:9.000000",
+                "used_cpu_user_main_thread:1.900000");
 
         assertThat(LoadReporter.cpuMicros(info)).isEqualTo(3_250_001);
     }

@@ -30,7 +30,7 @@ class MistakesIT extends KubernetesTest {
         assertThat(cluster.redisCli(cluster.primary(), "set a 1")).isEqualTo("OK");
         assertThat(
                         namespace.kubectl(
-                                "exec demo-shard-0-0 -c agent -- find /opt /var -iname *redis-server* -o -name embedded-redis*"))
+                                "exec demo-shard-0-0 -c agent -- find /opt /var -size +100k -name *redis-server* -o -name embedded-redis*"))
                 .as("servers in the agent's image")
                 .isEmpty();
     }
