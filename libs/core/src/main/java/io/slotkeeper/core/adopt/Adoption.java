@@ -64,7 +64,7 @@ public final class Adoption {
         this.declarations = declarations;
         this.changes = new ModeChanges(context);
         this.requests = new ManagementRequests(context, declarations, changes);
-        this.clusterRelease = new ClusterRelease(context);
+        this.clusterRelease = new ClusterRelease(context, shard -> true);
         this.modeSinceNanos = context.now().nanos();
     }
 

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.adopt;
 
+import java.util.function.Predicate;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.CommandOutcome;
@@ -16,15 +17,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Sends the release command to the agents of a cluster that is being released.
+ * Sends the release command to the agents of a cluster or group that is being released.
  *
  * <p>The agent of a node that is down gets the command too, although it cannot restore any settings. Otherwise it would
  * fence the node's next process, and no leader would lift that fence. Each leadership has its own instance.
  */
-final class ClusterRelease {
+public final class ClusterRelease {
     private static final long TIMEOUT_MILLIS = 3000;
 
     private final LoopContext context;
+    private final Predicate<Shard> filter;
     private final Set<NodeId> pending = new HashSet<>();
     /** The nodes whose agents have received the command, whether or not they could apply it. */
     private final Set<NodeId> notified = new HashSet<>();
@@ -32,14 +34,14 @@ final class ClusterRelease {
     /** The primaries that were up, with a replica that was up, when the release began. */
     private final Set<NodeId> runningPrimaries = new HashSet<>();
 
-    ClusterRelease(LoopContext context) {
-        this.context = context;
+    /** Creates the release of the shards that the filter selects. */
+    public ClusterRelease(LoopContext context, Predicate<Shard> filter) { this.context = context; this.filter = filter;
     }
 
     /** Sends the commands that are still needed. Returns true when the release is complete. */
-    boolean advance() {
+    public boolean advance() {
         boolean done = pending.isEmpty();
-        for (Shard shard : context.state().map().shards()) {
+        for (Shard shard : shards().map(ShardView::shard).toList()) {
             for (Node node : shard.nodes().toList()) {
                 ObservedNode observed = context.observed(node);
                 if (needsCommand(observed)) {
@@ -57,7 +59,7 @@ final class ClusterRelease {
      *
      * @param wasManaged whether Slotkeeper was replacing failed primaries until now
      */
-    void restart(boolean wasManaged) {
+    public void restart(boolean wasManaged) {
         notified.clear();
         runningPrimaries.clear();
         if (wasManaged) {
@@ -70,7 +72,7 @@ final class ClusterRelease {
      * Returns why the release must be aborted, as a clause. Redis would take 15 s to replace a primary that has just
      * died, and by then that primary may be back without its data.
      */
-    Optional<String> risk() {
+    public Optional<String> risk() {
         return shards().map(shard -> shard.primary().isDown()
                                 && runningPrimaries.contains(shard.primary().id())
                         ? Optional.of(shard.primary().name() + " has failed")
@@ -80,7 +82,7 @@ final class ClusterRelease {
     }
 
     private Stream<ShardView> shards() {
-        return context.state().map().shards().stream().map(context::view);
+        return context.state().map().shards().stream().filter(filter).map(context::view);
     }
 
     private boolean needsCommand(ObservedNode observed) {

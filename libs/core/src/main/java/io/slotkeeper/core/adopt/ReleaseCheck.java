@@ -20,11 +20,11 @@ import java.util.stream.Stream;
  *   <li>No former primary still claims slots, or keeps keys that its successor may lack.
  * </ul>
  */
-final class ReleaseCheck {
+public final class ReleaseCheck {
     private ReleaseCheck() {}
 
     /** Returns the problems, each with its remedy; empty if the cluster can be released. */
-    static List<String> problems(List<ShardView> shards) {
+    public static List<String> problems(List<ShardView> shards) {
         List<String> silent = shards.stream()
                 .flatMap(ShardView::nodes)
                 .filter(node -> !node.agentAlive())

@@ -26,7 +26,7 @@ public final class ServingCheck {
         if (view.shard().slots().isEmpty()) {
             return Optional.empty();
         }
-        if (view.shard().state() != ShardState.ACTIVE) {
+        if (view.shard().state() != ShardState.ACTIVE && view.shard().state().isManaged()) {
             return Optional.of(
                     "Shard " + view.shard().id() + " is " + view.shard().state().label() + ".");
         }

@@ -242,6 +242,14 @@ public final class ShardConditions {
      * Only the operator can allow that.
      */
     public static boolean wouldLoseKeysAsReplica(ShardView view, ObservedNode node) {
+        if (view.shard().isStandalone()) {
+            // While the primary blocks full syncs, the node keeps its keys as a replica, and the two are compared.
+            return node.isUpAs(NodeRole.PRIMARY)
+                    && view.primary().isUpAs(NodeRole.PRIMARY)
+                    && !blocksFullSyncs(view)
+                    && node.reportedState().orElseThrow().keys() > 0
+                    && hasFarMoreKeys(view, node);
+        }
         return node.isUpAs(NodeRole.PRIMARY)
                 && view.primary().isUpAs(NodeRole.PRIMARY)
                 && (claims(view, node)

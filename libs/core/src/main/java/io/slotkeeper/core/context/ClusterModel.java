@@ -1,5 +1,7 @@
 package io.slotkeeper.core.context;
 
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ProcessContinuity;
 import io.slotkeeper.core.analysis.ShardView;
@@ -47,6 +49,7 @@ public abstract sealed class ClusterModel permits LoopContext {
     private final BrokenLinks brokenLinks = new BrokenLinks();
     private final ProbeResults probeResults = new ProbeResults();
     private final NodeObserver observer = new NodeObserver(this, probeResults, brokenLinks);
+    private final ReportTranslator translator = new ReportTranslator(this);
     private final UnreportedRestarts restarts = new UnreportedRestarts();
     /**
      * Caches the view of each shard, so that all components see the same view. Cleared at the start of each step and
@@ -353,5 +356,19 @@ public abstract sealed class ClusterModel permits LoopContext {
     /** Returns whether Slotkeeper manages the nodes and may act on them. */
     public boolean isManaging() {
         return management().mode() == ManagementMode.IN_CHARGE && !isSuperseded();
+    }
+
+    /** Returns whether Slotkeeper may act on the nodes of this shard. Groups are adopted and released one by one. */
+    public boolean isManaging(Shard shard) {
+        return shard.state().isManaged() && isManaging();
+    }
+
+    /** Returns the group section of the latest heartbeat about a node; empty in cluster mode, or without a heartbeat. */
+    public Optional<GroupReport> groupOf(Node node) {
+        return sessionOf(node).flatMap(session -> heartbeats.latest(session.report().identity())).flatMap(Heartbeat::group);
+    }
+
+    public ReportTranslator translator() {
+        return translator;
     }
 }

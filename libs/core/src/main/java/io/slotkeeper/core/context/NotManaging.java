@@ -1,5 +1,6 @@
 package io.slotkeeper.core.context;
 
+import io.slotkeeper.core.map.Shard;
 /** Explains why this coordinator group refuses a request that needs a managed cluster, and what to do about it. */
 public final class NotManaging {
     private NotManaging() {}
@@ -23,5 +24,13 @@ public final class NotManaging {
                         : "Slotkeeper only observes this cluster" + cannot
                                 + "adopt the cluster first with `slotkeeper adopt`";
         };
+    }
+
+    /** Like {@link #refusal(ClusterModel, String)}, while {@link ClusterModel#isManaging(Shard)} is false. */
+    public static String refusal(ClusterModel cluster, Shard shard, String action) {
+        return cluster.isManaging()
+                ? "Slotkeeper does not manage group " + shard.id() + " and cannot " + action
+                        + "; adopt it first with `slotkeeper adopt --group " + shard.id() + "`"
+                : refusal(cluster, action);
     }
 }

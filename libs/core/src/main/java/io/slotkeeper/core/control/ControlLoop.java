@@ -1,5 +1,6 @@
 package io.slotkeeper.core.control;
 
+import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
@@ -72,12 +73,10 @@ public final class ControlLoop {
 
     private void dispatch(ControlEvent event) {
         if (event instanceof ControlEvent.HeartbeatReceived received) {
-            onHeartbeat(received.heartbeat());
+            onHeartbeat(context.translator().translate(received.heartbeat()));
         } else if (event instanceof ControlEvent.ReplyReceived received) {
-            checkForChange(received.reply().report());
-            context.detector().onReport(received.reply().report(), context.now());
-            context.completeCommand(received.reply().commandId(), CommandOutcome.of(received.reply()));
-        } else if (event instanceof ControlEvent.CommandLost lost) {
+            onReply(received.reply());
+} else if (event instanceof ControlEvent.CommandLost lost) {
             context.completeCommand(lost.commandId(), CommandOutcome.lost(lost.delivered()));
         } else if (event instanceof ControlEvent.RecordApplied applied) {
             onApplied(applied);
@@ -124,6 +123,13 @@ public final class ControlLoop {
         } else {
             throw new IllegalArgumentException("the control loop has no handler for " + event);
         }
+    }
+
+    private void onReply(CommandReply received) {
+        CommandReply reply = received.withReport(context.translator().translate(received.report()));
+        checkForChange(reply.report());
+        context.detector().onReport(reply.report(), context.now());
+        context.completeCommand(reply.commandId(), CommandOutcome.of(reply));
     }
 
     private void onHeartbeat(Heartbeat heartbeat) {

@@ -1,5 +1,8 @@
 package io.slotkeeper.core.control;
 
+import io.slotkeeper.core.group.Groups;
+import io.slotkeeper.core.record.PrimaryActivated;
+import io.slotkeeper.core.reshard.GroupJoiner;
 import io.slotkeeper.core.adopt.Adoption;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -89,6 +92,8 @@ final class Leadership {
     private final Drains drains;
     private final MaintenanceRequests maintenanceRequests;
     private final Adoption adoption;
+    private final Groups groups;
+    private final GroupJoiner groupJoiner;
     private final OperationProgressTracker progressTracker;
     private final ClusterWarnings clusterWarnings;
     private final Declarations declarations;
@@ -129,6 +134,8 @@ final class Leadership {
         maintenanceRequests = new MaintenanceRequests(context, promotions, lostShards);
         declarations = new Declarations(context);
         adoption = new Adoption(context, declarations);
+groups = new Groups(context);
+groupJoiner = new GroupJoiner(context);
         progressTracker = new OperationProgressTracker(context, Optional.of(migrations));
         clusterWarnings = new ClusterWarnings(context);
         overviews = new OverviewBuilder(context, pauses, progressTracker, clusterWarnings);
@@ -173,23 +180,40 @@ final class Leadership {
     }
 
     private void reconcileCluster() {
+        boolean standalone = context.state().map().isStandalone();
         formation.planIfEnoughNodes();
-        context.findForgottenOwners();
+        groups.tick();
+        if (!standalone) {
+            context.findForgottenOwners();
+        }
         context.state().map().shards().forEach(this::reconcile);
         migrations.reconcile();
         operations.tick();
         clusterWarnings.tick();
         declarations.tick();
-        adoption.tick();
+        if (!standalone) {
+            adoption.tick();
+        }
         downNodes.tick();
         pauses.tick();
         if (context.isManaging()) {
-            // This also runs during a maintenance pause, because the operator has requested the removal of these nodes.
-            retiredNodes.tick();
-            slotRepairs.tick();
-            sentinelClients.tick();
+            manageNodes(standalone);
         }
-        if (context.isManaging() && !context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
+    }
+
+    private void manageNodes(boolean standalone) {
+        // This also runs during a maintenance pause, because the operator has requested the removal of these nodes.
+        retiredNodes.tick();
+        if (!standalone) {
+            slotRepairs.tick();
+        }
+        sentinelClients.tick();
+        if (context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
+            return;
+        }
+        if (standalone) {
+            groupJoiner.tick();
+        } else {
             spares.tick();
         }
     }
@@ -266,8 +290,7 @@ final class Leadership {
         context.watchLinks(shard);
         promotions.reconcile(shard);
         failovers.reconcile(shard);
-        if (context.isManaging()) {
-            strictWrites.reconcile(shard);
+        if (context.isManaging(shard)) { strictWrites.reconcile(shard);
             writeFailures.reconcile(shard);
             drains.reconcile(shard);
             replicaAdmission.reconcile(shard);
@@ -305,6 +328,9 @@ final class Leadership {
         if (record instanceof ReplicasRequired required) {
             // Reconcile at once: the primary may reject writes until it receives the new setting.
             context.state().map().shard(required.shard()).ifPresent(this::reconcile);
+        } else if (record instanceof PrimaryActivated activated) {
+            // No gossip tells the other nodes of a group about their new primary.
+            context.state().map().shard(activated.shard()).filter(Shard::isStandalone).ifPresent(this::reconcile);
         }
     }
 
@@ -337,6 +363,8 @@ final class Leadership {
             maintenanceRequests.onRequest(id, maintenance);
         } else if (request instanceof DrillRequest drill) {
             drills.onRequest(id, drill);
+        } else if (request instanceof ManagementRequest management && groups.handles(management)) {
+            groups.onRequest(id, management);
         } else if (request instanceof ManagementRequest management) {
             adoption.onRequest(id, management);
         }

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
@@ -72,13 +73,9 @@ final class DataConflictResolver {
         ShardView view = context.view(shard);
         view.replicas().stream()
                 .filter(replica -> ShardConditions.wouldLoseKeysAsReplica(view, replica))
-                .map(ObservedNode::node)
-                .forEach(node -> context.send(
-                        node,
-                        shard.id(),
-                        epoch,
-                        new AgentCommand.Yield(),
-                        context.onAgentClock(node, context.now().nanosAfter(YIELD_TIMEOUT_MILLIS)),
+                .forEach(former -> context.send(former.node(), shard.id(), epoch,
+                        shard.isStandalone() ? new AgentCommand.Replicate(Endpoint.of(shard.primary()), former.runId()) : new AgentCommand.Yield(),
+                        context.onAgentClock(former.node(), context.now().nanosAfter(YIELD_TIMEOUT_MILLIS)),
                         YIELD_TIMEOUT_MILLIS,
                         outcome -> {}));
     }

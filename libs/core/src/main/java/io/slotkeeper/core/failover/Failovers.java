@@ -78,7 +78,7 @@ public final class Failovers {
         List<Finding> findings = ShardAnalyzer.analyze(view);
         events.update(shard.id(), findings, shard.state() == ShardState.ACTIVE);
         primaryProbes.reconcile(view);
-        if (!context.isManaging()) {
+        if (!context.isManaging(shard)) {
             events.onObservedDecision(shard.id(), decide(view, findings));
             return;
         }

@@ -53,10 +53,7 @@ final class RequestChecks {
             return Checked.refused(
                     RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(request.shard()));
         }
-        if (!context.isManaging()) {
-            return Checked.refused(
-                    RefusalCode.NOT_IN_CHARGE,
-                    NotManaging.refusal(context, "promote a replica") + nativeFailoverHint());
+        if (!context.isManaging(shard)) { return Checked.refused( RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, shard, "promote a replica") + nativeFailoverHint());
         }
         if (shard.state() == ShardState.FORMING) {
             return Checked.refused(

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.driver.standalone.StandaloneShardDriver;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.driver.cluster.ClusterShardDriver;
@@ -10,13 +11,15 @@ import io.slotkeeper.core.map.Shard;
  */
 final class ShardDrivers {
     private final ShardDriver cluster;
+    private final ShardDriver standalone;
 
     ShardDrivers(LoopContext context) {
         this.cluster = new ClusterShardDriver(context);
+this.standalone = new StandaloneShardDriver(context);
     }
 
-    /** Returns the Redis Cluster driver, which handles all shards. */
+    
     ShardDriver of(Shard shard) {
-        return cluster;
+        return shard.isStandalone() ? standalone : cluster;
     }
 }

@@ -163,9 +163,8 @@ public final class Leases {
      * leases until its agent stops enforcing them.
      */
     private boolean mayGrant(Shard shard, AgentSession session) {
-        boolean guarded = context.management().mode() == ManagementMode.HANDING_BACK
-                && session.report().guardStatus().enforcesLease();
-        return (context.isManaging() || guarded)
+        boolean guarded = (context.management().mode() == ManagementMode.HANDING_BACK || shard.state() == ShardState.RELEASING) && session.report().guardStatus().enforcesLease();
+        return (context.isManaging(shard) || guarded)
                 && shard.state() != ShardState.FORMING
                 && shard.state() != ShardState.FAILING_OVER
                 && shard.state() != ShardState.SWITCHING_OVER

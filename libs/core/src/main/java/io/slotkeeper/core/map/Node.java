@@ -5,10 +5,10 @@ import java.util.Objects;
 /**
  * A Redis server and its address.
  *
- * @param id the cluster node id
+ * @param id the cluster node id, or {@link NodeId#ofAgent} for a server without cluster mode
  * @param host the address at which clients and other nodes reach the node
  * @param port the client port, 1 to 65535
- * @param busPort the cluster bus port, 1 to 65535
+ * @param busPort the cluster bus port, 1 to 65535; 0 for a server without cluster mode
  * @param zone the failure domain; empty if unknown
  * @param agent the stable name of the node's agent
  */
@@ -19,7 +19,7 @@ public record Node(NodeId id, String host, int port, int busPort, String zone, S
         Objects.requireNonNull(zone);
         Objects.requireNonNull(agent);
         checkPort(port);
-        checkPort(busPort);
+        if (busPort != 0) { checkPort(busPort); }
     }
 
     private static void checkPort(int port) {
@@ -36,5 +36,10 @@ public record Node(NodeId id, String host, int port, int busPort, String zone, S
     /** Returns the name used in messages: {@code host:port (agent)}. */
     public String label() {
         return address() + " (" + agent + ")";
+    }
+
+    /** Returns whether the server runs without cluster mode. */
+    public boolean isStandalone() {
+        return busPort == 0;
     }
 }

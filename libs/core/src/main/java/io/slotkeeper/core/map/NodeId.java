@@ -1,5 +1,9 @@
 package io.slotkeeper.core.map;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.security.NoSuchAlgorithmException;
+import java.security.MessageDigest;
 /**
  * The cluster node id of a Redis server, as {@code CLUSTER MYID} returns it.
  *
@@ -12,6 +16,28 @@ public record NodeId(String hex) implements Comparable<NodeId> {
         if (!isNodeId(hex)) {
             throw new IllegalArgumentException(
                     "'" + hex + "' is not a node id; node ids are 40 lower-case hexadecimal digits (CLUSTER MYID)");
+        }
+    }
+
+    /** Returns the ID of a server without cluster mode. Such a server has no ID of its own, and its address may change. */
+    public static NodeId ofAgent(String agent) {
+        return digest("agent " + agent);
+    }
+
+    /**
+     * Returns a placeholder for the server at an address. A standalone replica knows its primary only by address, and the
+     * coordinators replace the placeholder with the ID of the node that is registered there.
+     */
+    public static NodeId ofAddress(String host, int port) {
+        return digest("address " + host + " " + port);
+    }
+
+    private static NodeId digest(String text) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return new NodeId(HexFormat.of().formatHex(hash, 0, LENGTH / 2));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
         }
     }
 

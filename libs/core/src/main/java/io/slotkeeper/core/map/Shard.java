@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 /**
  * A primary, its replicas, and the slots that they own.
  *
+ * <p>A <em>group</em> of servers without cluster mode is a shard too. Its ID is the group's name. It has a keyspace of its own,
+ * which is represented as all slots, so several groups do not conflict.
+ *
  * @param id {@code s1}, {@code s2}, …
  * @param epoch the shard epoch of the current primary; 1 for the first primary
  * @param slots the slots that the shard owns
@@ -24,6 +27,11 @@ public record Shard(String id, long epoch, SlotSet slots, ShardState state, Node
         Objects.requireNonNull(state);
         Objects.requireNonNull(primary);
         replicas = replicas.stream().sorted((a, b) -> a.id().compareTo(b.id())).toList();
+    }
+
+    /** Returns whether this is a group of servers without cluster mode. */
+    public boolean isStandalone() {
+        return primary.isStandalone();
     }
 
     /** Returns the primary, followed by the replicas. */

@@ -13,7 +13,16 @@ public enum ShardState {
     /** A planned promotion is in progress. The old primary still serves, and pauses writes for the final step. */
     SWITCHING_OVER,
     /** The primary and all replicas are down. */
-    LOST;
+    LOST,
+    /** The group runs without Slotkeeper, which only publishes the roles that its nodes report. */
+    OBSERVED,
+    /** The group's nodes are getting their original settings back. It is observed afterwards. */
+    RELEASING;
+
+    /** Returns whether Slotkeeper is responsible for a shard in this state. */
+    public boolean isManaged() {
+        return this != OBSERVED && this != RELEASING;
+    }
 
     /** Returns the name used in stream frames and user output, such as {@code failing-over}. */
     public String label() {

@@ -140,7 +140,8 @@ public final class SlotMap {
     private static String[] ownersOf(Map<String, Shard> shards) {
         String[] owners = new String[KeySlot.SLOTS];
         for (Shard shard : shards.values()) {
-            for (SlotRange range : shard.slots().ranges()) {
+            if (shard.isStandalone()) { continue; }
+for (SlotRange range : shard.slots().ranges()) {
                 for (int slot = range.first(); slot <= range.last(); slot++) {
                     if (owners[slot] != null) {
                         throw new IllegalArgumentException(
@@ -169,8 +170,10 @@ public final class SlotMap {
 
     /** Returns the error text for an unknown shard id. The text lists the shards that exist. */
     public String unknownShardMessage(String id) {
-        String others =
-                shards.isEmpty() ? "the cluster is not formed yet" : "shards are " + String.join(", ", shards.keySet());
+        if (isStandalone()) {
+            return "there is no group '" + id + "'; groups are " + String.join(", ", shards.keySet());
+        }
+        String others = shards.isEmpty() ? "the cluster is not formed yet" : "shards are " + String.join(", ", shards.keySet());
         return "there is no shard '" + id + "'; " + others;
     }
 
@@ -204,9 +207,14 @@ public final class SlotMap {
         return lostNodes;
     }
 
-    /** Returns whether each of the 16384 slots has an owner. */
+    /** Returns whether the shards are groups of servers without cluster mode. No slot has an owner then. */
+    public boolean isStandalone() {
+        return !sortedShards.isEmpty() && sortedShards.get(0).isStandalone();
+    }
+
+    /** Returns whether every key has a shard: each of the 16384 slots has an owner, or the shards are groups. */
     public boolean coversAllSlots() {
-        return sortedShards.stream().mapToInt(shard -> shard.slots().size()).sum() == KeySlot.SLOTS;
+        return isStandalone() || sortedShards.stream().mapToInt(shard -> shard.slots().size()).sum() == KeySlot.SLOTS;
     }
 
     @Override

@@ -77,8 +77,7 @@ public final class Formation {
         return context.state().map().shards().isEmpty()
                 && context.state().nodes().values().stream()
                         .flatMap(node -> context.observed(node).reportedState().stream())
-                        .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY)
-                        .map(ReportedNodeState::slots)
+                        .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY && !nodeState.isStandalone()) .map(ReportedNodeState::slots)
                         .reduce(SlotSet.empty(), SlotSet::union)
                         .equals(SlotSet.all());
     }
@@ -86,7 +85,7 @@ public final class Formation {
     /** Returns the registered nodes that can form a new cluster; see {@link #isFresh}. */
     private List<Node> usableNodes() {
         return context.state().nodes().values().stream()
-                .filter(node -> isFresh(context.observed(node)))
+                .filter(node -> !node.isStandalone() && isFresh(context.observed(node)))
                 .toList();
     }
 
@@ -99,7 +98,7 @@ public final class Formation {
     public static boolean wasFresh(ObservedNode observed) {
         return observed.reportedState()
                 .filter(v -> v.role() == NodeRole.PRIMARY)
-                .filter(v -> v.keys() == 0 && v.slots().isEmpty() && v.knownNodes() <= 1)
+                .filter(v -> v.keys() == 0 && (v.isStandalone() || (v.slots().isEmpty() && v.knownNodes() <= 1)))
                 .isPresent();
     }
 
@@ -127,13 +126,13 @@ public final class Formation {
      * that is down, so their view is not checked in that case. The cluster can therefore grow while a primary is down.
      */
     private boolean isFormed(ShardView view) {
-        boolean ownersAreUp = areOwnersUp(context);
-        long digest = MapDigest.of(context.state().map());
+        boolean checksView = !view.shard().isStandalone() && areOwnersUp(context);
+        long digest = checksView ? MapDigest.of(context.state().map()) : 0;
         return view.nodes()
                         .allMatch(node -> node.isUp()
                                 && node.reportedState()
                                         .filter(ReportedNodeState::configured)
-                                        .filter(v -> !ownersAreUp || (v.clusterOk() && v.viewDigest() == digest))
+                                        .filter(v -> !checksView || (v.clusterOk() && v.viewDigest() == digest))
                                         .isPresent())
                 && view.primary().isUpAs(NodeRole.PRIMARY)
                 && view.replicas().stream()

@@ -124,14 +124,11 @@ public final class Registration {
                 && context.detector().isAlive(known.agent(), context.now())
                 && context.observed(known).reportedState().isPresent();
         if (managedByAnother) {
-            context.forgetAgent(self.name());
-            dismiss(
-                    self,
-                    "NODE_ALREADY_GUARDED",
-                    "Node " + node.id().abbreviated() + " at " + node.address() + " is already managed by agent '"
-                            + known.agent()
-                            + "', and a node can have only one agent. Point this agent's --redis at another "
-                            + "node, or stop the other agent first.");
+            dismissSecondAgent(self, node, known);
+return;
+        }
+        if (node.isStandalone()) {
+            registerStandalone(report, node);
             return;
         }
         if (known == null && mayBeForeign(report)) {
@@ -139,6 +136,31 @@ public final class Registration {
             return;
         }
         context.propose(new NodeRegistered(node, context.now().epochMillis()));
+    }
+
+    private void dismissSecondAgent(AgentIdentity self, Node node, Node known) {
+context.forgetAgent(self.name());
+            dismiss(
+                    self,
+                    "NODE_ALREADY_GUARDED",
+                    "Node " + node.id().abbreviated() + " at " + node.address() + " is already managed by agent '"
+                            + known.agent()
+                            + "', and a node can have only one agent. Point this agent's --redis at another "
+                            + "node, or stop the other agent first.");
+            }
+
+    /** A standalone node's ID comes from its agent's name, so only the run ID reveals a second agent on the same server. */
+    private void registerStandalone(AgentReport report, Node node) {
+        String runId = report.nodeState().orElseThrow().runId();
+        Optional<Node> sameServer = context.state().nodes().values().stream()
+                .filter(other -> !other.id().equals(node.id()))
+                .filter(other -> context.observed(other).agentAlive() && context.observed(other).runId().equals(runId))
+                .findFirst();
+        if (sameServer.isPresent()) {
+            dismissSecondAgent(report.identity(), node, sameServer.get());
+        } else if (context.isReadable(RecordType.GROUP_CHANGED)) {
+            context.propose(new NodeRegistered(node, context.now().epochMillis()));
+        }
     }
 
     /**

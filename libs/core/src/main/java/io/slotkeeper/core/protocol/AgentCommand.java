@@ -15,7 +15,7 @@ public sealed interface AgentCommand
         permits AgentCommand.Configure,
                 AgentCommand.Meet,
                 AgentCommand.Yield,
-                AgentCommand.Follow,
+                AgentCommand.Follow, AgentCommand.Replicate,
                 AgentCommand.Promote,
                 AgentCommand.PauseWrites,
                 AgentCommand.ResumeWrites,
@@ -79,6 +79,15 @@ public sealed interface AgentCommand
      * @param primary the node to replicate from
      */
     record Follow(NodeId primary) implements AgentCommand {}
+
+    /**
+     * Runs {@code REPLICAOF} on a server without cluster mode. The node keeps its data until a full sync begins. If it was
+     * a primary, its client connections are closed so that they look up the new one, and then a write pause is ended.
+     *
+     * @param primary the node to replicate from
+     * @param runId the process whose data the leader has judged; the command fails for any other. Empty for any process
+     */
+    record Replicate(Endpoint primary, String runId) implements AgentCommand {}
 
     /**
      * Promotes the node, a replica, to the primary of its shard. The agent waits until the node has received the

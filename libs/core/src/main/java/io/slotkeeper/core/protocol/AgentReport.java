@@ -50,6 +50,11 @@ public record AgentReport(
                 identity, sequence, sentNanos, process, downMicros, silentMicros, problem, other, nodeState);
     }
 
+    /** Returns a copy with another problem and node state. */
+    public AgentReport with(NodeProblem otherProblem, Optional<ReportedNodeState> otherState) {
+        return new AgentReport(identity, sequence, sentNanos, process, downMicros, silentMicros, otherProblem, guardStatus, otherState);
+    }
+
     /**
      * Returns whether the node is up and unchanged since the earlier report, apart from its write progress. The
      * progress changes constantly, and no decision depends on a single value of it.

@@ -60,6 +60,11 @@ public record CommandReply(
         Objects.requireNonNull(report);
     }
 
+    /** Returns a copy with another report. */
+    public CommandReply withReport(AgentReport other) {
+        return new CommandReply(commandId, result, text, offset, tookMicros, stats, other);
+    }
+
     public byte[] encode() {
         return WireFormat.encode(FORMAT, this);
     }

@@ -14,6 +14,7 @@ public enum CommandType {
     ASSIGN_SLOTS(SlotCommand.AssignSlots.class),
     YIELD(AgentCommand.Yield.class),
     FOLLOW(AgentCommand.Follow.class),
+    REPLICATE(AgentCommand.Replicate.class),
     PROMOTE(AgentCommand.Promote.class),
     PAUSE_WRITES(AgentCommand.PauseWrites.class),
     RESUME_WRITES(AgentCommand.ResumeWrites.class),

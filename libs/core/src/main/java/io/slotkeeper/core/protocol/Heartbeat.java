@@ -21,6 +21,7 @@ import java.util.function.Function;
  * @param externalAddress the node's external address
  * @param load present only in the heartbeat that follows a measurement
  * @param capabilities the capabilities of the server process that the report describes
+ * @param group present for a server without cluster mode
  */
 public record Heartbeat(
         int level,
@@ -30,7 +31,7 @@ public record Heartbeat(
         Optional<NodeCondition> condition,
         Optional<ExternalAddressReport> externalAddress,
         Optional<NodeLoad> load,
-        Optional<ServerCapabilities> capabilities) {
+        Optional<ServerCapabilities> capabilities, Optional<GroupReport> group) {
     static final int FORMAT = 1;
     static final int LEVEL = 1;
     static final int REPORT = 2;
@@ -40,6 +41,30 @@ public record Heartbeat(
     static final int EXTERNAL_ADDRESS = 6;
     static final int LOAD = 7;
     static final int CAPABILITIES = 8;
+    static final int GROUP = 9;
+
+    /** Creates the heartbeat of a server in cluster mode. */
+    public Heartbeat(
+            int level,
+            AgentReport report,
+            Optional<AgentLeaseStatus> leaseStatus,
+            Optional<DataReport> data,
+            Optional<NodeCondition> condition,
+            Optional<ExternalAddressReport> externalAddress,
+            Optional<NodeLoad> load,
+            Optional<ServerCapabilities> capabilities) {
+        this(level, report, leaseStatus, data, condition, externalAddress, load, capabilities, Optional.empty());
+    }
+
+    /** Returns a copy with another node report. */
+    public Heartbeat withReport(AgentReport other) {
+        return new Heartbeat(level, other, leaseStatus, data, condition, externalAddress, load, capabilities, group);
+    }
+
+    /** Returns a copy with another group section. */
+    public Heartbeat withGroup(Optional<GroupReport> other) {
+        return new Heartbeat(level, report, leaseStatus, data, condition, externalAddress, load, capabilities, other);
+    }
 
     /** Returns a heartbeat without the optional sections. */
     public static Heartbeat of(int level, AgentReport report) {
@@ -77,6 +102,9 @@ public record Heartbeat(
         put(out, EXTERNAL_ADDRESS, previous, Heartbeat::externalAddress, ExternalAddressReport::encode);
         put(out, LOAD, previous, Heartbeat::load, NodeLoad::encode);
         put(out, CAPABILITIES, previous, Heartbeat::capabilities, ServerCapabilities::encode);
+        if (group.isPresent() || previous.flatMap(Heartbeat::group).isPresent()) {
+            put(out, GROUP, previous, Heartbeat::group, GroupReport::encode);
+        }
         return out.toByteArray();
     }
 

@@ -15,6 +15,7 @@ public final class HeartbeatReader {
     private Optional<ExternalAddressReport> externalAddress = Optional.empty();
     private Optional<NodeLoad> load = Optional.empty();
     private Optional<ServerCapabilities> capabilities = Optional.empty();
+    private Optional<GroupReport> group = Optional.empty();
     private MalformedEncodingException failure;
 
     /**
@@ -41,7 +42,8 @@ public final class HeartbeatReader {
                 case Heartbeat.EXTERNAL_ADDRESS -> externalAddress = decode(body, ExternalAddressReport::decode);
                 case Heartbeat.LOAD -> load = decode(body, NodeLoad::decode);
                 case Heartbeat.CAPABILITIES -> capabilities = decode(body, ServerCapabilities::decode);
-                default -> {
+                case Heartbeat.GROUP -> group = decode(body, GroupReport::decode);
+default -> {
                     // Skip a section that a later release has added.
                 }
             }
@@ -49,7 +51,7 @@ public final class HeartbeatReader {
         if (failure != null || report.isEmpty()) {
             throw failure != null ? failure : new MalformedEncodingException("a heartbeat has no report");
         }
-        return new Heartbeat(level, report.get(), leaseStatus, data, condition, externalAddress, load, capabilities);
+        return new Heartbeat(level, report.get(), leaseStatus, data, condition, externalAddress, load, capabilities, group);
     }
 
     private <T> Optional<T> decode(byte[] body, Function<byte[], T> decoder) {

@@ -42,6 +42,9 @@ public record NodeConfig(
             // Otherwise a replica evicts keys on its own, and lacks them after a promotion.
             "replica-ignore-maxmemory", "yes");
 
+    /** The additional required settings of a server without cluster mode. A writable replica would defeat the fence. */
+    public static final Map<String, String> REQUIRED_IF_STANDALONE = Map.of("replica-read-only", "yes");
+
     /**
      * Settings that are also applied, unless a managed setting overrides them. They are not required, because the
      * config files and leaders of earlier releases do not set them.

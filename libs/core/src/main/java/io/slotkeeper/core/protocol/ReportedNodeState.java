@@ -18,11 +18,11 @@ import java.util.Optional;
  * @param offset the replication offset in bytes: the amount that a primary has written, or that a replica has received
  * @param linkUp for a replica: its replication link is up
  * @param synced for a replica: it holds a complete data set, because its first sync has finished and no sync is running
- * @param keys the number of keys in database 0
+ * @param keys the number of keys; in cluster mode, those in database 0
  * @param configEpoch the Redis config epoch
- * @param slots the slots that the node claims
+ * @param slots the slots that the node claims; without cluster mode, all slots for a primary and none for a replica
  * @param viewDigest a digest of the node's view of all slot owners; see {@link ViewDigest}
- * @param knownNodes the number of cluster nodes that have completed a handshake with the node, including itself
+ * @param knownNodes the number of cluster nodes that have completed a handshake with the node, including itself; 0 without cluster mode
  * @param anomalies the node's open slots and disconnected peers
  * @param clusterOk {@code cluster_state:ok}
  * @param fenced the node rejects writes because it is fenced ({@code min-replicas-to-write 255})
@@ -185,13 +185,22 @@ public record ReportedNodeState(
                 && Objects.equals(resumePoint, other.resumePoint);
     }
 
+    /** Returns whether the server runs without cluster mode. */
+    public boolean isStandalone() {
+        return knownNodes == 0;
+    }
+
+    /** Returns a copy that names another node as this replica's primary. */
+    public ReportedNodeState withPrimary(NodeId other) {
+        return with(Optional.of(other), offset, keys);
+    }
+
     ReportedNodeState withProgress(long otherOffset, long otherKeys) {
-        return new ReportedNodeState(
-                id,
-                runId,
-                serverVersion,
-                role,
-                primary,
+        return with(primary, otherOffset, otherKeys);
+    }
+
+    private ReportedNodeState with(Optional<NodeId> otherPrimary, long otherOffset, long otherKeys) {
+        return new ReportedNodeState( id, runId, serverVersion, role, otherPrimary,
                 replicationId,
                 otherOffset,
                 linkUp,

@@ -127,12 +127,14 @@ public record ClusterState(
      * have changed since the backup, so the group starts in observing mode, without elections or unfinished operations.
      */
     public ClusterState asRestoredFromBackup() {
+        // Groups are observed and adopted one by one.
+        ShardState settledState = map.isStandalone() ? ShardState.OBSERVED : ShardState.ACTIVE;
+        ManagementMode mode = map.isStandalone() ? ManagementMode.IN_CHARGE : ManagementMode.OBSERVING;
         List<Shard> settled = map.shards().stream()
-                .map(shard -> shard.state() == ShardState.LOST ? shard : shard.withState(ShardState.ACTIVE))
+                .map(shard -> shard.state() == ShardState.LOST ? shard : shard.withState(settledState))
                 .toList();
         Maintenance next = maintenance
-                .withManagement(new ManagementState(
-                        ManagementMode.OBSERVING, maintenance.management().originalConfig()))
+                .withManagement(new ManagementState(mode, maintenance.management().originalConfig()))
                 .withOperations(operations().ended());
         for (Shard shard : settled) {
             next = next.withUnclaimedSlots(shard.id(), SlotSet.empty());
@@ -152,7 +154,11 @@ public record ClusterState(
     }
 
     ClusterState withGeneration(long generation) {
-        SortedMap<String, Long> epochs = SortedMaps.with(electedEpochs, GENERATION_KEY, generation);
+        return withElectedEpoch(GENERATION_KEY, generation);
+    }
+
+    ClusterState withElectedEpoch(String shard, long epoch) {
+        SortedMap<String, Long> epochs = SortedMaps.with(electedEpochs, shard, epoch);
         return new ClusterState(clusterId, settings, map, nodes, elections, epochs, history, nextSequence, maintenance);
     }
 

@@ -59,7 +59,8 @@ public enum RecordType {
     OUTSIDE_ADDRESS_CHANGED(60, ExternalAddressChanged.class, FeatureLevel.V0_2),
     DECLARATION_CHANGED(61, DeclarationChanged.class, FeatureLevel.V0_2),
     DOWN_NODES_CHANGED(62, DownNodesChanged.class, FeatureLevel.V0_3),
-    SENTINEL_TARGET_CHANGED(63, SentinelTargetChanged.class, FeatureLevel.V0_3);
+    SENTINEL_TARGET_CHANGED(63, SentinelTargetChanged.class, FeatureLevel.V0_3),
+    GROUP_CHANGED(64, GroupChanged.class, FeatureLevel.V0_3);
 
     private static final Map<Class<?>, RecordType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));

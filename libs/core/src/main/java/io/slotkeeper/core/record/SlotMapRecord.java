@@ -11,7 +11,7 @@ public sealed interface SlotMapRecord
                 NodeRegistered,
                 SizeChanged,
                 ShardsPlanned,
-                ShardFormed,
+                ShardFormed, GroupChanged,
                 PrimaryElected,
                 PrimaryActivated,
                 ElectionAborted,

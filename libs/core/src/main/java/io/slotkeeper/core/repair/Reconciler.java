@@ -48,7 +48,7 @@ public final class Reconciler {
     public void reconcile(Shard shard) {
         restarted.check(context.view(shard));
         boolean adopting = context.management().mode() == ManagementMode.TAKING_OVER;
-        if (!context.isManaging() && !adopting) {
+        if (!context.isManaging(shard) && !adopting) {
             return;
         }
         if (context.state().election(shard.id()).isPresent()
@@ -57,7 +57,7 @@ public final class Reconciler {
             return;
         }
         ShardView view = context.view(shard);
-        context.claims().update(view);
+        if (!shard.isStandalone()) { context.claims().update(view); }
         boolean settling = nativeFailovers.checkSettling(view, context.now());
         Predicate<RepairRule> withheld =
                 rule -> (adopting && rule != RepairRule.CONFIGURE) || (settling && rule != RepairRule.FENCE);

@@ -289,6 +289,9 @@ final class RepairConditions {
         Map<String, String> settings = new TreeMap<>(NodeConfig.RECOMMENDED);
         settings.keySet().removeIf(name -> declared.containsKey(Declared.SETTING + name));
         settings.putAll(NodeConfig.REQUIRED);
+        if (c.reported().isStandalone()) {
+            settings.putAll(NodeConfig.REQUIRED_IF_STANDALONE);
+        }
         return new AgentCommand.Configure(settings);
     }
 
@@ -332,7 +335,9 @@ final class RepairConditions {
 
     static boolean canUnfence(RepairCase c) {
         return c.reported().fenced()
-                && !claimsSlotsOfLostShard(c)
+// The agent lifts the fence of a group's primary only under a lease, which a forming group does not get.
+&& !(c.isForming() && c.reported().isStandalone() && c.isPrimaryOfMap())
+ && !claimsSlotsOfLostShard(c)
                 && !c.isHandingOverSlots()
                 && !(c.isPrimaryOfMap() && (c.reported().isUnverified() || ShardConditions.restartedEmpty(c.shard())))
                 && c.reportsRole(c.isPrimaryOfMap() ? NodeRole.PRIMARY : NodeRole.REPLICA);

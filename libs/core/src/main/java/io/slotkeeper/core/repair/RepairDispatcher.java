@@ -83,7 +83,7 @@ public final class RepairDispatcher {
     private boolean isPaused(RepairRule rule, RepairCase node) {
         return !rule.runsInPause()
                 && context.state().maintenance().isPaused(node.shard().shard().id())
-                && !node.isForming()
+                && !node.isForming() && !(rule == RepairRule.REPLICATE && ReplicateCondition.followsMember(node))
                 && context.management().mode() != ManagementMode.TAKING_OVER
                 && !isNeededByOperation(rule, node.observed().node());
     }
@@ -100,7 +100,7 @@ public final class RepairDispatcher {
                 .filter(plan -> plan.kind().changesNodes());
         return switch (rule) {
             case MEET, FORGET -> changesNodes.isPresent();
-            case CONFIGURE, FOLLOW ->
+            case CONFIGURE, FOLLOW, REPLICATE ->
                 changesNodes.stream()
                         .flatMap(plan -> Stream.concat(
                                 plan.nodes().stream(), plan.added().stream().flatMap(Shard::nodes)))

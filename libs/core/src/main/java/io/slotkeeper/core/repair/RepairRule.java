@@ -1,5 +1,6 @@
 package io.slotkeeper.core.repair;
 
+import java.util.Arrays;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import java.util.Optional;
@@ -9,6 +10,8 @@ import java.util.function.Predicate;
 /**
  * The repairs of a single node, in order of priority. "The primary" and "a replica" mean the roles in the slot map. For
  * nodes of other shards, the nodes of a lost shard do not count as part of the map.
+ *
+ * <p>A group without cluster mode needs only the rules in {@link #GROUP_TABLE}.
  *
  * <pre>
  * rule              condition                                             action
@@ -44,6 +47,7 @@ import java.util.function.Predicate;
  * FORGET            for a while, the node has known more nodes than the   forget the extra nodes
  *                   map has, or a disconnected node outside the map
  * FOLLOW            a replica replicates from another node, or from none  CLUSTER REPLICATE
+ * REPLICATE         the same in a group; see {@link ReplicateCondition}   REPLICAOF
  * MEET_PRIMARY      FOLLOW has failed, and the node knows fewer nodes     meet the primary
  *                   than the map has
  * ALLOW_SYNC        the primary blocks full syncs, and no replica could   allow full syncs
@@ -58,8 +62,8 @@ import java.util.function.Predicate;
 enum RepairRule {
     FENCE(
             "SPLIT_CLAIM",
-            "claims slots that belong to another node",
-            "{node} claimed slots that belong to another node. It is now fenced and rejects writes.",
+            "acts as a primary for keys that belong to another node",
+            "{node} acted as a primary for keys that belong to another node. It is now fenced and rejects writes.",
             RepairConditions::needsFence,
             c -> new AgentCommand.Fence()),
     DISOWN(
@@ -160,8 +164,13 @@ enum RepairRule {
             "{node} was not replicating from the primary of its shard. That was corrected with CLUSTER REPLICATE.",
             RepairConditions::hasWrongPrimary,
             c -> new AgentCommand.Follow(c.shard().primary().id())),
-    MEET_PRIMARY(
-            "NODE_MISSING",
+    REPLICATE(
+            "REPLICA_ATTACHED",
+            "does not replicate from the primary of its group",
+            "{node} now replicates from the primary of its group.",
+            ReplicateCondition::applies,
+            ReplicateCondition::command),
+    MEET_PRIMARY( "NODE_MISSING",
             "does not know the primary of its shard",
             "{node} did not know the primary of its shard. It was introduced to the primary with CLUSTER MEET.",
             RepairConditions::mayNotKnowPrimary,
@@ -185,7 +194,9 @@ enum RepairRule {
             c -> c.claimToOutrank().isPresent(),
             c -> new AgentCommand.BumpEpoch(c.claimToOutrank().orElseThrow()));
 
-    private static final RepairRule[] TABLE = values();
+    private static final RepairRule[] CLUSTER_TABLE =
+            Arrays.stream(values()).filter(rule -> rule != REPLICATE).toArray(RepairRule[]::new);
+    private static final RepairRule[] GROUP_TABLE = {FENCE, CONFIGURE, REQUIRE_REPLICAS, REPLICATE, ALLOW_SYNC, UNFENCE};
     private static final long DELAY_MILLIS = 2000;
     /**
      * How long a withdrawn claim can still win if the primary cannot raise its epoch. No gossip message is in flight
@@ -222,7 +233,7 @@ enum RepairRule {
      *     turn
      */
     static Optional<RepairRule> first(RepairCase repairCase, Predicate<RepairRule> skipped) {
-        for (RepairRule rule : TABLE) {
+        for (RepairRule rule : repairCase.shard().shard().isStandalone() ? GROUP_TABLE : CLUSTER_TABLE) {
             if (rule.applies.test(repairCase) && !skipped.test(rule)) {
                 return Optional.of(rule);
             }

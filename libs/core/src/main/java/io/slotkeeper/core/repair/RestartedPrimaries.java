@@ -38,8 +38,7 @@ final class RestartedPrimaries {
     void check(ShardView view) {
         Shard shard = view.shard();
         ObservedNode primary = view.primary();
-        if (!context.isManaging()
-                || shard.state() == ShardState.FORMING
+        if (!context.isManaging(shard) || shard.state() == ShardState.FORMING
                 || shard.slots().isEmpty()) {
             initialRunIds.put(shard.id(), primary.runId());
         } else if (primary.isUp()

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.request;
 
+import java.util.Optional;
 import java.util.Objects;
 
 /**
@@ -7,9 +8,16 @@ import java.util.Objects;
  *
  * @param wish the requested action
  * @param dryRun only report what would be done
+ * @param group the group to adopt or release; empty for a cluster, or if only one group qualifies
  */
-public record ManagementRequest(ManagementAction wish, boolean dryRun) implements Request<ManagementResult> {
+public record ManagementRequest(ManagementAction wish, boolean dryRun, Optional<String> group) implements Request<ManagementResult> {
     public ManagementRequest {
         Objects.requireNonNull(wish);
+        Objects.requireNonNull(group);
+    }
+
+    /** Creates a request that names no group. */
+    public ManagementRequest(ManagementAction wish, boolean dryRun) {
+        this(wish, dryRun, Optional.empty());
     }
 }

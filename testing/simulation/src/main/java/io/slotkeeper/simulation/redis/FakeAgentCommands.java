@@ -31,6 +31,7 @@ public final class FakeAgentCommands {
             case ASSIGN_SLOTS -> assign((SlotCommand.AssignSlots) command, node, redis);
             case YIELD -> yieldSlots(node, redis);
             case FOLLOW -> follow((AgentCommand.Follow) command, node, redis);
+            case REPLICATE -> Result.FAILED; // a cluster node refuses REPLICAOF
             case PROMOTE -> promote((AgentCommand.Promote) command, node, redis);
             case PAUSE_WRITES -> pause((AgentCommand.PauseWrites) command, node, time);
             case RESUME_WRITES -> resume((AgentCommand.ResumeWrites) command, node);

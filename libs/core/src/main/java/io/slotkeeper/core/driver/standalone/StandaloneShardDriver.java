@@ -1,0 +1,130 @@
+package io.slotkeeper.core.driver.standalone;
+
+import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.analysis.ObservedNode;
+import java.util.List;
+import io.slotkeeper.core.driver.ShardDriver;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.map.Node;
+import java.util.Optional;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.protocol.Endpoint;
+/**
+ * The {@link ShardDriver} for servers without cluster mode. Such servers know nothing but the address of their own primary.
+ * There are no claims that could win by gossip, and every node must be told whom to follow.
+ */
+public final class StandaloneShardDriver implements ShardDriver {
+    private final LoopContext context;
+
+    public StandaloneShardDriver(LoopContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Optional<Preparation> prepareSwitchover() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> switchoverObstacle(ShardView view, ObservedNode replica) {
+        return Optional.empty();
+    }
+
+    @Override
+    public AgentCommand promote(Shard shard, Election election, long minOffset, String history, String harmlessRunId) {
+        return new AgentCommand.Promote(
+                shard.slots(), SlotSet.empty(), minOffset, history, harmlessRunId, context.leaseOf(shard.id()), List.of(), List.of());
+    }
+
+    @Override
+    public AgentCommand demote(Node successor) {
+        return new AgentCommand.Replicate(Endpoint.of(successor), "");
+    }
+
+    @Override
+    public void followNewPrimary(String shardId) {
+        // The repair REPLICATE redirects each node. It runs as soon as the activation is applied.
+    }
+
+    @Override
+    public AgentCommand fence() {
+        return new AgentCommand.Fence();
+    }
+
+    /** A node follows the candidate only on command, so there is nothing to prevent. */
+    @Override
+    public AgentCommand isolate(Node candidate) {
+        return new AgentCommand.Report();
+    }
+
+    @Override
+    public boolean acceptsWrites(Shard shard, ReportedNodeState primary) {
+        return primary.role() == NodeRole.PRIMARY && !primary.fenced();
+    }
+
+    @Override
+    public boolean ownsShard(Shard shard, ReportedNodeState primary) {
+        return primary.role() == NodeRole.PRIMARY;
+    }
+
+    @Override
+    public boolean isServing(ReportedNodeState primary) {
+        return true;
+    }
+
+    /**
+     * The role alone proves nothing, because a replica that restarts comes back as a primary, with whatever its disk holds.
+     * Such a node counts only if the election records that the old primary already follows it. Its data then stays unverified.
+     */
+    @Override
+    public boolean isPromoted(Shard shard, ReportedNodeState candidate) {
+        return candidate.role() == NodeRole.PRIMARY
+                && (!candidate.isUnverified()
+                        || context.state().election(shard.id()).filter(open -> open.cause().equals("PRIMARY_REPLACED")).isPresent());
+    }
+
+    /** Before the activation, only the old primary is told to follow the candidate. */
+    @Override
+    public boolean followsNewerPrimary(ShardView view, ObservedNode follower) {
+        return follower.id().equals(view.primary().id());
+    }
+
+    /**
+     * Finds the node that the primary follows: after a manual {@code FAILOVER}, or because its redis.conf has a
+     * {@code replicaof} line. A replica that was promoted while the primary still serves is fenced and attached again instead.
+     */
+    @Override
+    public Optional<ObservedNode> unelectedPrimary(ShardView view) {
+        return followedByPrimary(view).filter(node -> node.isUpAs(NodeRole.PRIMARY));
+    }
+
+    private static Optional<ObservedNode> followedByPrimary(ShardView view) {
+        return view.primary().isUpAs(NodeRole.REPLICA)
+                ? view.primary().reportedState().flatMap(ReportedNodeState::primary).flatMap(view::replica)
+                : Optional.empty();
+    }
+
+    @Override
+    public String describeReplacedPrimary(ShardView view) {
+        return "is now its replica.";
+    }
+
+    /** A node whose state is unknown may be serving if the demoted primary is connected to it. */
+    @Override
+    public boolean hasNoPrimary(ShardView view) {
+        return view.primary().isUpAs(NodeRole.REPLICA)
+                && followedByPrimary(view)
+                        .filter(node -> !node.isUpAs(NodeRole.REPLICA) && view.primary().follows(node.id()))
+                        .isEmpty();
+    }
+
+    @Override
+    public boolean canTakeOver(ObservedNode node) {
+        return true;
+    }
+}

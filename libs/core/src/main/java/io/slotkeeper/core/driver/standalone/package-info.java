@@ -1,0 +1,2 @@
+/** The driver for groups of servers without cluster mode. */
+package io.slotkeeper.core.driver.standalone;

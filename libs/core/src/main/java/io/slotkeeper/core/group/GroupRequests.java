@@ -1,0 +1,173 @@
+package io.slotkeeper.core.group;
+
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.RefusedException;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.map.ShardState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.Map;
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.record.GroupChanged;
+import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.adopt.ReleaseCheck;
+/** Checks the requests to adopt and release a group, and proposes the change. {@link Groups} has the table of transitions. */
+record GroupRequests(LoopContext context, GroupRecords records) {
+    void onRequest(long id, ManagementRequest request) {
+        try {
+            SlotMap map = context.state().map();
+            if (!map.shards().isEmpty() && !map.isStandalone()) {
+                throw new RefusedException(RefusalCode.WRONG_STATE, "these coordinators manage a cluster, which has no groups");
+            }
+            switch (request.wish()) {
+                case OBSERVE -> answer(id, "Slotkeeper observes every group that it does not manage, without a request.");
+                case ADOPT -> adopt(id, select(request, false), request.dryRun());
+                case RELEASE -> release(id, select(request, true), request.dryRun());
+            }
+        } catch (RefusedException refused) {
+            context.refuse(id, refused.code(), refused.getMessage());
+        }
+    }
+
+    /** Returns the group that the request names. Otherwise returns the only group, or the only one that qualifies. */
+    private Shard select(ManagementRequest request, boolean managed) {
+        SlotMap map = context.state().map();
+        if (request.group().isPresent()) {
+            return map.shard(request.group().get()).orElseThrow(() -> unpublished(request.group()));
+        }
+        List<Shard> qualifying = map.shards().stream()
+                .filter(group -> map.shards().size() == 1 || group.state().isManaged() == managed)
+                .toList();
+        if (map.shards().isEmpty()) {
+            throw unpublished(Optional.empty());
+        }
+        if (qualifying.size() != 1) {
+            throw new RefusedException(
+                    RefusalCode.WRONG_STATE,
+                    "name the group with --group; the groups are "
+                            + map.shards().stream().map(group -> group.id() + " (" + group.state().label() + ")").collect(Collectors.joining(", ")));
+        }
+        return qualifying.get(0);
+    }
+
+    /** Explains why a group is not in the map. */
+    private RefusedException unpublished(Optional<String> name) {
+        Optional<GroupNodes> reported = GroupNodes.byName(context).values().stream()
+                .filter(nodes -> name.map(nodes.name()::equals).orElse(true))
+                .findFirst();
+        if (reported.isEmpty()) {
+            return new RefusedException(
+                    RefusalCode.UNKNOWN_SHARD,
+                    "no agent has reported " + name.map(each -> "group '" + each + "'").orElse("a group")
+                            + "; start an agent with --group beside each of its servers");
+        }
+        GroupNodes nodes = reported.get();
+        if (!nodes.isKnown()) {
+            return stillListening(nodes);
+        }
+        return new RefusedException(
+                RefusalCode.ADOPTION_REFUSED,
+                nodes.isUnused() && !context.options().adopt()
+                        ? "the servers of group " + nodes.name() + " are empty, so it forms by itself when "
+                                + (1 + context.options().desiredSize().replicas()) + " of them have an agent"
+                        : nodes.whyNoPrimary());
+    }
+
+    private static RefusedException stillListening(GroupNodes nodes) {
+        return new RefusedException(
+                RefusalCode.OPERATION_IN_PROGRESS,
+                "an agent of group " + nodes.name() + " has just started, or its server does not answer; try again in a few seconds");
+    }
+
+    private void adopt(long id, Shard group, boolean dryRun) {
+        if (group.state() != ShardState.OBSERVED) {
+            throw new RefusedException(RefusalCode.ALREADY_IN_CHARGE, "group " + group.id() + " is " + group.state().label() + "; there is nothing to adopt");
+        }
+        GroupNodes nodes = GroupNodes.byName(context).getOrDefault(group.id(), new GroupNodes(group.id(), List.of(), Map.of()));
+        GroupAdoptionCheck check = new GroupAdoptionCheck(context.view(group), nodes);
+        refuseIfAny(RefusalCode.ADOPTION_REFUSED, "group " + group.id() + " cannot be adopted: ", check.problems());
+        if (!nodes.isKnown()) {
+            throw stillListening(nodes);
+        }
+        String roles = GroupRecords.describe(group) + check.bootGuardWarning();
+        String sentinels = String.join(", ", nodes.sentinels());
+        if (dryRun) {
+            answer(id, "Slotkeeper would manage group " + group.id() + ", with " + roles
+                    + (sentinels.isEmpty() ? "" : " The group must first be removed from the Sentinels " + sentinels + "."));
+            return;
+        }
+        if (!sentinels.isEmpty()) {
+            throw new RefusedException(
+                    RefusalCode.SENTINELS_ACTIVE,
+                    "the Sentinels " + sentinels + " still watch group " + group.id() + ", and would undo Slotkeeper's failovers;"
+                            + " run `slotkeeper adopt --sentinel " + nodes.sentinels().get(0) + "`, or stop them");
+        }
+        beginGenerationIfFirst();
+        propose(id, records.adoption(group, "Slotkeeper now manages group " + group.id() + ", with " + roles));
+    }
+
+    /** The agents may have obeyed other coordinators, with higher terms and epochs than these have. */
+    private void beginGenerationIfFirst() {
+        if (context.state().map().shards().stream().allMatch(group -> group.state() == ShardState.OBSERVED)) {
+            context.beginGeneration();
+        } else if (context.isSuperseded()) {
+            throw new RefusedException(RefusalCode.OPERATION_IN_PROGRESS, "other coordinators have just taken over; try again in a moment");
+        }
+    }
+
+    private void release(long id, Shard group, boolean dryRun) {
+        if (context.state().operations().all().stream().anyMatch(each -> each.isLive() && each.plan().shard().equals(group.id()))) {
+            throw new RefusedException(
+                    RefusalCode.OPERATION_IN_PROGRESS, "an operation on group " + group.id() + " is running; wait for it to finish, or abort it");
+        }
+        ShardView view = context.view(group);
+        if (view.nodes().allMatch(ObservedNode::agentLost)) {
+            String text = " removed from the map, because none of its agents is running. Its servers are not changed.";
+            answerOrPropose(id, dryRun, "Group " + group.id() + " would be" + text, records.removal(group, "Group " + group.id() + " is" + text));
+            return;
+        }
+        if (!group.state().isManaged()) {
+            throw new RefusedException(RefusalCode.NOT_IN_CHARGE, "group " + group.id() + " is " + group.state().label() + "; there is nothing to release");
+        }
+        if (group.state() != ShardState.ACTIVE) {
+            throw new RefusedException(RefusalCode.OPERATION_IN_PROGRESS, "group " + group.id() + " is " + group.state().label() + "; wait until it is active");
+        }
+        refuseIfAny(RefusalCode.CLUSTER_NOT_HEALTHY, "group " + group.id() + " cannot be released: ", ReleaseCheck.problems(List.of(view)));
+        answerOrPropose(
+                id,
+                dryRun,
+                "The nodes of group " + group.id() + " would get their previous settings back, and Slotkeeper would no longer fail it over.",
+                records.change(group.withState(ShardState.RELEASING), "RELEASE_REQUESTED", "The nodes of group " + group.id() + " are getting their previous settings back."));
+    }
+
+    private static void refuseIfAny(RefusalCode code, String subject, List<String> problems) {
+        if (!problems.isEmpty()) {
+            throw new RefusedException(code, subject + String.join("; and ", problems));
+        }
+    }
+
+    private void answerOrPropose(long id, boolean dryRun, String prediction, GroupChanged record) {
+        if (dryRun) {
+            answer(id, prediction);
+        } else {
+            propose(id, record);
+        }
+    }
+
+    private void propose(long id, GroupChanged record) {
+        context.proposeFor(id, record, outcome -> outcome.rejection()
+                .ifPresentOrElse(
+                        rejection -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, rejection.text() + "; try again"),
+                        () -> answer(id, record.reason().text())));
+    }
+
+    private void answer(long id, String text) {
+        context.emit(new Effect.Answer(id, new ManagementResult.Accepted(text)));
+    }
+}

@@ -1,0 +1,147 @@
+package io.slotkeeper.core.group;
+
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.adopt.ClusterRelease;
+import io.slotkeeper.core.map.Shard;
+import java.util.Map;
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.request.ManagementRequest;
+import java.util.HashMap;
+import io.slotkeeper.core.map.SlotMap;
+import java.util.List;
+import java.util.SortedMap;
+import io.slotkeeper.core.map.Node;
+import java.util.Optional;
+import java.util.Collection;
+/**
+ * Forms, observes, adopts and releases groups of servers without cluster mode. The next step depends only on the slot map and
+ * the heartbeats, so a new leader continues where the previous one stopped.
+ *
+ * <pre>
+ * state       condition or request                                                 next state
+ * (none)      enough nodes, all unused; see {@link GroupNodes#isUnused}            FORMING
+ * (none)      the nodes are in use, and one of them is clearly the primary         OBSERVED
+ * FORMING     the replicas have synced                                             ACTIVE
+ * OBSERVED    the nodes or their roles have changed                                OBSERVED
+ * OBSERVED    adopt; see {@link GroupAdoptionCheck}                                ACTIVE
+ * ACTIVE      release                                                              RELEASING
+ * ACTIVE      the agents obey other coordinators; the nodes are not touched        OBSERVED
+ * RELEASING   every agent has released its node                                    OBSERVED
+ * RELEASING   the primary has died or restarted                                    ACTIVE
+ * any         release, while all its agents are lost                               (none)
+ * </pre>
+ */
+public final class Groups {
+    private final LoopContext context;
+    private final GroupRecords records;
+    private final GroupRequests requests;
+    private final Map<String, ClusterRelease> releases = new HashMap<>();
+
+    public Groups(LoopContext context) {
+        this.context = context;
+        this.records = new GroupRecords(context);
+        this.requests = new GroupRequests(context, records);
+    }
+
+    /** Returns whether a request is about groups, and not about a cluster. */
+    public boolean handles(ManagementRequest request) {
+        Collection<Node> nodes = context.state().nodes().values();
+        return request.group().isPresent()
+                || context.state().map().isStandalone()
+                || (context.state().map().shards().isEmpty()
+                        && nodes.stream().filter(node -> context.observed(node).isUp()).map(Node::isStandalone).distinct().toList().equals(List.of(true)));
+    }
+
+    public void onRequest(long requestId, ManagementRequest request) {
+        requests.onRequest(requestId, request);
+    }
+
+    public void tick() {
+        SlotMap map = context.state().map();
+        if (!map.shards().isEmpty() && !map.isStandalone()) {
+            return;
+        }
+        SortedMap<String, GroupNodes> reported = GroupNodes.byName(context);
+        reported.values().stream().filter(nodes -> map.shard(nodes.name()).isEmpty()).forEach(this::add);
+        releases.keySet().removeIf(name -> map.shard(name).filter(group -> group.state() == ShardState.RELEASING).isEmpty());
+        for (Shard group : map.shards()) {
+            if (group.state() == ShardState.OBSERVED) {
+                Optional.ofNullable(reported.get(group.id())).ifPresent(nodes -> follow(group, nodes));
+            } else if (context.isSuperseded()) {
+                yieldToOtherCoordinators(group);
+            } else if (group.state() == ShardState.RELEASING) {
+                continueRelease(group);
+            }
+        }
+    }
+
+    private void add(GroupNodes nodes) {
+        if (!nodes.isKnown()) {
+            return;
+        }
+        if (context.options().adopt() || !nodes.isUnused()) {
+            nodes.primary(Optional.empty()).ifPresent(primary -> observe(nodes.asShard(records.firstEpoch(nodes.name()), ShardState.OBSERVED, primary)));
+        } else if (nodes.all().size() > context.options().desiredSize().replicas()) {
+            plan(nodes);
+        }
+    }
+
+    private void plan(GroupNodes nodes) {
+        if (context.isSuperseded()) {
+            context.beginGeneration();
+            return;
+        }
+        nodes.primaryOfNewGroup()
+                .map(primary -> nodes.asShard(records.firstEpoch(nodes.name()), ShardState.FORMING, primary))
+                .ifPresent(group -> context.propose(records.change(group, "FORMATION_PLANNED", "Group " + group.id() + " is formed from " + GroupRecords.describe(group))));
+    }
+
+    /** Keeps the published roles of an observed group current. The primary stays until another node has clearly replaced it. */
+    private void follow(Shard group, GroupNodes nodes) {
+        if (group.nodes().map(context::observed).anyMatch(ObservedNode::awaitsFirstHeartbeat)) {
+            return;
+        }
+        Node primary = nodes.primary(Optional.of(group.primary())).orElse(group.primary());
+        long epoch = primary.id().equals(group.primary().id()) ? group.epoch() : context.state().nextElectionEpoch(group);
+        Shard current = nodes.asShard(epoch, ShardState.OBSERVED, primary);
+        if (!current.equals(group)) {
+            observe(current);
+        }
+    }
+
+    private void observe(Shard group) {
+        context.propose(records.change(group, "OBSERVED", "Group " + group.id() + " runs without Slotkeeper, with " + GroupRecords.describe(group)));
+    }
+
+    private void yieldToOtherCoordinators(Shard group) {
+        if (context.state().election(group.id()).isEmpty()) {
+            context.propose(records.change(
+                    group.withState(ShardState.OBSERVED),
+                    "SUPERSEDED",
+                    "Other coordinators have taken over the nodes, so these only observe group " + group.id()
+                            + ". Stop them, or take the group back with `slotkeeper adopt`."));
+        }
+    }
+
+    private void continueRelease(Shard group) {
+        ClusterRelease release = releases.computeIfAbsent(group.id(), name -> {
+            ClusterRelease started = new ClusterRelease(context, shard -> shard.id().equals(name));
+            started.restart(true);
+            return started;
+        });
+        Optional<String> risk = release.risk();
+        if (risk.isPresent()) {
+            context.propose(records.change(
+                    group.withState(ShardState.ACTIVE),
+                    "RELEASE_ABORTED",
+                    "The release is aborted: " + risk.get() + ". Slotkeeper manages group " + group.id()
+                            + " again; repeat `slotkeeper release` once it is healthy."));
+        } else if (release.advance()) {
+            context.propose(records.change(
+                    group.withState(ShardState.OBSERVED),
+                    "RELEASED",
+                    "Group " + group.id() + " is released, and its nodes have their previous settings. Slotkeeper no longer fails it over."));
+        }
+    }
+}
