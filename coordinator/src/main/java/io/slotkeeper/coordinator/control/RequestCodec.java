@@ -123,6 +123,27 @@ enum RequestCodec {
         }
     },
     CUSTODY("custody", List.of(ManagementRequest.class)) {
+        /**
+         * The prefix of an action on a group. A leader of release 0.2 ignores unknown fields and would adopt or release
+         * its cluster, but it refuses an unknown action.
+         */
+        private static final String ON_GROUP = "ON_GROUP_";
+
+        @Override
+        JsonObject write(Request<?> request) {
+            JsonObject json = super.write(request);
+            if (json.getValue("group") == null) {
+                json.remove("group");
+                return json;
+            }
+            return json.put("wish", ON_GROUP + json.getString("wish"));
+        }
+
+        @Override
+        Request<?> readRequest(JsonObject json) {
+            return super.readRequest(json.copy().put("wish", json.getString("wish").replace(ON_GROUP, "")));
+        }
+
         @Override
         Result readSuccess(JsonObject json) {
             return RecordJson.read(json, ManagementResult.Accepted.class);

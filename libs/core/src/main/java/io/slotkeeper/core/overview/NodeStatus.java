@@ -1,9 +1,11 @@
 package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +23,7 @@ import java.util.Optional;
  * @param lagBytes for a replica: its replication lag in bytes; -1 if unknown
  * @param drained the operator is about to restart the node, which is not promoted until then
  * @param note a short description of a problem or an action in progress; empty if the node is healthy
+ * @param groupReport what the agent reports about the node's group and its Sentinels; absent in cluster mode
  */
 public record NodeStatus(
         String agent,
@@ -34,7 +37,35 @@ public record NodeStatus(
         Optional<ReportedNodeState> reportedState,
         long lagBytes,
         boolean drained,
-        String note) {
+        String note,
+        Optional<GroupReport> groupReport) {
+    /** Creates the status of a node in cluster mode. */
+    public NodeStatus(
+            String agent,
+            Optional<Node> node,
+            Optional<String> shard,
+            String role,
+            ProcessState process,
+            boolean agentAlive,
+            long reportAgeMillis,
+            NodeProblem problem,
+            Optional<ReportedNodeState> reportedState,
+            long lagBytes,
+            boolean drained,
+            String note) {
+        this(agent, node, shard, role, process, agentAlive, reportAgeMillis, problem, reportedState, lagBytes, drained, note, Optional.empty());
+    }
+
+    /** Returns the node's group: the one in the map, or else the one that its agent names. Empty in cluster mode. */
+    public Optional<String> group() {
+        return shard.filter(id -> node.filter(Node::isStandalone).isPresent()).or(() -> groupReport.map(GroupReport::name));
+    }
+
+    /** Returns the addresses of the Sentinels that watch the node. Empty while its agent is not running. */
+    public List<String> sentinels() {
+        return groupReport.filter(report -> agentAlive).map(GroupReport::sentinels).orElse(List.of());
+    }
+
     /**
      * Returns whether the node is healthy: a live agent reports it as up and usable, and a replica is synced and
      * connected to its primary.

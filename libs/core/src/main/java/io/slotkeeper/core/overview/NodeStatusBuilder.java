@@ -8,6 +8,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.plan.NaturalOrder;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.ArrayList;
@@ -70,7 +71,8 @@ final class NodeStatusBuilder {
                 observed.reportedState(),
                 lag,
                 context.state().maintenance().drained().containsKey(node.id()),
-                note(observed, process, problem));
+                note(observed, process, problem),
+                context.groupOf(node));
     }
 
     /**
@@ -103,7 +105,8 @@ final class NodeStatusBuilder {
                 report.nodeState(),
                 -1,
                 false,
-                problem == NodeProblem.NONE ? "not registered yet" : problem.text());
+                problem == NodeProblem.NONE ? "not registered yet" : problem.text(),
+                context.heartbeats().latest(report.identity()).flatMap(Heartbeat::group).filter(group -> problem != NodeProblem.CLUSTER_DISABLED));
     }
 
     private String note(ObservedNode observed, ProcessState process, NodeProblem problem) {
