@@ -7,6 +7,10 @@ public final class DataLossAdvice {
     /** Returns the advice as one sentence. The shard must own slots. */
     public static String of(ShardView view) {
         String id = view.shard().id();
+        if (view.shard().isStandalone()) {
+            return "If the group's data is permanently lost, start its servers empty, then run `slotkeeper restore --group "
+                    + id + "` with a backup.";
+        }
         String reassign = "run `slotkeeper reassign " + id + "` to give ";
         return "If the shard's data is permanently lost, "
                 + (view.isOnlyShard()

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.analysis;
 
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeProblem;
@@ -18,15 +19,15 @@ final class FindingMessages {
     static String shardLost(ShardView view) {
         String id = view.shard().id();
         String nodesDown = view.replicas().isEmpty()
-                ? "The only node of the shard is down"
-                : "All " + (1 + view.replicas().size()) + " nodes of the shard are down";
+                ? "The only node of the " + noun(view) + " is down"
+                : "All " + (1 + view.replicas().size()) + " nodes of the " + noun(view) + " are down";
         if (view.shard().slots().isEmpty()) {
             return nodesDown + ". The shard has no slots; remove it with `slotkeeper remove-shard " + id + "`.";
         }
         String others = view.anyNode(ObservedNode::isReplacedAtAddress)
                 ? " Different nodes, which do not have its data, now answer at their addresses."
                 : "";
-        return nodesDown + ". The shard is unavailable until a node comes back." + others + " "
+        return nodesDown + ". The " + noun(view) + " is unavailable until a node comes back." + others + " "
                 + DataLossAdvice.of(view);
     }
 
@@ -120,7 +121,7 @@ final class FindingMessages {
     }
 
     static String splitClaim(ShardView view) {
-        return names(view, replica -> ShardConditions.claims(view, replica)) + " claims slots that belong to primary "
+        return names(view, replica -> ShardConditions.claims(view, replica)) + (view.shard().isStandalone() ? " acts as a second primary beside " : " claims slots that belong to primary ")
                 + view.primary().name() + ".";
     }
 
@@ -248,20 +249,24 @@ final class FindingMessages {
     }
 
     static String awaitsFirstSync(ShardView view) {
-        return "No replica of the shard has finished its initial sync, so the shard becomes unavailable if "
+        return "No replica of the " + noun(view) + " has finished its initial sync, so the " + noun(view) + " becomes unavailable if "
                 + view.primary().name() + " fails.";
     }
 
     static String withoutReplica(ShardView view) {
         if (view.primary().isDown() || ShardConditions.isCutOff(view)) {
-            return "No replica of the shard is up either.";
+            return "No replica of the " + noun(view) + " is up either.";
         }
-        return "No replica of the shard is up, so the shard becomes unavailable if "
+        return "No replica of the " + noun(view) + " is up, so the " + noun(view) + " becomes unavailable if "
                 + view.primary().name() + " fails."
                 + (view.replicas().isEmpty()
                         ? " Add a replica with `slotkeeper add-replica "
                                 + view.shard().id() + "`."
                         : "");
+    }
+
+    private static String noun(ShardView view) {
+        return ShardNames.noun(view.shard());
     }
 
     private static String names(ShardView view, Predicate<ObservedNode> filter) {

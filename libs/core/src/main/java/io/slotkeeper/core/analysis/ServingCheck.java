@@ -1,5 +1,6 @@
 package io.slotkeeper.core.analysis;
 
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -13,6 +14,9 @@ public final class ServingCheck {
     private static final String MANUAL_TAKEOVER_ADVICE =
             " Slotkeeper does not manage this cluster. To keep the replica's data, run"
                     + " CLUSTER FAILOVER TAKEOVER on the replica, then CONFIG SET " + SyncGuard.SETTING + " 5.";
+
+    private static final String MANUAL_PROMOTION_ADVICE = " Slotkeeper does not manage this group. To keep the replica's data,"
+            + " run REPLICAOF NO ONE on the replica, and make the other nodes replicate from it.";
 
     private ServingCheck() {}
 
@@ -28,7 +32,7 @@ public final class ServingCheck {
         }
         if (view.shard().state() != ShardState.ACTIVE && view.shard().state().isManaged()) {
             return Optional.of(
-                    "Shard " + view.shard().id() + " is " + view.shard().state().label() + ".");
+                    ShardNames.capitalized(view.shard()) + " is " + view.shard().state().label() + ".");
         }
         ObservedNode primary = view.primary();
         if (primary.agentLost()) {
@@ -112,7 +116,8 @@ public final class ServingCheck {
         if (state.isUnverified()
                 && view.anyReplica(replica -> replica.isUp() && ShardConditions.mayOverwrite(view, replica))) {
             return Optional.of(
-                    primary + " has restarted, and a replica may hold data that it lacks." + MANUAL_TAKEOVER_ADVICE);
+                    primary + " has restarted, and a replica may hold data that it lacks."
+                            + (view.shard().isStandalone() ? MANUAL_PROMOTION_ADVICE : MANUAL_TAKEOVER_ADVICE));
         }
         if (!state.clusterOk()) {
             return Optional.of(
@@ -123,7 +128,8 @@ public final class ServingCheck {
         }
         int required = state.replicaRequirement().required();
         if (required == FenceValue.CUT_OVER) {
-            return Optional.of(primary + " rejects writes because an import has cut over to another cluster.");
+            return Optional.of(primary + " rejects writes because an import has cut over to "
+                    + (state.isStandalone() ? "other servers." : "another cluster."));
         }
         long linked = view.replicas().stream()
                 .filter(replica ->
@@ -139,7 +145,7 @@ public final class ServingCheck {
         if (!managed) {
             return "you run CONFIG SET " + FenceValue.SETTING + " "
                     + state.replicaRequirement().required()
-                    + " there, because Slotkeeper does not manage this cluster; also remove the boot guard from its command line";
+                    + " there, because Slotkeeper does not manage this " + (state.isStandalone() ? "group" : "cluster") + "; also remove the boot guard from its command line";
         }
         return state.isUnverified() ? "its data is verified" : "it has a lease";
     }

@@ -31,8 +31,19 @@ final class DeclarationAgents {
         this.context = context;
     }
 
-    List<Node> up() {
+    /**
+     * Returns the nodes that get the managed configuration. A server without cluster mode gets it only as a member of a
+     * managed group, because it may otherwise be in use without Slotkeeper.
+     */
+    List<Node> managed() {
         return context.state().nodes().values().stream()
+                .filter(node -> !node.isStandalone()
+                        || context.state().map().shardOf(node.id()).filter(group -> group.state().isManaged()).isPresent())
+                .toList();
+    }
+
+    List<Node> up() {
+        return managed().stream()
                 .filter(node -> context.observed(node).isUp())
                 .toList();
     }

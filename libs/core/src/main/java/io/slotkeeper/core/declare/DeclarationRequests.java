@@ -5,6 +5,8 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.record.DeclarationChanged;
@@ -44,7 +46,8 @@ final class DeclarationRequests {
 
     void onRequest(long id, MaintenanceRequest.Declare request) {
         Optional<Result.Refused> refusal = clusterRefusal()
-                .or(() -> DeclarationRules.nameError(request.name(), declared()).map(DeclarationRequests::refused));
+                .or(() -> DeclarationRules.nameError(request.name(), declared()).map(DeclarationRequests::refused))
+                .or(() -> groupSettingError(request).map(DeclarationRequests::refused));
         if (refusal.isPresent()) {
             refuse(id, refusal.get());
             return;
@@ -71,6 +74,12 @@ final class DeclarationRequests {
             return Optional.of(new Result.Refused(
                     RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, "change users, settings or functions")));
         }
+        SlotMap map = context.state().map();
+        if (map.isStandalone() && map.shards().stream().noneMatch(context::isManaging)) {
+            return Optional.of(new Result.Refused(
+                    RefusalCode.NOT_IN_CHARGE,
+                    NotManaging.refusal(context, map.shards().iterator().next(), "change users, settings or functions")));
+        }
         return context.isReadable(RecordType.DECLARATION_CHANGED)
                 ? Optional.empty()
                 : Optional.of(
@@ -79,9 +88,19 @@ final class DeclarationRequests {
                                 "a coordinator runs an earlier release, runs with --allow-rollback, or has not reported its version; upgrade and start all coordinators without --allow-rollback first"));
     }
 
+    private Optional<String> groupSettingError(MaintenanceRequest.Declare request) {
+        if (!context.state().map().isStandalone() || !request.name().startsWith(Declared.SETTING) || request.value().isEmpty()) {
+            return Optional.empty();
+        }
+        return SettingRules.refusalReasonInGroups(request.name().substring(Declared.SETTING.length()))
+                .map(reason -> "the " + Declared.label(request.name()) + " cannot be managed: " + reason);
+    }
+
     private Optional<Result.Refused> agentRefusal(List<Node> up) {
         if (up.isEmpty()) {
-            return Optional.of(new Result.Refused(RefusalCode.WRONG_STATE, "no node is up"));
+            return Optional.of(new Result.Refused(
+                    RefusalCode.WRONG_STATE,
+                    new GroupMembership(context).isGroupMode() ? "no node of a managed group is up" : "no node is up"));
         }
         return up.stream()
                 .filter(node -> !agents.supportsDeclarations(node))
@@ -269,7 +288,7 @@ final class DeclarationRequests {
     private void distribute(long id, String resultPrefix, String advice) {
         List<Node> nodes = new ArrayList<>();
         List<String> pending = new ArrayList<>();
-        for (Node node : context.state().nodes().values()) {
+        for (Node node : agents.managed()) {
             if (agents.supportsDeclarations(node)) {
                 nodes.add(node);
             } else {

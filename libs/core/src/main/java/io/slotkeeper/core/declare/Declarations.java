@@ -3,6 +3,7 @@ package io.slotkeeper.core.declare;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -18,7 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the managed ACL users, settings and function libraries identical on all nodes.
+ * Keeps the managed ACL users, settings and function libraries identical on all nodes of a cluster, or of
+ * all managed groups.
  *
  * <pre>
  * event                          action
@@ -78,7 +80,7 @@ public final class Declarations {
                 adoptNext();
                 return;
             }
-            List.copyOf(context.state().nodes().values()).forEach(this::reconcile);
+            agents.managed().forEach(this::reconcile);
         }
     }
 
@@ -218,6 +220,22 @@ public final class Declarations {
             context.propose(new DeclarationChanged(
                     next.revision(), name, next.value(name), context.now().epochMillis()));
         }
+    }
+
+    /**
+     * Checks whether the managed memory settings would make an observed group evict keys or refuse writes once it is
+     * adopted.
+     *
+     * @param callback receives the risk as a clause with its remedy, or empty if there is none
+     */
+    public void findMemoryRisk(Shard group, Consumer<Optional<String>> callback) {
+        boolean hasMemorySettings = declared().values().keySet().stream().anyMatch(MemoryRules::isMemorySetting);
+        NodeInventory.collect(
+                context,
+                hasMemorySettings ? List.of(group.primary()) : List.of(),
+                answers -> callback.accept(MemoryRules.riskOfAll(declared(), group.primary(), answers)
+                        .map(risk -> "the managed settings apply to every managed group, and " + risk
+                                + "; change them with `slotkeeper settings set` or `reset` first")));
     }
 
     /** Handles a request to set a managed entry, or to stop managing it. */

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a setting would make a node evict keys or refuse writes. Stateless.
@@ -53,7 +54,7 @@ public final class MemoryRules {
     static Optional<String> risk(String name, String value, ClusterState state, Map<NodeId, NodeInventory> answers) {
         Declared declared = state.maintenance().declared();
         Set<NodeId> primaries =
-                state.map().shards().stream().map(Shard::primary).map(Node::id).collect(Collectors.toSet());
+                state.map().shards().stream().filter(shard -> shard.state().isManaged()).map(Shard::primary).map(Node::id).collect(Collectors.toSet());
         return state.nodes().values().stream()
                 .filter(node -> answers.containsKey(node.id()) || primaries.contains(node.id()))
                 .flatMap(node -> risk(name, value, node.label(), usage(answers.get(node.id()), declared)).stream())
@@ -71,6 +72,16 @@ public final class MemoryRules {
                         bytes(declared.value(Declared.SETTING + LIMIT).orElse("")),
                         declared.value(Declared.SETTING + POLICY))
                 : new Usage(answer.usedMemory(), bytes(answer.setting(LIMIT)), Optional.of(answer.setting(POLICY)));
+    }
+
+    /** Describes how the managed memory settings endanger a node that does not have them yet; empty if they are safe. */
+    static Optional<String> riskOfAll(Declared declared, Node node, Map<NodeId, NodeInventory> answers) {
+        Usage usage = answers.containsKey(node.id())
+                ? usage(answers.get(node.id()), declared)
+                : new Usage(OptionalLong.empty(), OptionalLong.empty(), Optional.empty());
+        return Stream.of(Declared.SETTING + LIMIT, Declared.SETTING + POLICY)
+                .flatMap(name -> declared.value(name).flatMap(value -> risk(name, value, node.label(), usage)).stream())
+                .findFirst();
     }
 
     static Optional<String> risk(String name, String value, String node, Usage usage) {

@@ -49,6 +49,19 @@ final class SettingRules {
 
     private SettingRules() {}
 
+    /** Returns why the setting cannot be managed for groups, in addition to {@link #refusalReason}. */
+    static Optional<String> refusalReasonInGroups(String name) {
+        if (name.startsWith("cluster-")) {
+            return Optional.of("groups run without cluster mode");
+        }
+        return switch (name) {
+            case "replica-read-only", "slave-read-only" ->
+                Optional.of("Slotkeeper requires the value yes; a writable replica would accept writes and lose them");
+            case "replicaof", "slaveof" -> Optional.of("Slotkeeper assigns the roles; use `slotkeeper switchover` to change them");
+            default -> Optional.empty();
+        };
+    }
+
     /** Returns why the setting cannot be managed; empty if it can. */
     static Optional<String> refusalReason(String name) {
         if (NodeConfig.REQUIRED.containsKey(name)) {

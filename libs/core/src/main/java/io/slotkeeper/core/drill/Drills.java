@@ -4,9 +4,12 @@ import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NodeNames;
+import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.failover.Promotions;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
+import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.overview.OverviewBuilder;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DrillFault;
@@ -19,10 +22,12 @@ import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Injects faults at the operator's request. Only one drill runs at a time, and only in a healthy cluster.
+ * Groups are independent, so only the group of the target has to be healthy.
  *
  * <pre>
  * step        action
@@ -83,7 +88,7 @@ public final class Drills {
             return refused(
                     RefusalCode.OPERATION_IN_PROGRESS, "another drill is in progress; wait until it has finished");
         }
-        return unknownTarget(request).or(this::notHealthy).or(() -> switchoverRefusal(request));
+        return unknownTarget(request).or(() -> context.state().map().isStandalone() ? groupRefusal(request) : notHealthy()).or(() -> switchoverRefusal(request));
     }
 
     private Optional<Result.Refused> unknownTarget(DrillRequest request) {
@@ -101,7 +106,8 @@ public final class Drills {
                         ? Optional.empty()
                         : refused(
                                 RefusalCode.UNKNOWN_NODE,
-                                "'" + request.target() + "' is not the agent name or node ID of a node in any shard");
+                                "'" + request.target() + "' is not the agent name or node ID of a node in any "
+                                    + (context.state().map().isStandalone() ? "group" : "shard"));
         };
     }
 
@@ -110,6 +116,23 @@ public final class Drills {
                 .firstProblem()
                 .flatMap(reason -> refused(
                         RefusalCode.CLUSTER_NOT_HEALTHY, "drills run only in a healthy cluster, but " + reason));
+    }
+
+    /** Checks the group of the target. A fault of the leader affects all managed groups. */
+    private Optional<Result.Refused> groupRefusal(DrillRequest request) {
+        SlotMap map = context.state().map();
+        List<Shard> affected = switch (request.fault().target()) {
+            case LEADER -> List.copyOf(map.shards());
+            case SHARD -> map.shard(request.target()).stream().toList();
+            case NODE -> node(request).flatMap(node -> map.shardOf(node.id())).stream().toList();
+        };
+        List<Shard> managed = affected.stream().filter(context::isManaging).toList();
+        return managed.isEmpty()
+                ? refused(RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, affected.get(0), "run drills"))
+                : overviews
+                        .firstProblem(managed)
+                        .flatMap(reason -> refused(
+                                RefusalCode.CLUSTER_NOT_HEALTHY, "drills run only in healthy groups, but " + reason));
     }
 
     private Optional<Result.Refused> switchoverRefusal(DrillRequest request) {
@@ -140,14 +163,15 @@ public final class Drills {
     }
 
     private String describe(DrillRequest request, Optional<Node> node, String shard) {
+        String name = context.state().map().shard(shard).map(ShardNames::of).orElse("");
         String where = node.map(
-                        n -> n.agent() + ", the " + role(n) + " " + n.host() + ":" + n.port() + " of shard " + shard)
+                        n -> n.agent() + ", the " + role(n) + " " + n.host() + ":" + n.port() + " of " + name)
                 .orElse("");
         return switch (request.fault()) {
             case CRASH -> "the process of node " + where + ", is killed";
             case HANG -> "the process of node " + where + ", is stopped for " + request.forMillis() + " ms";
             case KILL_AGENT -> "the agent of node " + where + ", is killed";
-            case SWITCHOVER -> "shard " + shard + " is switched over";
+            case SWITCHOVER -> name + " is switched over";
             case HAND_OVER -> "the leader transfers the leadership to another coordinator";
             case KILL_LEADER -> "the leader is killed";
         };

@@ -12,7 +12,9 @@ import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.failover.Promotions;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.DrainEnded;
 import io.slotkeeper.core.record.ElectionKind;
@@ -68,7 +70,9 @@ public final class MaintenanceRequests {
         } else if (request instanceof MaintenanceRequest.Resume resume) {
             resume(id, resume.shard());
         } else if (request instanceof MaintenanceRequest.Drain drain) {
-            find(id, drain.node()).ifPresent(node -> drain(id, node, drain));
+            find(id, drain.node())
+                    .filter(node -> checkManaged(id, context.state().map().shardOf(node.id()), "drain its nodes"))
+                    .ifPresent(node -> drain(id, node, drain));
         } else if (request instanceof MaintenanceRequest.Undrain undrain) {
             find(id, undrain.node()).ifPresent(node -> undrain(id, node));
         } else if (request instanceof MaintenanceRequest.Reassign reassign) {
@@ -77,6 +81,10 @@ public final class MaintenanceRequests {
     }
 
     private void reassign(long id, MaintenanceRequest.Reassign request) {
+        if (context.state().map().isStandalone()) {
+            context.refuse(id, RefusalCode.NO_SLOTS, "groups run without cluster mode, so they have no slots to reassign");
+            return;
+        }
         Optional<Shard> shard = context.state().map().shard(request.shard());
         if (shard.isEmpty()) {
             context.refuse(id, RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(request.shard()));
@@ -110,7 +118,8 @@ public final class MaintenanceRequests {
     }
 
     private void pause(long id, MaintenanceRequest.Pause pause) {
-        if (checkShardExists(id, pause.shard())) {
+        if (checkShardExists(id, pause.shard())
+                && checkManaged(id, context.state().map().shard(pause.shard()), "pause its failovers")) {
             String text = "Automatic failovers and repairs of " + name(pause.shard()) + " are paused.";
             commit(
                     id,
@@ -129,7 +138,7 @@ public final class MaintenanceRequests {
         }
         if (!context.state().maintenance().pauses().containsKey(shard)) {
             String other = context.state().maintenance().isPaused(shard)
-                    ? " alone; the cluster-wide pause is still in effect"
+                    ? " alone; the " + (context.state().map().isStandalone() ? "pause of all groups" : "cluster-wide pause") + " is still in effect"
                     : "";
             answerDone(id, shard, Optional.empty(), 0, "There was no pause of " + name(shard) + other + ".");
             return;
@@ -150,8 +159,19 @@ public final class MaintenanceRequests {
         return known;
     }
 
-    private static String name(String shard) {
-        return shard.equals(Maintenance.CLUSTER) ? "all shards" : "shard " + shard;
+    /** Refuses a request about a group that is only observed, and returns whether the request may proceed. */
+    private boolean checkManaged(long id, Optional<Shard> shard, String action) {
+        Optional<Shard> unmanaged = shard.filter(group -> !group.state().isManaged());
+        unmanaged.ifPresent(group -> context.refuse(id, RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, group, action)));
+        return unmanaged.isEmpty();
+    }
+
+    private String name(String shard) {
+        return shard.equals(Maintenance.CLUSTER) ? "all " + noun() + "s" : noun() + " " + shard;
+    }
+
+    private String noun() {
+        return context.state().map().isStandalone() ? "group" : "shard";
     }
 
     private Optional<Node> find(long id, String name) {
@@ -167,13 +187,19 @@ public final class MaintenanceRequests {
     private void drain(long id, Node node, MaintenanceRequest.Drain request) {
         Optional<Shard> shard = context.state().map().shardOf(node.id());
         String runId = context.observed(node).runId();
-        if (shard.isEmpty()) {
-            answerDone(id, "", Optional.of(node), 0, name(node) + " is in no shard: it is safe to stop.");
+        if (shard.isEmpty() && node.isStandalone() && RetiredNodes.keepsItsKeys(context.observed(node))) {
+            context.refuse(
+                    id,
+                    RefusalCode.NOT_IN_CHARGE,
+                    name(node) + " is a primary with keys outside every managed group, so no replica would take over;"
+                            + " see `slotkeeper status`");
+        } else if (shard.isEmpty()) {
+            answerDone(id, "", Optional.of(node), 0, name(node) + " is in no " + noun() + ": it is safe to stop.");
         } else if (shard.get().state() != ShardState.ACTIVE) {
             context.refuse(
                     id,
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "shard " + shard.get().id() + " is " + shard.get().state().label()
+                    ShardNames.of(shard.get()) + " is " + shard.get().state().label()
                             + "; wait until it is active again");
         } else if (runId.isEmpty()) {
             context.refuse(
@@ -199,7 +225,7 @@ public final class MaintenanceRequests {
                 .filter(other -> !other.id().equals(node.id()))
                 .noneMatch(ObservedNode::isUp);
         String text = name(node) + " is a replica of " + shard + ": it is safe to stop."
-                + (last ? " Until it is back, the shard has no replica to fail over to." : "");
+                + (last ? " Until it is back, the " + noun() + " has no replica to fail over to." : "");
         if (dryRun || context.state().maintenance().drained().containsKey(node.id())) {
             answerDone(id, shard, Optional.of(node), 0, text);
             return;
@@ -223,7 +249,7 @@ public final class MaintenanceRequests {
                     || context.isProposing(ProposalSubject.shard(shard.id()))) {
                 return Optional.of(new RefusedException(
                         RefusalCode.OPERATION_IN_PROGRESS,
-                        "a change to shard " + shard.id() + " is in progress; try again"));
+                        "a change to " + ShardNames.of(shard) + " is in progress; try again"));
             }
             boolean answers = view.primary().isUpAs(NodeRole.PRIMARY);
             if (answers
@@ -233,7 +259,7 @@ public final class MaintenanceRequests {
             return Optional.of(new RefusedException(
                     RefusalCode.PRIMARY_DOWN,
                     "primary " + view.primary().name() + (answers ? " may have lost keys" : " does not answer")
-                            + ", so " + name(replica) + " may be needed; wait until the shard is healthy"));
+                            + ", so " + name(replica) + " may be needed; wait until the " + noun() + " is healthy"));
         });
     }
 
@@ -276,7 +302,7 @@ public final class MaintenanceRequests {
         if (refused.code() != RefusalCode.OUTCOME_UNKNOWN) {
             undo(
                     node,
-                    "The drain was cancelled, because the switchover of shard " + shard.id() + " failed: "
+                    "The drain was cancelled, because the switchover of " + ShardNames.of(shard) + " failed: "
                             + refused.text());
         }
         context.refuse(id, refused.code(), name(node) + " is not safe to stop: " + refused.text());

@@ -5,6 +5,8 @@ import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.List;
@@ -23,7 +25,7 @@ public final class LastCopyCheck {
                 .flatMap(node -> cluster.state().map().shardOf(node.id()).stream()
                         .map(cluster::view)
                         .filter(view -> mayHoldKeys(cluster.observed(node)) && isAtRisk(view, cluster.observed(node)))
-                        .map(view -> refusalText(node, view.shard().id())))
+                        .map(view -> refusalText(node, view.shard())))
                 .findFirst();
     }
 
@@ -53,9 +55,8 @@ public final class LastCopyCheck {
                         && !view.anyReplica(replica -> replica.isUp() && replica.follows(primary.id())));
     }
 
-    private static String refusalText(Node node, String shard) {
-        return "the primary of shard " + shard + " is down or may have lost keys, and removing node '" + node.agent()
-                + "' would delete what may be their last copy; wait until the shard serves again, run `slotkeeper failover "
-                + shard + "`, or stop the node first if its data is not needed";
+    private static String refusalText(Node node, Shard shard) {
+        return "the primary of " + ShardNames.of(shard) + " is down or may have lost keys, and removing node '" + node.agent()
+                + "' would delete what may be their last copy; wait until the " + ShardNames.noun(shard) + " serves again, run `slotkeeper failover " + shard.id() + "`, or stop the node first if its data is not needed";
     }
 }

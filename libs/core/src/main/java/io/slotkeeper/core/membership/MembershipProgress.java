@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>The operation does not wait for nodes that are down, because a new node cannot meet them or learn their slots.
+ * The nodes of a group have no member list, and a removed one must also be fenced.
  */
 public final class MembershipProgress {
     private final ClusterModel context;
@@ -81,10 +82,10 @@ public final class MembershipProgress {
                         .filter(node -> context.state().nodes().containsKey(node.id()));
         return nodes.filter(node -> context.state().map().shardOf(node.id()).isEmpty())
                 .map(context::observed)
-                .filter(observed ->
-                        observed.isUp() && !Formation.isFresh(observed) && !RetiredNodes.keepsItsKeys(observed))
+                .filter(observed -> RetiredNodes.acceptsWrites(observed)
+                        || (observed.isUp() && !Formation.isFresh(observed) && !RetiredNodes.keepsItsKeys(observed)))
                 .findFirst()
-                .map(observed -> observed.node().agent() + " has not left the cluster yet");
+                .map(observed -> observed.node().agent() + (observed.node().isStandalone() ? " is not detached and fenced yet" : " has not left the cluster yet"));
     }
 
     /**
@@ -92,6 +93,9 @@ public final class MembershipProgress {
      * has changed.
      */
     private Optional<String> outdatedMemberList() {
+        if (context.state().map().isStandalone()) {
+            return Optional.empty();
+        }
         List<Node> members =
                 context.state().map().shards().stream().flatMap(Shard::nodes).toList();
         long up = members.stream()

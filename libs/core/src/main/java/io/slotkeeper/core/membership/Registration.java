@@ -49,7 +49,8 @@ public final class Registration {
     public void compareSettings() {
         ClusterSettings inLog = context.state().settings().orElseThrow();
         ClusterSettings configured = context.options().desiredSize();
-        if (!context.options().adopt() && !context.state().map().shards().isEmpty() && !inLog.equals(configured)) {
+        if (!context.options().adopt() && !context.state().map().shards().isEmpty() && !context.state().map().isStandalone()
+                && !inLog.equals(configured)) {
             context.emit(new Effect.ReportEvent(
                     Level.WARNING,
                     "",

@@ -28,6 +28,14 @@ import java.util.stream.Stream;
  * it answers, and still knows or replicates other nodes     reset it, which also empties a replica
  * its agent is lost, or another node runs at its address    unregister it
  * </pre>
+ *
+ * <p>The ID of a node without cluster mode comes from its agent's name, which a different server may have by now. Such
+ * a node is therefore touched only while its agent names a managed group:
+ *
+ * <pre>
+ * it receives the stream of that group's primary            detach and empty it
+ * it is a primary that accepts writes                       fence it, and keep its keys
+ * </pre>
  */
 public final class RetiredNodes {
     private static final long TIMEOUT_MILLIS = 5000;
@@ -35,6 +43,7 @@ public final class RetiredNodes {
 
     private final LoopContext context;
     private final Leases leases;
+    private final GroupMembership groups;
     private final Map<NodeId, Long> commandSentNanos = new HashMap<>();
 
     /** The last error for each node, so that each error is recorded only once. */
@@ -43,6 +52,7 @@ public final class RetiredNodes {
     public RetiredNodes(LoopContext context, Leases leases) {
         this.context = context;
         this.leases = leases;
+        this.groups = new GroupMembership(context);
     }
 
     public void tick() {
@@ -59,6 +69,8 @@ public final class RetiredNodes {
         ObservedNode observed = context.observed(node);
         if (observed.agentLost() || observed.isReplacedAtAddress()) {
             context.propose(new NodeDropped(node.id(), context.now().epochMillis()));
+        } else if (node.isStandalone()) {
+            groups.namedBy(node).filter(context::isManaging).ifPresent(group -> keepOut(observed, group));
         } else if (observed.isUp() && !Formation.isFresh(observed) && leases.maySendCommand(node) && isDue(node)) {
             commandSentNanos.put(node.id(), context.now().nanos());
             if (observed.reportedState().filter(this::wouldWin).isPresent()) {
@@ -75,6 +87,27 @@ public final class RetiredNodes {
                 sendCommand(node, new AgentCommand.Retire(), "NODE_RETIRED", "it is now empty and knows no other node");
             }
         }
+    }
+
+    private void keepOut(ObservedNode observed, Shard group) {
+        Node node = observed.node();
+        if (!observed.isUp() || !leases.maySendCommand(node) || !isDue(node)) {
+            return;
+        }
+        if (groups.receivesStream(node, group)) {
+            commandSentNanos.put(node.id(), context.now().nanos());
+            sendCommand(node, new AgentCommand.Retire(), "NODE_RETIRED", "it is now empty and detached");
+        } else if (acceptsWrites(observed)) {
+            commandSentNanos.put(node.id(), context.now().nanos());
+            sendCommand(node, new AgentCommand.Fence(), "NODE_RETIRED", "it is now fenced and rejects writes");
+        }
+    }
+
+    /** Returns whether a node without cluster mode would accept the writes of a client that still has its address. */
+    static boolean acceptsWrites(ObservedNode observed) {
+        return observed.node().isStandalone()
+                && observed.isUpAs(NodeRole.PRIMARY)
+                && !observed.reportedState().orElseThrow().fenced();
     }
 
     /**
@@ -100,7 +133,9 @@ public final class RetiredNodes {
 
     private void sendCommand(Node node, AgentCommand command, String code, String result) {
         long deadline = context.onAgentClock(node, context.now().nanosAfter(TIMEOUT_MILLIS));
-        String subject = node.agent() + " (" + node.address() + ") was removed from the cluster";
+        String subject = node.agent() + " (" + node.address() + ") was removed from "
+                + (node.isStandalone() ? "its group" : "the cluster");
+        String failure = command instanceof AgentCommand.Fence ? " but could not be fenced: " : " but could not be emptied: ";
         context.send(node, "", 0, command, deadline, TIMEOUT_MILLIS, outcome -> {
             if (outcome.done()) {
                 refusals.remove(node.id());
@@ -110,19 +145,19 @@ public final class RetiredNodes {
                         Effect.ReportEvent.Level.WARNING,
                         "",
                         "NODE_NOT_RETIRED",
-                        subject + " but could not be emptied: " + outcome.text() + ".");
+                        subject + failure + outcome.text() + ".");
             }
         });
     }
 
     /**
-     * Returns whether the node is a primary with keys but no slots. These keys may be the only copy, so the node is
+     * Returns whether the node is a primary with keys and, in a cluster, no slots. These keys may be the only copy, so the node is
      * left unchanged until the operator has examined them.
      */
     public static boolean keepsItsKeys(ObservedNode observed) {
         return observed.isUpAs(NodeRole.PRIMARY)
                 && observed.reportedState()
-                        .filter(nodeState -> nodeState.slots().isEmpty() && nodeState.keys() > 0)
+                        .filter(nodeState -> (nodeState.isStandalone() || nodeState.slots().isEmpty()) && nodeState.keys() > 0)
                         .isPresent();
     }
 

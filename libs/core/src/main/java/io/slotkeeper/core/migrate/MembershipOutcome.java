@@ -12,6 +12,7 @@ import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.operation.Shortfall;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * a removed node is down                     done, NODE_UNREACHABLE
  * a new node is up but does not join         aborted, NODE_NOT_JOINED: after 65 s
  * a new node is down, or in its full sync    waits without a limit
+ * a group's new node, or its primary, is down  done, NODE_UNREACHABLE: after 65 s, because other groups are waiting
  * </pre>
  */
 final class MembershipOutcome {
@@ -93,6 +95,12 @@ final class MembershipOutcome {
             return Optional.empty();
         }
         List<String> notEmptied = removals.notEmptied(removed);
+        if (cluster.state().map().isStandalone() && notEmptied.isEmpty() && waiting.isPresent()) {
+            return Optional.of(
+                    adds
+                            ? Shortfall.NODE_UNREACHABLE.status(waiting.get() + "; it stays in the group, and syncs when both are up.")
+                            : Shortfall.NODE_NOT_RETIRED.status(waiting.get() + "; check its agent, or stop the node."));
+        }
         List<String> sentences = new ArrayList<>(notEmptied);
         waiting.filter(clause -> notEmptied.isEmpty())
                 .ifPresent(clause -> sentences.add("the slot map has changed, but " + clause
@@ -110,7 +118,9 @@ final class MembershipOutcome {
         return stuckNode(operation)
                 .filter(node -> cluster.now().millisSince(stuckSinceNanos) >= JOIN_MILLIS)
                 .map(node -> node.label() + " has not joined within " + JOIN_MILLIS / 1000
-                        + " s; check the cluster bus, and that the nodes accept CLUSTER MEET and CLUSTER REPLICATE.");
+                        + (node.isStandalone()
+                                ? " s; check that it accepts REPLICAOF."
+                                : " s; check the cluster bus, and that the nodes accept CLUSTER MEET and CLUSTER REPLICATE."));
     }
 
     private List<Node> removed(Operation operation) {
@@ -143,8 +153,14 @@ final class MembershipOutcome {
                 .map()
                 .shardOf(node.id())
                 .filter(shard -> shard.state() == ShardState.FORMING
-                        || (operation.plan().kind() == OperationKind.ADD_REPLICA && !isInSync(node, shard)))
+                        || (operation.plan().kind() == OperationKind.ADD_REPLICA && !isInSync(node, shard)
+                                && (!shard.isStandalone() || canSync(node, shard))))
                 .isPresent());
+    }
+
+    private boolean canSync(Node node, Shard group) {
+        ObservedNode observed = cluster.observed(node);
+        return (observed.isUp() || observed.isIn(ProcessState.LOADING)) && cluster.observed(group.primary()).isUp();
     }
 
     private boolean isInSync(Node node, Shard shard) {

@@ -11,7 +11,7 @@ public enum Shortfall {
     NODE_NOT_RETIRED(true),
     /** Some nodes have not met the new nodes, have not forgotten the removed ones, or disagree about slot owners. */
     NODES_DISAGREE(true),
-    /** A removed node is down. It is emptied when it comes back. */
+    /** A removed node is down, and is emptied when it comes back. Or a node that has joined a group cannot sync yet. */
     NODE_UNREACHABLE(false),
     /** Slots with big keys were skipped, as requested. */
     SLOTS_SKIPPED(false);

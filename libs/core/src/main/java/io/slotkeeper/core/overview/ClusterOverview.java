@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param ready every slot has an owner, and the primary of each owner accepts writes
  * @param phase {@code electing}, {@code gathering}, {@code forming}, {@code active} or {@code degraded};
  *     {@code waiting} until the operator requests an adoption; {@code observing}, {@code taking-over} or
- *     {@code handing-back} while Slotkeeper does not manage the nodes
+ *     {@code handing-back} while Slotkeeper does not manage the nodes. For groups, see {@link GroupSummary}
  * @param text a summary for the operator: the current problems, what Slotkeeper is waiting for, or that all shards
  *     serve
  * @param nodes the live status of each node, sorted by agent name

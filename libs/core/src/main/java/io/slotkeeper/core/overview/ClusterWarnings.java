@@ -9,6 +9,7 @@ import io.slotkeeper.core.protocol.NodeCondition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,8 @@ import java.util.stream.Stream;
  * DECLARATION_NOT_TAKEN  a node rejects a managed user or setting
  * </pre>
  *
- * <p>This class also records the {@link ServerWarnings} and {@link ImportWarnings} in the history.
+ * <p>This class also records the {@link ServerWarnings}, {@link ImportWarnings} and {@link GroupWarnings} in the
+ * history. Groups are independent of each other, so nodes are compared only within a {@link WarningScope}.
  */
 public final class ClusterWarnings {
     /**
@@ -40,11 +42,14 @@ public final class ClusterWarnings {
     private static final int MAX_NAMES = 5;
 
     private final LoopContext context;
-    private final Map<String, TrackedWarning> tracked = new HashMap<>();
+    private final Map<Subject, TrackedWarning> tracked = new HashMap<>();
     private long lastCheckNanos;
 
     /** The current text of a warning, when that text first appeared, and whether it is recorded in the history. */
     private record TrackedWarning(String text, long sinceNanos, boolean recorded) {}
+
+    /** Identifies a warning by its code and its group, which is empty for most. */
+    private record Subject(String group, String code) {}
 
     public ClusterWarnings(LoopContext context) {
         this.context = context;
@@ -56,47 +61,69 @@ public final class ClusterWarnings {
             return;
         }
         lastCheckNanos = context.now().nanos();
-        List<ShardStatus.Finding> current = warnings();
-        tracked.keySet().removeIf(code -> current.stream()
-                .noneMatch(found -> found.code().equals(code)));
-        for (ShardStatus.Finding found : current) {
-            TrackedWarning before = tracked.get(found.code());
-            if (before == null || !before.text.equals(found.text())) {
-                tracked.put(
-                        found.code(),
-                        new TrackedWarning(found.text(), context.now().nanos(), false));
-            } else if (!before.recorded && context.now().millisSince(before.sinceNanos) >= MIN_DURATION_MILLIS) {
-                tracked.put(found.code(), new TrackedWarning(found.text(), before.sinceNanos, true));
-                context.recordEvent(Effect.ReportEvent.Level.WARNING, "", found.code(), found.text());
-            }
+        Map<Subject, String> current = new LinkedHashMap<>();
+        warnings().forEach(found -> current.put(new Subject("", found.code()), found.text()));
+        for (Shard shard : context.state().map().shards()) {
+            groupFindings(shard).forEach(found -> current.put(new Subject(shard.id(), found.code()), found.text()));
+        }
+        tracked.keySet().retainAll(current.keySet());
+        current.forEach(this::track);
+    }
+
+    private void track(Subject subject, String text) {
+        TrackedWarning before = tracked.get(subject);
+        if (before == null || !before.text.equals(text)) {
+            tracked.put(subject, new TrackedWarning(text, context.now().nanos(), false));
+        } else if (!before.recorded && context.now().millisSince(before.sinceNanos) >= MIN_DURATION_MILLIS) {
+            tracked.put(subject, new TrackedWarning(text, before.sinceNanos, true));
+            context.recordEvent(Effect.ReportEvent.Level.WARNING, subject.group(), subject.code(), text);
         }
     }
 
-    /** Returns the current warnings. */
+    /** Returns the problems that make a group unhealthy, in addition to the findings of the analysis table. */
+    Stream<ShardStatus.Finding> groupFindings(Shard shard) {
+        return shard.isStandalone() ? new GroupWarnings(context).foreignSentinels(shard).stream() : Stream.empty();
+    }
+
+    /** Returns the current warnings, one for each code. */
     List<ShardStatus.Finding> warnings() {
-        // Fast path: this runs twice a second, and the nodes almost always agree.
-        Stream<ShardStatus.Finding> configWarnings = context.heartbeats().areLocalConfigsEqual()
-                ? Stream.empty()
-                : Stream.of(users(), functions(), refused()).flatMap(Optional::stream);
-        return Stream.of(configWarnings, new ServerWarnings(context).current(), new ImportWarnings(context).current())
-                .flatMap(Function.identity())
+        Map<String, String> texts = new LinkedHashMap<>();
+        Stream.concat(
+                        WarningScope.all(context.state()).flatMap(scope -> warnings(scope).map(scope::label)),
+                        new GroupWarnings(context).current())
+                .forEach(found -> texts.merge(found.code(), found.text(), (first, second) -> first + " " + second));
+        return texts.entrySet().stream()
+                .map(entry -> new ShardStatus.Finding(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
-    private Optional<ShardStatus.Finding> users() {
-        boolean allReportRules = context.state().nodes().values().stream()
+    private Stream<ShardStatus.Finding> warnings(WarningScope scope) {
+        // Fast path: this runs twice a second, and the nodes almost always agree.
+        Stream<ShardStatus.Finding> configWarnings = context.heartbeats().areLocalConfigsEqual()
+                ? Stream.empty()
+                : Stream.of(users(scope), functions(scope), refused(scope)).flatMap(Optional::stream);
+        return Stream.of(
+                        configWarnings,
+                        new ServerWarnings(context, scope).current(),
+                        new ImportWarnings(context, scope).current())
+                .flatMap(Function.identity());
+    }
+
+    private Optional<ShardStatus.Finding> users(WarningScope scope) {
+        boolean allReportRules = scope.nodes().stream()
                 .flatMap(node -> context.observed(node).condition().stream())
                 .allMatch(condition ->
                         condition.userRules().isPresent() || condition.users().isEmpty());
         return compare(
-                        context.state().nodes().values().stream(),
+                        scope.nodes().stream(),
                         allReportRules ? NodeCondition::userRules : NodeCondition::users,
                         true)
                 .map(
                         names -> new ShardStatus.Finding(
                                 "USERS_DIFFER",
                                 "ACL users differ between nodes: " + names
-                                        + ". Clients of these users may be rejected after a failover, switchover or slot migration."
+                                        + ". Clients of these users may be rejected after a "
+                                        + (scope.group().isPresent() ? "failover or switchover." : "failover, switchover or slot migration.")
                                         + " Set them on all nodes with `slotkeeper users set`, or use the same aclfile everywhere."));
     }
 
@@ -104,9 +131,9 @@ public final class ClusterWarnings {
      * Compares only primaries with slots. An empty shard receives the libraries with its first slots, and replicas
      * replicate them.
      */
-    private Optional<ShardStatus.Finding> functions() {
+    private Optional<ShardStatus.Finding> functions(WarningScope scope) {
         return compare(
-                        context.state().map().shards().stream()
+                        scope.shards().stream()
                                 .filter(shard -> !shard.slots().isEmpty())
                                 .map(Shard::primary),
                         NodeCondition::libraries,
@@ -118,8 +145,8 @@ public final class ClusterWarnings {
                                 + " Load the correct one on all shards with `slotkeeper functions set`."));
     }
 
-    private Optional<ShardStatus.Finding> refused() {
-        String texts = context.state().nodes().values().stream()
+    private Optional<ShardStatus.Finding> refused(WarningScope scope) {
+        String texts = scope.nodes().stream()
                 .map(context::observed)
                 .filter(ObservedNode::isUp)
                 .flatMap(observed -> observed

@@ -22,9 +22,11 @@ final class ImportWarnings {
     private static final int MAX_NAMES = 5;
 
     private final ClusterModel cluster;
+    private final WarningScope scope;
 
-    ImportWarnings(ClusterModel cluster) {
+    ImportWarnings(ClusterModel cluster, WarningScope scope) {
         this.cluster = cluster;
+        this.scope = scope;
     }
 
     Stream<ShardStatus.Finding> current() {
@@ -35,18 +37,18 @@ final class ImportWarnings {
         if (!cluster.heartbeats().isImportReported()) {
             return Optional.empty();
         }
-        return cluster.state().map().shards().stream()
+        return scope.shards().stream()
                 .map(shard -> cluster.observed(shard.primary()))
                 .flatMap(primary -> primary.condition().flatMap(NodeCondition::unfinishedImport).stream())
                 .findFirst()
-                .map(ImportWarnings::finding);
+                .map(this::finding);
     }
 
-    private static ShardStatus.Finding finding(UnfinishedImport found) {
+    private ShardStatus.Finding finding(UnfinishedImport found) {
         String subject = found.source().isEmpty() ? "An import" : "An import from " + found.source();
         return found.running()
                 ? new ShardStatus.Finding(
-                        "IMPORT_RUNNING", subject + " is running. Do not write to this cluster before its cutover.")
+                        "IMPORT_RUNNING", subject + " is running. Do not write to this " + scope.noun() + " before its cutover.")
                 : new ShardStatus.Finding(
                         "IMPORT_INCOMPLETE",
                         subject + " has stopped before its cutover, so keys may be missing or outdated. Continue it"
@@ -62,7 +64,7 @@ final class ImportWarnings {
                 .isPresent())) {
             return Optional.empty();
         }
-        List<String> names = cluster.state().nodes().values().stream()
+        List<String> names = scope.nodes().stream()
                 .map(cluster::observed)
                 .filter(ObservedNode::isUp)
                 .filter(node -> node.reportedState()
@@ -78,7 +80,7 @@ final class ImportWarnings {
                 + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
         return Optional.of(new ShardStatus.Finding(
                 "CUT_OVER_FENCE",
-                "An import has cut over from this cluster and fenced " + listed + " (" + FenceValue.SETTING + " "
+                "An import has cut over from this " + scope.noun() + " and fenced " + listed + " (" + FenceValue.SETTING + " "
                         + FenceValue.CUT_OVER + "). To roll back, run CONFIG SET " + FenceValue.SETTING
                         + " 0 on each of these nodes, replicas included."));
     }

@@ -6,11 +6,13 @@ import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.plan.NaturalOrder;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -105,8 +107,14 @@ final class NodeStatusBuilder {
                 report.nodeState(),
                 -1,
                 false,
-                problem == NodeProblem.NONE ? "not registered yet" : problem.text(),
+                problem == NodeProblem.NONE ? whyUnregistered(report) : problem.text(),
                 context.heartbeats().latest(report.identity()).flatMap(Heartbeat::group).filter(group -> problem != NodeProblem.CLUSTER_DISABLED));
+    }
+
+    private static String whyUnregistered(AgentReport report) {
+        return report.nodeState().filter(ReportedNodeState::isStandalone).isPresent()
+                ? "not registered yet; groups need coordinators of release 0.3 or later, without --allow-rollback"
+                : "not registered yet";
     }
 
     private String note(ObservedNode observed, ProcessState process, NodeProblem problem) {
@@ -122,7 +130,8 @@ final class NodeStatusBuilder {
         }
         return switch (process) {
             case UP ->
-                context.state().maintenance().drained().containsKey(observed.id()) ? "drained for a restart" : "";
+                context.state().maintenance().drained().containsKey(observed.id()) ? "drained for a restart"
+                        : whyOutsideGroup(observed.node());
             case LOADING -> "loading its data set";
             case GONE ->
                 observed.isReplacedAtAddress() ? "down; a different node answers at its address" : "process is down";
@@ -131,6 +140,18 @@ final class NodeStatusBuilder {
             case HUNG -> "process is hung";
             case UNKNOWN -> "its agent has not reached it yet";
         };
+    }
+
+    /** Returns why a node does not join the managed group that its agent names; empty if it does or is a member. */
+    private String whyOutsideGroup(Node node) {
+        GroupMembership groups = new GroupMembership(context);
+        if (!node.isStandalone() || context.state().map().shardOf(node.id()).isPresent()) {
+            return "";
+        }
+        return groups.namedBy(node)
+                .filter(context::isManaging)
+                .flatMap(group -> groups.obstacle(node))
+                .orElse("");
     }
 
     private long ageMillis(Optional<AgentSession> session) {

@@ -7,9 +7,11 @@ import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.maintenance.Pauses;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.LeaseTiming;
@@ -19,6 +21,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ManagementMode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -52,6 +55,9 @@ public final class OverviewBuilder {
         SlotMap map = context.state().map();
         if (!context.state().initialized()) {
             return overview(false, "electing", "Waiting for a leader.", nodes, shards, warnings);
+        }
+        if (new GroupMembership(context).isGroupMode()) {
+            return overviewOfGroups(nodes, shards, warnings);
         }
         if (map.shards().isEmpty()) {
             return context.options().adopt() || Formation.hasExistingCluster(context)
@@ -95,6 +101,24 @@ public final class OverviewBuilder {
         return overview(serving, problems.isEmpty() ? "active" : "degraded", text, nodes, shards, warnings);
     }
 
+    private ClusterOverview overviewOfGroups(
+            List<NodeStatus> nodes, List<ShardStatus> groups, List<ShardStatus.Finding> warnings) {
+        GroupSummary summary = new GroupSummary(context);
+        List<String> problems = groups.stream()
+                .filter(status -> status.shard().state() != ShardState.FORMING)
+                .flatMap(status -> problems(status).stream())
+                .toList();
+        String text = Stream.of(
+                        problems.isEmpty() ? summary.allServing() : problems.stream(),
+                        summary.notices(nodes),
+                        warnings.stream().map(ShardStatus.Finding::text),
+                        stuckOperation().stream())
+                .flatMap(sentences -> sentences)
+                .collect(Collectors.joining(" "));
+        boolean serving = !groups.isEmpty() && groups.stream().allMatch(status -> status.refusal().isEmpty());
+        return overview(serving, summary.phase(problems.isEmpty()), text, nodes, groups, warnings);
+    }
+
     /**
      * Describes the problems of a shard and their remedies. The reason why a failover is blocked comes before the
      * findings that call for it. If all nodes are down, only that is reported.
@@ -123,7 +147,7 @@ public final class OverviewBuilder {
                 .forEach(texts::add);
         boolean explained = blockedReason.isPresent()
                 || status.findings().stream().anyMatch(finding -> finding.code().startsWith("PRIMARY_"));
-        if (!explained || !context.sendsCommands()) {
+        if (!explained || !context.sendsCommands() || !status.shard().state().isManaged()) {
             status.refusal().filter(refusal -> !texts.contains(refusal)).ifPresent(refusal -> texts.add(0, refusal));
         }
         return texts.stream().map(text -> id + ": " + text).toList();
@@ -225,18 +249,36 @@ public final class OverviewBuilder {
         return overview.nodes().stream()
                 .flatMap(node -> nodeProblem(node).stream())
                 .findFirst()
-                .or(this::laggingReplica);
+                .or(() -> laggingReplica(context.state().map().shards()));
+    }
+
+    /** Returns the first health problem of these groups as a clause, or empty if they are healthy. */
+    public Optional<String> firstProblem(List<Shard> groups) {
+        for (Shard group : groups) {
+            List<String> problems = problems(shard(group));
+            if (!problems.isEmpty()) {
+                return Optional.of("there is a problem in group " + problems.get(0));
+            }
+            if (context.state().maintenance().isPaused(group.id())) {
+                return Optional.of("automatic failovers of group " + group.id() + " are paused; resume them first");
+            }
+        }
+        return nodeStatuses.nodes().stream()
+                .filter(node -> groups.stream().anyMatch(group -> node.shard().equals(Optional.of(group.id()))))
+                .flatMap(node -> nodeProblem(node).stream())
+                .findFirst()
+                .or(() -> laggingReplica(groups));
     }
 
     /**
      * Finds a replica that is far behind. After a full sync, the link is up before the replica has received the writes
      * made during the sync.
      */
-    private Optional<String> laggingReplica() {
-        return context.state().map().shards().stream()
+    private Optional<String> laggingReplica(Collection<Shard> shards) {
+        return shards.stream()
                 .map(context::view)
                 .filter(view -> view.maxLagBytes() > MAX_LAG_BYTES)
-                .map(view -> "a replica of shard " + view.shard().id() + " is " + view.maxLagBytes()
+                .map(view -> "a replica of " + ShardNames.of(view.shard()) + " is " + view.maxLagBytes()
                         + " bytes behind; wait until it has caught up")
                 .findFirst();
     }
@@ -281,14 +323,15 @@ public final class OverviewBuilder {
 
     private ShardStatus shard(Shard shard) {
         ShardView view = context.view(shard);
-        List<ShardStatus.Finding> findings = ShardAnalyzer.forStatus(view).stream()
-                .map(f -> new ShardStatus.Finding(f.code().name(), f.text()))
+        List<ShardStatus.Finding> findings = Stream.concat(
+                        ShardAnalyzer.forStatus(view).stream().map(f -> new ShardStatus.Finding(f.code().name(), f.text())),
+                        clusterWarnings.groupFindings(shard))
                 .toList();
         LeaseTiming lease = context.leaseOf(shard.id());
         return new ShardStatus(
                 shard,
                 findings,
-                ServingCheck.refusal(view, context.isManaging(), context.continuity(shard.primary())),
+                ServingCheck.refusal(view, context.isManaging(shard), context.continuity(shard.primary())),
                 view.maxLagBytes(),
                 lease.leaseMillis(),
                 lease.fencedAfterNanos() / 1_000_000);

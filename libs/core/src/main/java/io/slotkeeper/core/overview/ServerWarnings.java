@@ -26,9 +26,11 @@ final class ServerWarnings {
     private static final int MAX_NAMES = 5;
 
     private final ClusterModel cluster;
+    private final WarningScope scope;
 
-    ServerWarnings(ClusterModel cluster) {
+    ServerWarnings(ClusterModel cluster, WarningScope scope) {
         this.cluster = cluster;
+        this.scope = scope;
     }
 
     Stream<ShardStatus.Finding> current() {
@@ -42,21 +44,26 @@ final class ServerWarnings {
     }
 
     private Stream<ShardView> shards() {
-        return cluster.state().map().shards().stream().map(cluster::view);
+        return scope.shards().stream().map(cluster::view);
     }
 
     private Optional<ShardStatus.Finding> bootGuard(List<ObservedNode> nodes) {
         List<ObservedNode> unguarded = nodes.stream()
                 .filter(node -> node.bootGuard() == BootGuard.MISSING)
                 .toList();
-        if (unguarded.isEmpty() || !cluster.isManaging()) {
+        if (unguarded.isEmpty() || !scope.shards().stream().allMatch(cluster::isManaging)) {
             return Optional.empty();
         }
         return Optional.of(new ShardStatus.Finding(
                 "BOOT_GUARD_MISSING",
                 names(unguarded)
-                        + " started without the boot guard. A primary that restarts while its agent is down can"
-                        + " accept writes on stale data or overwrite its replicas. Add `"
+                        + " started without the boot guard"
+                        + (scope.group().isPresent()
+                                ? ", which a group requires. Without it, a server that restarts accepts writes at once,"
+                                        + " and an empty primary can erase its replicas."
+                                : ". A primary that restarts while its agent is down can accept writes on stale data or"
+                                        + " overwrite its replicas.")
+                        + " Add `"
                         + BootGuard.arguments(ownRequiredReplicas(unguarded.get(0)))
                         + "` to the server's command line; it takes effect at the next restart."));
     }
@@ -99,7 +106,7 @@ final class ServerWarnings {
         return Optional.of(new ShardStatus.Finding(
                 "MIXED_VERSIONS",
                 "The nodes run different server versions: " + releases + "."
-                        + (risks.isEmpty() ? " Upgrade the replicas of a shard before its primary." : risks)));
+                        + (risks.isEmpty() ? " Upgrade the replicas of a " + (scope.group().isPresent() ? "group" : "shard") + " before its primary." : risks)));
     }
 
     private static String names(List<ObservedNode> nodes) {

@@ -3,8 +3,10 @@ package io.slotkeeper.core.reshard;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.context.NodeNames;
+import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.operation.OperationPlan;
@@ -41,6 +43,10 @@ final class NodePlanner {
     }
 
     private OperationPlan addReplica(OperationRequest.Start start) {
+        if (context.state().map().isStandalone()) {
+            return new GroupReplicaPlanner(context)
+                    .plan(Optional.of(start.shard()).filter(id -> !id.isEmpty()).map(this::shard), start.nodes());
+        }
         List<Node> given = start.nodes().isEmpty() ? spares.available() : spares.named(start.nodes());
         Shard shard = start.shard().isEmpty()
                 ? ReplicaPlacement.shardWithFewestReplicas(context.state().map(), given)
@@ -59,13 +65,20 @@ final class NodePlanner {
                 .shard(id)
                 .orElseThrow(() -> new RefusedException(
                         RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(id)));
+        checkManaged(shard, "add a replica");
         if (shard.state() == ShardState.LOST || shard.state() == ShardState.FORMING) {
             throw new RefusedException(
                     shard.state() == ShardState.LOST ? RefusalCode.SHARD_LOST : RefusalCode.SHARD_FORMING,
-                    "shard " + id + " is " + shard.state().label()
-                            + " and has no primary to replicate from; wait until the shard is active");
+                    ShardNames.of(shard) + " is " + shard.state().label()
+                            + " and has no primary to replicate from; wait until the " + ShardNames.noun(shard) + " is active");
         }
         return shard;
+    }
+
+    private void checkManaged(Shard shard, String action) {
+        if (!shard.state().isManaged()) {
+            throw new RefusedException(RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, shard, action));
+        }
     }
 
     private Node bestSpare(Shard shard, List<Node> waiting) {
@@ -90,19 +103,18 @@ final class NodePlanner {
             if (shard.isEmpty()) {
                 throw new RefusedException(
                         RefusalCode.NOT_A_REPLICA,
-                        "node '" + node.agent() + "' does not belong to a shard; only replicas can be removed");
+                        "node '" + node.agent() + "' does not belong to a " + (node.isStandalone() ? "group" : "shard") + "; only replicas can be removed");
             }
         }
         refuseLastCopy(nodes);
         String text = nodes.stream()
-                .map(node -> node.agent() + " (" + node.address() + ") of shard "
-                        + shardOf(node).orElseThrow().id())
+                .map(node -> node.agent() + " (" + node.address() + ") of "
+                        + ShardNames.of(shardOf(node).orElseThrow()))
                 .collect(Collectors.joining(
                         ", ",
                         "remove ",
-                        nodes.size() == 1
-                                ? " from the cluster and delete its data."
-                                : " from the cluster and delete their data."));
+                        (context.state().map().isStandalone() ? "" : " from the cluster")
+                                + (nodes.size() == 1 ? " and delete its data." : " and delete their data.")));
         return OperationPlan.ofNodes(start.kind(), commonShard(nodes), text, nodes);
     }
 
@@ -134,18 +146,22 @@ final class NodePlanner {
     /** Returns the node's shard. Refuses if the node is its primary, or the shard has an open election. */
     private Optional<Shard> checkRemovable(Node node) {
         Optional<Shard> shard = shardOf(node);
+        shard.ifPresent(owner -> checkManaged(owner, "remove its nodes"));
         if (shard.filter(s -> s.primary().id().equals(node.id())).isPresent()) {
             String id = shard.get().id();
             throw new RefusedException(
                     RefusalCode.NODE_IS_PRIMARY,
-                    "node '" + node.agent() + "' is the primary of shard " + id
+                    "node '" + node.agent() + "' is the primary of " + ShardNames.of(shard.get())
                             + "; promote another node first with `slotkeeper switchover " + id
-                            + "`, or remove the whole shard with `slotkeeper remove-shard " + id + "`");
+                            + (node.isStandalone()
+                                    ? "`, or give up the whole group with `slotkeeper release --group "
+                                    : "`, or remove the whole shard with `slotkeeper remove-shard ")
+                            + id + "`");
         }
         if (shard.filter(s -> context.state().election(s.id()).isPresent()).isPresent()) {
             throw new RefusedException(
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "shard " + shard.get().id() + " is changing its primary; try again in a moment");
+                    ShardNames.of(shard.get()) + " is changing its primary; try again in a moment");
         }
         return shard;
     }

@@ -3,6 +3,7 @@ package io.slotkeeper.core.reshard;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NotManaging;
+import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.migrate.PlanEstimator;
 import io.slotkeeper.core.operation.Operation;
@@ -66,6 +67,15 @@ public final class OperationRequests {
     private void start(PendingRequest pending) {
         long requestId = pending.requestId();
         OperationRequest.Start start = pending.start();
+        boolean groups = new GroupMembership(context).isGroupMode();
+        if (groups && !start.kind().isNodeOperation()) {
+            context.refuse(
+                    requestId,
+                    RefusalCode.NO_SLOTS,
+                    "groups run without cluster mode, so they have no slots or shards for " + start.kind().label()
+                            + "; to add a replica or a group, start a server and an agent with --group");
+            return;
+        }
         if (!context.isManaging()) {
             context.refuse(requestId, RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, "run operations"));
             return;
@@ -74,7 +84,9 @@ public final class OperationRequests {
             context.refuse(
                     requestId,
                     RefusalCode.CLUSTER_NOT_FORMED,
-                    "the cluster is not formed yet; wait until its shards are active");
+                    groups
+                            ? "no group is formed yet; `slotkeeper status` shows what is missing"
+                            : "the cluster is not formed yet; wait until its shards are active");
             return;
         }
         OperationPlan plan;

@@ -6,7 +6,9 @@ import io.slotkeeper.core.context.NodeNames;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -96,8 +98,11 @@ final class SpareNodes {
 
     /** Returns why the node cannot be used, with the remedy. */
     private Optional<String> obstacle(Node node) {
+        if (node.isStandalone() && !context.state().map().isStandalone()) {
+            return Optional.of("cannot be used: " + NodeProblem.CLUSTER_DISABLED.text());
+        }
         if (isMember(node)) {
-            return Optional.of("already belongs to a shard; choose a spare node");
+            return Optional.of("already belongs to a " + (node.isStandalone() ? "group" : "shard") + "; choose a spare node");
         }
         if (isReserved(node)) {
             return Optional.of("is reserved for an operation that has not ended; choose another node");
@@ -105,6 +110,9 @@ final class SpareNodes {
         ObservedNode observed = context.observed(node);
         if (!observed.isUp() || observed.reportedState().isEmpty()) {
             return Optional.of("does not respond; start the node and its agent");
+        }
+        if (node.isStandalone()) {
+            return new GroupMembership(context).obstacle(node);
         }
         if (Formation.isFresh(observed)) {
             return Optional.empty();

@@ -14,6 +14,7 @@ import io.slotkeeper.core.protocol.BriefReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.ExternalAddressReport;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
@@ -85,6 +86,7 @@ class GoldenFilesTest {
 
     static Stream<Golden> all() {
         AgentReport report = Samples.report(2, "i1", 9, ProcessState.GONE, Samples.replicaView(2, 1));
+        GroupReport group = new GroupReport("jobs", List.of("10.0.0.9:26379"), true, 2);
         Stream<Golden> records = GoldenSamples.records().stream()
                 .map(r -> new Golden(
                         releasedName(r.getClass()),
@@ -136,6 +138,12 @@ class GoldenFilesTest {
                 new Golden(
                         "Heartbeat",
                         SampleHeartbeats.full("i1", 9, 60),
+                        v -> ((Heartbeat) v).encode(),
+                        bytes -> new HeartbeatReader().read(bytes)),
+                new Golden("GroupReport", group, v -> ((GroupReport) v).encode(), GroupReport::decode),
+                new Golden(
+                        "Heartbeat-group",
+                        SampleHeartbeats.bare("i1", 9).withGroup(Optional.of(group)),
                         v -> ((Heartbeat) v).encode(),
                         bytes -> new HeartbeatReader().read(bytes)),
                 new Golden("AgentReport", report, v -> ((AgentReport) v).encode(), AgentReport::decode),

@@ -6,6 +6,10 @@ import static io.slotkeeper.core.fixture.Samples.node;
 
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
@@ -99,6 +103,13 @@ final class GoldenSamples {
                 new DeclarationChanged(1, "user:app", Optional.of("on ~* +@all"), AT),
                 new DownNodesChanged("s1", List.of(id(2), id(3))),
                 new SentinelTargetChanged(id(1), true),
+                new GroupChanged(
+                        "jobs",
+                        Optional.of(group(ShardState.OBSERVED)),
+                        Optional.of(group(ShardState.ACTIVE)),
+                        new TreeMap<>(Map.of(NodeId.ofAgent("a1"), NodeConfig.DEFAULTS)),
+                        new ManagementModeChanged.Reason("ADOPTED", "Two nodes."),
+                        AT),
                 new ForeignChangeHandled(
                         Optional.of(new ManagementModeChanged(
                                 3,
@@ -109,6 +120,15 @@ final class GoldenSamples {
                                 new ManagementModeChanged.Reason("FOREIGN_CHANGE", "Moved."),
                                 AT)),
                         List.of(Samples.operationStarted())));
+    }
+
+    /** The golden files also fix the node IDs, which must not change between releases. */
+    private static Node standalone(String agent, int port) {
+        return new Node(NodeId.ofAgent(agent), "10.0.0.1", port, 0, "z1", agent);
+    }
+
+    private static Shard group(ShardState state) {
+        return new Shard("jobs", 3, SlotSet.all(), state, standalone("a1", 7001), List.of(standalone("a2", 7002)));
     }
 
     static List<AgentCommand> commands() {
@@ -135,6 +155,7 @@ final class GoldenSamples {
                 new AgentCommand.Yield(),
                 new AgentCommand.Retire(),
                 new AgentCommand.Follow(id(4)),
+                new AgentCommand.Replicate(Endpoint.of(standalone("a1", 7001)), "run2"),
                 new AgentCommand.Promote(
                         SlotSet.parse("0-5460"),
                         SlotSet.parse("5461-16383"),

@@ -1,0 +1,21 @@
+package io.slotkeeper.core.map;
+
+/** Names shards in messages. Users know a shard without cluster mode as a group. */
+public final class ShardNames {
+    private ShardNames() {}
+
+    /** Returns {@code shard} or {@code group}. */
+    public static String noun(Shard shard) {
+        return shard.isStandalone() ? "group" : "shard";
+    }
+
+    /** Returns a name such as {@code shard s1} or {@code group mymaster}. */
+    public static String of(Shard shard) {
+        return noun(shard) + " " + shard.id();
+    }
+
+    /** Returns the name for the start of a sentence. */
+    public static String capitalized(Shard shard) {
+        return (shard.isStandalone() ? "Group " : "Shard ") + shard.id();
+    }
+}

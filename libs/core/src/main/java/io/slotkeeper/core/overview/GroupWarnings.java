@@ -1,0 +1,171 @@
+package io.slotkeeper.core.overview;
+
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.group.GroupNodes;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.membership.GroupMembership;
+import io.slotkeeper.core.plan.NaturalOrder;
+import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Reports the mistakes that are possible only without cluster mode. Slotkeeper changes no node because of them.
+ *
+ * <pre>
+ * FOREIGN_SENTINEL       a Sentinel watches a managed group; the only one that makes the group unhealthy
+ * GROUP_CONFLICT         several data sets have the same group name
+ * GROUP_MISMATCH         an agent names another group than the one that its node is in
+ * CHAINED_REPLICA        a replica has replicas of its own
+ * REPLICA_WITHOUT_AGENT  a primary has more replicas than agents report
+ * MIXED_MODES            a server in cluster mode has an agent beside those of groups
+ * </pre>
+ */
+final class GroupWarnings {
+    private final ClusterModel context;
+    private final GroupMembership membership;
+
+    GroupWarnings(ClusterModel context) {
+        this.context = context;
+        this.membership = new GroupMembership(context);
+    }
+
+    Optional<ShardStatus.Finding> foreignSentinels(Shard group) {
+        List<String> sentinels = sentinels(group);
+        if (sentinels.isEmpty() || !context.isManaging(group)) {
+            return Optional.empty();
+        }
+        return Optional.of(new ShardStatus.Finding(
+                "FOREIGN_SENTINEL",
+                "The Sentinels " + String.join(", ", sentinels) + " watch this group. They can undo a failover, which"
+                        + " loses writes. Run SENTINEL REMOVE for the group on each of them, or stop them."));
+    }
+
+    /** Returns the addresses of the Sentinels that watch a node of the group, sorted. */
+    List<String> sentinels(Shard group) {
+        return group.nodes()
+                .flatMap(node -> liveReport(node).stream())
+                .flatMap(report -> report.sentinels().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private Optional<GroupReport> liveReport(Node node) {
+        return context.observed(node).isUp() ? context.groupOf(node) : Optional.empty();
+    }
+
+    /** Returns all warnings except FOREIGN_SENTINEL. A code may occur several times. */
+    Stream<ShardStatus.Finding> current() {
+        if (!membership.isGroupMode()) {
+            return Stream.empty();
+        }
+        SortedMap<String, GroupNodes> reported = GroupNodes.byName(context);
+        Collection<Shard> groups = context.state().map().shards();
+        return Stream.of(
+                        findings("GROUP_CONFLICT", reported.values().stream().flatMap(this::conflicts)),
+                        findings("GROUP_MISMATCH", groups.stream().flatMap(this::mismatches)),
+                        findings("CHAINED_REPLICA", groups.stream().flatMap(this::chains)),
+                        findings("REPLICA_WITHOUT_AGENT", groups.stream().flatMap(group -> unknownReplicas(group).stream())),
+                        findings("MIXED_MODES", clusterNodes()))
+                .flatMap(Function.identity());
+    }
+
+    private static Stream<ShardStatus.Finding> findings(String code, Stream<String> texts) {
+        return texts.map(text -> new ShardStatus.Finding(code, text));
+    }
+
+    /** Returns whether a group stays out of the map because several of its nodes are primaries. */
+    boolean hasRivalPrimaries(GroupNodes nodes) {
+        return nodes.isKnown() && (context.options().adopt() || !nodes.isUnused()) && nodes.primaries().size() > 1;
+    }
+
+    private Stream<String> conflicts(GroupNodes nodes) {
+        Optional<Shard> published = context.state().map().shard(nodes.name());
+        if (published.isEmpty()) {
+            return hasRivalPrimaries(nodes) ? Stream.of(nodes.whyNoPrimary() + ".") : Stream.empty();
+        }
+        Shard group = published.get();
+        if (!context.observed(group.primary()).isUpAs(NodeRole.PRIMARY)) {
+            // Nothing can be compared with it, and the advice to follow it would be wrong.
+            return Stream.empty();
+        }
+        // The members of a managed group are repaired, and the analysis table reports them.
+        return nodes.all().stream()
+                .map(ObservedNode::node)
+                .filter(node -> group.state().isManaged() ? group.node(node.id()).isEmpty() : !node.equals(group.primary()))
+                .filter(node -> !membership.isRemoved(node) && membership.hasOwnData(node, group))
+                .map(node -> node.label() + " " + membership.obstacle(node).orElseThrow() + ".");
+    }
+
+    private Stream<String> mismatches(Shard group) {
+        return group.nodes().flatMap(node -> liveReport(node)
+                .filter(report -> !report.name().equals(group.id()))
+                .map(report -> node.label() + " stays in group " + group.id() + ", although its agent names group "
+                        + report.name() + ". Restart the agent with --group " + group.id() + ", or remove the node with"
+                        + " `slotkeeper remove-replica " + node.agent() + "`.")
+                .stream());
+    }
+
+    private Stream<String> chains(Shard group) {
+        return group.replicas().stream()
+                .filter(this::isChained)
+                .map(node -> "Replica " + node.label() + " of group " + group.id() + " has replicas of its own, and"
+                        + " chained replicas are not supported. Run REPLICAOF " + group.primary().host() + " "
+                        + group.primary().port() + " on them.");
+    }
+
+    /** Takes the link and the count from one heartbeat. A former primary's last heartbeat still counts its replicas. */
+    private boolean isChained(Node replica) {
+        return liveReport(replica).filter(report -> report.connectedReplicas() > 0).isPresent()
+                && context.sessionOf(replica)
+                        .flatMap(session -> context.heartbeats().latest(session.report().identity()))
+                        .flatMap(heartbeat -> heartbeat.report().nodeState())
+                        .filter(ReportedNodeState::linkUp)
+                        .isPresent();
+    }
+
+    /** Every member counts as known, even if its agent is silent. So does a replica that is joining or leaving. */
+    private Optional<String> unknownReplicas(Shard group) {
+        int connected = liveReport(group.primary()).map(GroupReport::connectedReplicas).orElse(0);
+        if (connected <= group.replicas().size()) {
+            return Optional.empty();
+        }
+        long known = group.replicas().size()
+                + context.state().nodes().values().stream()
+                        .filter(node -> context.state().map().shardOf(node.id()).isEmpty())
+                        .filter(node -> membership.namedBy(node).equals(Optional.of(group)))
+                        .filter(node -> context.observed(node).isUpAs(NodeRole.REPLICA))
+                        .count();
+        return connected <= known
+                ? Optional.empty()
+                : Optional.of("Primary " + group.primary().label() + " has " + connected + " connected replicas, but only "
+                        + known + " have an agent in group " + group.id() + ". The others would not follow a failover."
+                        + " Start an agent with --group " + group.id() + " beside each of them.");
+    }
+
+    private Stream<String> clusterNodes() {
+        return context.detector().sessions().stream()
+                .map(AgentSession::report)
+                .filter(report -> context.detector().isAlive(report.identity().name(), context.now()))
+                .filter(report -> report.problem() == NodeProblem.CLUSTER_ENABLED
+                        || report.nodeState().filter(state -> !state.isStandalone()).isPresent())
+                .map(AgentReport::identity)
+                .sorted(Comparator.comparing(AgentIdentity::name, NaturalOrder.INSTANCE))
+                .map(agent -> agent.host() + ":" + agent.port() + " (" + agent.name() + ") runs in cluster mode, so it"
+                        + " cannot be in a group. Give all servers of these coordinators the same cluster-enabled setting.");
+    }
+}
