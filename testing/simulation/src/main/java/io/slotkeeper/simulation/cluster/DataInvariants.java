@@ -134,7 +134,8 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     public void onStarted(FakeNode node, boolean lostWrites, boolean duringOtherFault) {
         cluster.trace(() ->
                 nameOf(node) + " has started with " + node.data + "; its previous process had " + node.dataAtExit);
-        checker.onStart(node, lostWrites, duringOtherFault);
+        // The boot guard keeps a node of a group from serving unverified data, whatever else has failed.
+        checker.onStart(node, lostWrites, duringOtherFault && !node.isStandalone());
     }
 
     @Override

@@ -177,6 +177,9 @@ public final class FakeAgent {
                 identity.port(),
                 identity.busPort());
         cluster.registerAddresses(this);
+        if (node.isStandalone()) {
+            node.standalone().listeningSinceNanos = time.nanos();
+        }
     }
 
     /** Returns whether a periodic heartbeat is due, and if so schedules the next one. */
@@ -206,7 +209,8 @@ public final class FakeAgent {
                 condition,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                node.isStandalone() ? Optional.of(redis.standalone().report(node)) : Optional.empty());
     }
 
     /** Returns whether the agent has read a replication history that must not wait for the next periodic heartbeat. */

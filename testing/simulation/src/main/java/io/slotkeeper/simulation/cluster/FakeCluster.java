@@ -194,6 +194,8 @@ public class FakeCluster implements FaultInjection {
             case FENCE_LEAKS -> redis.leakFences();
             case LINK_NOT_WATCHED -> redis.hideBrokenLinks();
             case EPOCHS_COLLIDE -> redis.commands().keepFormerPrimaries();
+            case BOOT_GUARD_MISSING -> redis.standalone().omitBootGuard();
+            case CLIENTS_KEPT -> redis.standalone().keepClients();
             default -> {
                 // The other flaws are looked up where they apply.
             }

@@ -12,6 +12,7 @@ import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.redis.FakeAgentCommands;
+import io.slotkeeper.simulation.redis.FakeGroupAgentCommands;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import java.util.Map;
@@ -197,7 +198,9 @@ final class FakeExecutor {
         if (agentCommand instanceof SlotCommand.CutOverSlots slots) {
             return copy.execute(slots);
         }
-        Result result = FakeAgentCommands.execute(agentCommand, node(), redis, cluster.time());
+        Result result = node().isStandalone()
+                ? FakeGroupAgentCommands.execute(agentCommand, node(), redis, cluster.time())
+                : FakeAgentCommands.execute(agentCommand, node(), redis, cluster.time());
         if (agentCommand instanceof AgentCommand.PauseWrites && result == Result.DONE) {
             cluster.faultTriggers().fire(FaultTriggers.Event.PAUSE, agent);
         }

@@ -45,6 +45,10 @@ public enum Flaw {
     STRANGER_BELIEVED,
     /** The time that a server waits for a CPU counts against its fence timeout. */
     WAITING_NOT_COUNTED,
+    /** A server without cluster mode starts without the boot guard. */
+    BOOT_GUARD_MISSING,
+    /** A demoted primary without cluster mode keeps its client connections. */
+    CLIENTS_KEPT,
     /** Clock rates differ by more than Slotkeeper assumes. */
     CLOCKS_DRIFT
 }

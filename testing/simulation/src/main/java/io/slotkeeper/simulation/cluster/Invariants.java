@@ -4,6 +4,7 @@ import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.FencingToken;
@@ -16,8 +17,10 @@ import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.scenario.Storm;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks the invariants of docs/simulator.md.
@@ -38,6 +41,9 @@ public final class Invariants {
     private final Map<String, Long> epochs = new HashMap<>();
     private final Map<Long, SlotMap> published = new HashMap<>();
     private final List<FakeNode> writers = new ArrayList<>();
+    /** The groups that have been active. Until then, their servers are unrelated primaries. */
+    private final Set<String> formedGroups = new HashSet<>();
+
     private final MovedKeys movedKeys;
     private SlotMap current;
 
@@ -67,9 +73,29 @@ public final class Invariants {
         current = map;
         SlotMap same = published.putIfAbsent(map.version(), map);
         require(same == null || same.equals(map), () -> "there are two maps of version " + map.version());
+        map.shards().forEach(this::checkEpoch);
+        if (map.isStandalone()) {
+            map.shards().forEach(this::checkGroup);
+        } else {
+            checkSlots(map);
+        }
+    }
+
+    private void checkGroup(Shard group) {
+        require(
+                group.slots().size() == KeySlot.SLOTS
+                        && group.nodes()
+                                .allMatch(node ->
+                                        cluster.redis().node(node.id()).group().equals(group.id())),
+                () -> "a group has lost slots, or has a node of another group: " + group);
+        if (group.state() == ShardState.ACTIVE) {
+            formedGroups.add(group.id());
+        }
+    }
+
+    private static void checkSlots(SlotMap map) {
         SlotSet owned = SlotSet.empty();
         for (Shard shard : map.shards()) {
-            checkEpoch(shard);
             SlotSet others = owned;
             require(
                     !others.intersects(shard.slots()),
@@ -114,13 +140,19 @@ public final class Invariants {
             if (cluster.redis().acceptsWrites(node)) {
                 for (FakeNode other : writers) {
                     require(
-                            !other.assignedSlots().intersects(node.assignedSlots()),
+                            !shareKeys(node, other),
                             () -> "more than one node accepts writes for a slot: " + cluster.nameOf(other) + " and "
                                     + cluster.nameOf(node));
                 }
                 writers.add(node);
             }
         }
+    }
+
+    private boolean shareKeys(FakeNode one, FakeNode other) {
+        return one.isStandalone()
+                ? one.group().equals(other.group()) && formedGroups.contains(one.group())
+                : other.assignedSlots().intersects(one.assignedSlots());
     }
 
     /**

@@ -278,7 +278,7 @@ public final class FakeAgentCommands {
      * Returns whether the replica has reached the required offset. An offset counts only while the link is up, because
      * an offset from an earlier link may belong to a different replication history.
      */
-    private static boolean hasReceived(FakeNode node, AgentCommand.Promote command) {
+    static boolean hasReceived(FakeNode node, AgentCommand.Promote command) {
         return command.minOffset() <= 0
                 || (node.link.up
                         && node.replicationId.equals(command.expectedData())

@@ -10,6 +10,7 @@ import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -23,6 +24,9 @@ public final class FakeNode extends FakeClusterMember {
 
     public final NodeId id;
     public final int port;
+    /** Null for a node in cluster mode. */
+    private final FakeStandalone standalone;
+
 
     public boolean up = true;
     /** Whether an unrelated server has taken this node's address. Other nodes then have no address for this node. */
@@ -122,9 +126,22 @@ public final class FakeNode extends FakeClusterMember {
         return formerOwner.filter(FormerOwner::isBelieved);
     }
 
+    /** Creates an empty node in cluster mode. */
     public FakeNode(NodeId id, int port) {
+        this(id, port, null);
+    }
+
+    /** Creates an empty primary without cluster mode. */
+    public static FakeNode withoutClusterMode(NodeId id, int port, FakeStandalone standalone) {
+        FakeNode node = new FakeNode(id, port, standalone);
+        node.own(SlotSet.all());
+        return node;
+    }
+
+    private FakeNode(NodeId id, int port, FakeStandalone standalone) {
         this.id = id;
         this.port = port;
+        this.standalone = standalone;
         this.replicationId = FakeReplication.history(port, "1");
         this.runId = "run-" + port + "-1";
         known.add(id);
@@ -163,6 +180,20 @@ public final class FakeNode extends FakeClusterMember {
 
     public NodeId id() {
         return id;
+    }
+
+    public boolean isStandalone() {
+        return standalone != null;
+    }
+
+    /** Returns the state of a node without cluster mode. */
+    public FakeStandalone standalone() {
+        return Objects.requireNonNull(standalone, "the node runs in cluster mode");
+    }
+
+    /** Returns the name of the node's group; empty in cluster mode. */
+    public String group() {
+        return standalone == null ? "" : standalone.group;
     }
 
     public boolean isUp() {

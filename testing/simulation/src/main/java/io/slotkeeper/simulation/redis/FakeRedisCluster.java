@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * Simulates how Redis nodes behave among themselves, with timings measured on real servers. Gossip takes 10 ms after a
  * takeover and 25 ms after a restart, and a restarted primary rejects writes for 2 s. Replication is immediate or has a
  * fixed lag. A node learns about other nodes only over working connections.
+ *
+ * <p>A node without cluster mode takes no part in gossip, and has no such 2 s; see {@link FakeStandaloneCommands}.
  */
 public final class FakeRedisCluster {
     /** The number of bytes that one written key adds to the replication offset. */
@@ -38,6 +40,9 @@ public final class FakeRedisCluster {
     /** All nodes, sorted by ID. */
     private final List<FakeNode> all = new ArrayList<>();
 
+    /** The nodes in cluster mode, sorted by ID. */
+    private final List<FakeNode> members = new ArrayList<>();
+
     private final List<FakeNode> readable = Collections.unmodifiableList(all);
 
     private final FakeReplication replication;
@@ -45,6 +50,7 @@ public final class FakeRedisCluster {
     private final FakeGossip gossip;
     private final NodeStateBuilder nodeStates;
     private final FakeClusterCommands commands;
+    private final FakeStandaloneCommands standalone;
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
     private boolean bootGuard;
@@ -85,21 +91,25 @@ public final class FakeRedisCluster {
         this.time = time;
         this.connected = connected;
         this.replication = new FakeReplication(time, connected, nodes, all);
-        this.tables = new FakeNodeTables(time, all);
-        this.gossip = new FakeGossip(time, connected, nodes, all, replication, tables);
+        this.tables = new FakeNodeTables(time, members);
+        this.gossip = new FakeGossip(time, connected, nodes, members, replication, tables);
         this.commands = new FakeClusterCommands(connected, nodes, replication, tables, gossip);
-        this.nodeStates = new NodeStateBuilder(connected, all);
+        this.standalone = new FakeStandaloneCommands(time, replication, all);
+        this.nodeStates = new NodeStateBuilder(connected, nodes, members);
     }
 
     public void add(FakeNode node) {
         nodes.put(node.id, node);
         all.add(node);
         all.sort(Comparator.comparing(FakeNode::id));
+        members.clear();
+        all.stream().filter(each -> !each.isStandalone()).forEach(members::add);
     }
 
     public void listen(Listener other) {
         listener = other;
         commands.listen(other);
+        standalone.listen(other);
         gossip.listen(other);
         replication.listen(other);
     }
@@ -144,6 +154,11 @@ public final class FakeRedisCluster {
         return commands;
     }
 
+    /** Returns the commands for nodes without cluster mode. */
+    public FakeStandaloneCommands standalone() {
+        return standalone;
+    }
+
     public Collection<FakeNode> nodes() {
         return readable;
     }
@@ -165,7 +180,7 @@ public final class FakeRedisCluster {
     }
 
     private boolean hasJustStarted(FakeNode node) {
-        return time.nanos() - node.startedNanos < NO_WRITES_AFTER_START_NANOS;
+        return !node.isStandalone() && time.nanos() - node.startedNanos < NO_WRITES_AFTER_START_NANOS;
     }
 
     /**
@@ -256,7 +271,7 @@ public final class FakeRedisCluster {
         return stopped;
     }
 
-    /** Makes nodes start fenced. */
+    /** Makes cluster nodes start fenced. Nodes without cluster mode always do. */
     public void useBootGuard() {
         bootGuard = true;
     }
@@ -288,6 +303,17 @@ public final class FakeRedisCluster {
         if (empty) {
             node.disk.clear(node);
         }
+        if (node.isStandalone()) {
+            standalone.boot(node);
+        } else {
+            loadClusterConfig(node);
+        }
+        replication.load(node);
+        listener.onStarted(node, empty || !Write.holds(node.data, held), startsDuringOtherFault);
+        gossip.afterStart();
+    }
+
+    private void loadClusterConfig(FakeNode node) {
         if (node.listedAsPrimary) {
             node.listedAsPrimary = false;
             node.role = NodeRole.PRIMARY;
@@ -298,9 +324,6 @@ public final class FakeRedisCluster {
             node.configEpoch = release == Release.REDIS_6_2 ? NodeStateBuilder.claimedEpoch(node) : 0;
         }
         FakeNodeTables.claimUnownedSlots(node, node.disk.slots(node));
-        replication.load(node);
-        listener.onStarted(node, empty || !Write.holds(node.data, held), startsDuringOtherFault);
-        gossip.afterStart();
     }
 
     boolean isStuckInFullSync(FakeNode primary) {

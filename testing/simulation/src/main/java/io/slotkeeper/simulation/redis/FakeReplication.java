@@ -123,6 +123,11 @@ final class FakeReplication {
                 .forEach(this::discardBacklog);
     }
 
+    /** Applies {@code REPLICAOF} to the node's own replicas. Only Redis 6.2 disconnects them at once. */
+    void redirect(FakeNode node) {
+        node.drops += release == Release.REDIS_6_2 ? 1 : 0;
+    }
+
     /** Prepares a replica for replicating the primary of another shard. */
     void changeShard(FakeNode replica) {
         if (release == Release.REDIS_8) {

@@ -7,6 +7,7 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.TopologyAnomalies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiPredicate;
 
 /** Builds the node state that a simulated node reports to its agent. */
@@ -14,13 +15,17 @@ final class NodeStateBuilder {
     private static final String VERSION_OF_REDIS = "7.0.15";
 
     private final BiPredicate<FakeNode, FakeNode> connected;
+    private final Map<NodeId, FakeNode> nodes;
+    /** The nodes in cluster mode. */
     private final List<FakeNode> all;
+
     private final ViewDigests digests = new ViewDigests();
     private boolean hidesBrokenLinks;
     private String version = VERSION_OF_REDIS;
 
-    NodeStateBuilder(BiPredicate<FakeNode, FakeNode> connected, List<FakeNode> all) {
+    NodeStateBuilder(BiPredicate<FakeNode, FakeNode> connected, Map<NodeId, FakeNode> nodes, List<FakeNode> all) {
         this.connected = connected;
+        this.nodes = nodes;
         this.all = all;
     }
 
@@ -45,12 +50,13 @@ final class NodeStateBuilder {
      * @param justStarted whether the node has just started, in which case a primary rejects writes
      */
     ReportedNodeState of(FakeNode node, int goodReplicas, boolean justStarted) {
+        boolean standalone = node.isStandalone();
         return new ReportedNodeState(
                 node.id,
                 node.runId,
                 version,
                 node.role,
-                node.listedPrimary(),
+                standalone ? node.primary.map(id -> nodes.get(id).standalone().address) : node.listedPrimary(),
                 node.replicationId,
                 node.offset,
                 node.link.up || (hidesBrokenLinks && node.link.authFails),
@@ -58,10 +64,10 @@ final class NodeStateBuilder {
                 node.keys,
                 claimedEpoch(node),
                 node.slots,
-                digests.of(node, all),
-                known(node),
+                standalone ? 0 : digests.of(node, all),
+                standalone ? 0 : known(node),
                 anomalies(node),
-                digests.isOk(node, all) && !(justStarted && node.role == NodeRole.PRIMARY),
+                standalone || (digests.isOk(node, all) && !(justStarted && node.role == NodeRole.PRIMARY)),
                 node.fenced,
                 node.syncHeld,
                 node.configured && node.config.isAsRequired(),

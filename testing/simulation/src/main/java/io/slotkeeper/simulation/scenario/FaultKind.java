@@ -68,7 +68,12 @@ enum FaultKind {
     DISK_FULL(DataFaults::fillDisk),
     PASSWORD_WRONG(DataFaults::setWrongPassword),
     MEMORY_FULL(DataFaults::fillMemory),
-    ADDRESS_TAKEN(NodeFaults::loseHost);
+    ADDRESS_TAKEN(NodeFaults::loseHost),
+    RELEASE(GroupFaults::release),
+    POWER_LOSS(GroupFaults::losePower),
+    EMPTY_WITHOUT_AGENT(GroupFaults::restartEmptyWithoutAgent),
+    CHAINED(GroupFaults::chain),
+    REPLICATE_LATE(NetworkFaults::delayReplicate);
 
     private static final Set<FaultKind> SET_UP_AT_START =
             EnumSet.of(PROMISER_RESTART, PAUSED_UNHEARD, PROMOTED_ISOLATED, PROMOTED_CRASH, DUMPS_ONLY);
@@ -79,10 +84,11 @@ enum FaultKind {
         this.effect = effect;
     }
 
-    /** Returns the general faults: all kinds except maintenance, resharding and data faults. */
+    /** Returns the general faults: all kinds except maintenance, resharding, data and group faults. */
     static List<FaultKind> general() {
         return Arrays.stream(values())
                 .filter(kind -> !maintenance().contains(kind) && !resharding().contains(kind) && !data().contains(kind))
+                .filter(kind -> !groups().contains(kind))
                 .toList();
     }
 
@@ -93,6 +99,11 @@ enum FaultKind {
 
     static List<FaultKind> resharding() {
         return List.of(MOVE, REBALANCE, STEER, MOVE_BY_HAND);
+    }
+
+    /** Returns the faults that occur only without cluster mode. */
+    static List<FaultKind> groups() {
+        return List.copyOf(EnumSet.range(RELEASE, REPLICATE_LATE));
     }
 
     /** Returns the faults that make data outdated or destroy it. */

@@ -121,6 +121,10 @@ final class NetworkFaults {
         return delay(storm, CommandType.PROMOTE, fault);
     }
 
+    static String delayReplicate(Storm storm, Fault fault) {
+        return delay(storm, CommandType.REPLICATE, fault);
+    }
+
     private static String delay(Storm storm, CommandType type, Fault fault) {
         long millis = fault.second() % MAX_DELAY_MILLIS;
         storm.cluster().bus().delayNext(type, millis);

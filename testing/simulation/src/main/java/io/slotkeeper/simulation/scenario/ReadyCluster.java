@@ -2,7 +2,6 @@ package io.slotkeeper.simulation.scenario;
 
 import io.slotkeeper.core.decide.FailoverSettings;
 import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.options.ControlOptions;
@@ -11,8 +10,9 @@ import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentIdentity;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ClusterInitialized;
+import io.slotkeeper.core.record.GroupChanged;
+import io.slotkeeper.core.record.ManagementModeChanged;
 import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.record.ShardFormed;
 import io.slotkeeper.core.record.ShardsPlanned;
@@ -20,7 +20,9 @@ import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
+import io.slotkeeper.simulation.cluster.FakeGroups;
 import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.redis.FakeAgentCommands;
@@ -32,8 +34,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 
-/** Builds a cluster that is already formed, because simulating the formation would take longer than most runs. */
+/** Builds a cluster or groups that are already formed, because the formation would take longer than most runs. */
 final class ReadyCluster {
     private static final long AT_MILLIS = 1_750_000_000_000L;
     private static final int WARM_UP_ROUNDS = 3;
@@ -51,12 +54,14 @@ final class ReadyCluster {
     }
 
     private final Setup setup;
+    private final Optional<GroupSetup> groups;
     private final Random random;
     private final FakeCluster cluster;
     private final List<Shard> shards = new ArrayList<>();
 
-    private ReadyCluster(Setup setup, Random random, Set<Flaw> flaws, boolean traced) {
+    private ReadyCluster(Setup setup, Optional<GroupSetup> groups, Random random, Set<Flaw> flaws, boolean traced) {
         this.setup = setup;
+        this.groups = groups;
         this.random = random;
         ControlOptions options = ControlOptions.of(new ClusterSettings(setup.shards(), setup.replicas()))
                 .withWarmUpRounds(WARM_UP_ROUNDS)
@@ -66,18 +71,28 @@ final class ReadyCluster {
         cluster = FakeCluster.withRaft(options, setup.coordinators(), random, flaws, traced);
     }
 
-    static FakeCluster of(Setup setup, Random random, Set<Flaw> flaws, boolean traced) {
-        return new ReadyCluster(setup, random, flaws, traced).build();
+    static FakeCluster of(Setup setup, Optional<GroupSetup> groups, Random random, Set<Flaw> flaws, boolean traced) {
+        return new ReadyCluster(setup, groups, random, flaws, traced).build();
+    }
+
+    /** Returns the ID of the shard or group with this index, from 0. */
+    static String shardId(int index, boolean standalone) {
+        return (standalone ? "g" : "s") + (index + 1);
     }
 
     private FakeCluster build() {
         for (int i = 0; i < setup.shards(); i++) {
-            shards.add(shard(i));
+            shards.add(shard(shardId(i, groups.isPresent()), i));
+        }
+        if (groups.filter(GroupSetup::bystander).isPresent()) {
+            shards.add(shard(GroupSetup.BYSTANDER, setup.shards()));
         }
         List<FakeNode> nodes = List.copyOf(cluster.redis().nodes());
         for (FakeNode node : nodes) {
-            nodes.forEach(other -> node.known.add(other.id()));
-            node.currentEpoch = setup.shards();
+            if (groups.isEmpty()) {
+                nodes.forEach(other -> node.known.add(other.id()));
+                node.currentEpoch = setup.shards();
+            }
             FakeAgentCommands.configure(node);
             node.syncHeld = false;
             node.receivesPrimaryFirst = setup.release() == Release.REDIS_7_2 && random.nextBoolean();
@@ -93,21 +108,20 @@ final class ReadyCluster {
         return cluster;
     }
 
-    private Shard shard(int index) {
-        SlotSet slots = slots(index);
+    private Shard shard(String id, int index) {
+        SlotSet slots = groups.isPresent() ? SlotSet.all() : slots(index);
         List<Node> nodes = new ArrayList<>();
         FakeNode primary = null;
         Write data = new Write(null);
         for (int i = 0; i <= setup.replicas(); i++) {
-            FakeNode node = cluster.addNode();
-            nodes.add(place(node, (index + i) % setup.zones()));
+            nodes.add(place(id, "z" + ((index + i) % setup.zones() + 1)));
+            FakeNode node = cluster.redis().node(nodes.get(i).id());
             if (primary == null) {
                 primary = node;
                 node.own(slots);
-                node.configEpoch = index + 1L;
+                node.configEpoch = groups.isPresent() ? 0 : index + 1L;
             } else {
-                node.role = NodeRole.REPLICA;
-                node.primary = Optional.of(primary.id);
+                node.follow(primary.id);
                 node.primarySlots = slots;
                 node.replicationId = primary.replicationId;
                 node.link.up = true;
@@ -120,7 +134,9 @@ final class ReadyCluster {
             node.data = data;
             node.disk.backUp(node);
         }
-        return new Shard("s" + (index + 1), 1, slots, ShardState.FORMING, nodes.get(0), nodes.subList(1, nodes.size()));
+        groups.ifPresent(groupSetup -> groupSetup.configure(
+                nodes.stream().map(Node::id).map(cluster.redis()::node).toList(), random));
+        return new Shard(id, 1, slots, ShardState.FORMING, nodes.get(0), nodes.subList(1, nodes.size()));
     }
 
     private SlotSet slots(int index) {
@@ -129,14 +145,21 @@ final class ReadyCluster {
         return SlotSet.of(new SlotRange(from, to));
     }
 
-    private Node place(FakeNode node, int zone) {
-        NodeId id = node.id();
+    /** Starts a node with its agent. */
+    private Node place(String shard, String zone) {
+        long firstReportMicros = 1 + random.nextInt(HEARTBEAT_MICROS);
+        FakeAgent agent = groups.isPresent()
+                ? FakeGroups.addAgent(cluster, shard, zone, firstReportMicros)
+                : addClusterAgent(zone, firstReportMicros);
+        AgentIdentity self = agent.identity();
+        return new Node(agent.node().id, self.host(), self.port(), self.busPort(), zone, self.name());
+    }
+
+    private FakeAgent addClusterAgent(String zone, long firstReportMicros) {
+        FakeNode node = cluster.addNode();
         int number = cluster.redis().nodes().size();
-        Node placed = new Node(id, "10.0.0." + number, REDIS_PORT, BUS_PORT, "z" + (zone + 1), "a" + number);
-        AgentIdentity identity =
-                new AgentIdentity(placed.agent(), "i1", placed.zone(), placed.host(), placed.port(), placed.busPort());
-        cluster.addAgent(node, identity, 1 + random.nextInt(HEARTBEAT_MICROS));
-        return placed;
+        AgentIdentity identity = new AgentIdentity("a" + number, "i1", zone, "10.0.0." + number, REDIS_PORT, BUS_PORT);
+        return cluster.addAgent(node, identity, firstReportMicros);
     }
 
     private List<SlotMapRecord> records() {
@@ -144,8 +167,17 @@ final class ReadyCluster {
         records.add(
                 new ClusterInitialized("cluster-1", new ClusterSettings(setup.shards(), setup.replicas()), AT_MILLIS));
         shards.forEach(shard -> shard.nodes().forEach(node -> records.add(new NodeRegistered(node, AT_MILLIS))));
-        records.add(new ShardsPlanned(shards, AT_MILLIS));
+        if (groups.isPresent()) {
+            shards.forEach(group -> records.add(planned(group)));
+        } else {
+            records.add(new ShardsPlanned(shards, AT_MILLIS));
+        }
         shards.forEach(shard -> records.add(new ShardFormed(shard.id(), 1000, AT_MILLIS)));
         return records;
+    }
+
+    private static GroupChanged planned(Shard group) {
+        ManagementModeChanged.Reason reason = new ManagementModeChanged.Reason("FORMATION_PLANNED", "");
+        return new GroupChanged(group.id(), Optional.empty(), Optional.of(group), new TreeMap<>(), reason, AT_MILLIS);
     }
 }

@@ -83,7 +83,6 @@ final class RecoveryPhase {
         restartAgents();
         awaitWrites();
         heal();
-        cluster.dataInvariants().checkEnd();
     }
 
     /** Restarts the agents that have died, or that were dismissed in favour of their previous process. */
@@ -132,6 +131,7 @@ final class RecoveryPhase {
                 .map(Shard::slots)
                 .reduce(SlotSet.empty(), SlotSet::union);
         return !node(shard).up
+                && !shard.isStandalone()
                 && shard.replicas().stream()
                         .map(replica -> cluster.redis().node(replica.id()))
                         .filter(replica -> replica.up && replica.primary.isPresent())

@@ -4,6 +4,7 @@ import io.slotkeeper.simulation.redis.Release;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -14,8 +15,9 @@ import java.util.stream.Collectors;
  *
  * @param seed the seed of all random choices during the run
  * @param faults sorted by time
+ * @param groups present if the servers run without cluster mode
  */
-record Scenario(long seed, Setup setup, List<Fault> faults) {
+record Scenario(long seed, Setup setup, List<Fault> faults, Optional<GroupSetup> groups) {
     private static final int SPREAD = 1 << 20;
     private static final int MAX_DURATION_MILLIS = 2500;
     private static final int STRICT_ONE_IN = 4;
@@ -23,10 +25,30 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
     private static final int RESHARDING_ONE_IN = 2;
     private static final int MAX_MOVES = 5;
     private static final int MAX_DATA_FAULTS = 6;
+    private static final int MAX_GROUP_FAULTS = 3;
     private static final List<Release> RELEASES = List.of(Release.REDIS_7_0, Release.REDIS_7_2, Release.VALKEY);
 
     Scenario {
         faults = List.copyOf(faults);
+    }
+
+    /** Creates a scenario in cluster mode. */
+    Scenario(long seed, Setup setup, List<Fault> faults) {
+        this(seed, setup, faults, Optional.empty());
+    }
+
+    /** Returns the same scenario for groups without cluster mode. Group faults replace the slot migrations. */
+    Scenario standalone() {
+        Random random = new Random(new SplittableRandom(~seed).nextLong());
+        GroupSetup groupSetup = GroupSetup.draw(random);
+        List<Fault> all = new ArrayList<>(faults);
+        all.removeIf(fault -> FaultKind.resharding().contains(fault.kind()));
+        long lastMillis = faults.get(faults.size() - 1).atMillis();
+        if (random.nextBoolean()) {
+            all.addAll(randomFaults(FaultKind.groups(), MAX_GROUP_FAULTS, random, lastMillis));
+        }
+        all.sort(Comparator.comparingLong(Fault::atMillis));
+        return new Scenario(seed, setup, all, Optional.of(groupSetup));
     }
 
     /**
@@ -112,11 +134,11 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
     }
 
     Scenario with(List<Fault> others) {
-        return new Scenario(seed, setup, others);
+        return new Scenario(seed, setup, others, groups);
     }
 
     Scenario with(Setup other) {
-        return new Scenario(seed, other, faults);
+        return new Scenario(seed, other, faults, groups);
     }
 
     long endMillis() {
@@ -128,7 +150,7 @@ record Scenario(long seed, Setup setup, List<Fault> faults) {
 
     @Override
     public String toString() {
-        return "seed " + seed + ": " + setup + "\n"
+        return "seed " + seed + ": " + setup + groups.map(each -> "; " + each).orElse("") + "\n"
                 + faults.stream().map(f -> "  " + f).collect(Collectors.joining("\n"));
     }
 }

@@ -21,6 +21,7 @@ import java.util.Set;
 public final class Simulator {
     private final Set<Flaw> flaws;
     private final boolean withDataFaults;
+    private final boolean standalone;
 
     /**
      * The result of one run.
@@ -58,13 +59,28 @@ public final class Simulator {
      *     and full disks
      */
     public Simulator(Set<Flaw> flaws, boolean withDataFaults) {
+        this(flaws, withDataFaults, false);
+    }
+
+    /**
+     * Creates a simulator for either server mode.
+     *
+     * @param standalone whether to simulate groups of servers without cluster mode instead of a cluster
+     */
+    public Simulator(Set<Flaw> flaws, boolean withDataFaults, boolean standalone) {
         this.flaws = Set.copyOf(flaws);
         this.withDataFaults = withDataFaults;
+        this.standalone = standalone;
+    }
+
+    private Scenario scenario(long seed) {
+        Scenario scenario = Scenario.of(seed, withDataFaults);
+        return standalone ? scenario.standalone() : scenario;
     }
 
     /** Runs the scenario of a seed. */
     public Outcome run(long seed) {
-        return run(Scenario.of(seed, withDataFaults));
+        return run(scenario(seed));
     }
 
     Outcome run(Scenario scenario) {
@@ -85,12 +101,12 @@ public final class Simulator {
 
     /** Returns the trace of a seed's run, and its result. */
     public String trace(long seed) {
-        return trace(Scenario.of(seed, withDataFaults));
+        return trace(scenario(seed));
     }
 
     /** Explains a failing seed with the smallest scenario that was found to fail in the same way, and its trace. */
     public String explain(long seed) {
-        Scenario whole = Scenario.of(seed, withDataFaults);
+        Scenario whole = scenario(seed);
         Optional<String> violation = run(whole).violation();
         if (violation.isEmpty()) {
             return "seed " + seed + " violates nothing";
@@ -136,6 +152,6 @@ public final class Simulator {
      */
     static String kind(String violation) {
         int end = violation.indexOf(':');
-        return violation.substring(0, end < 0 ? violation.length() : end).replaceAll("[acs]?\\d+", "#");
+        return violation.substring(0, end < 0 ? violation.length() : end).replaceAll("[acgs]?\\d+", "#");
     }
 }

@@ -14,6 +14,7 @@ import io.slotkeeper.simulation.machine.InvariantViolation;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
@@ -50,7 +51,9 @@ public final class Storm {
     private final Random random;
     private final FakeCluster cluster;
     private final FakeRaft raft;
+    /** The agents that faults can hit. */
     private final List<FakeAgent> agents;
+
     private final List<String> hosts = new ArrayList<>();
     private final List<Runnable> unfinished = new ArrayList<>();
     private boolean calm;
@@ -60,9 +63,11 @@ public final class Storm {
     Storm(Scenario scenario, Set<Flaw> flaws, boolean traced) {
         this.scenario = scenario;
         this.random = new Random(scenario.seed());
-        this.cluster = ReadyCluster.of(scenario.setup(), random, flaws, traced);
+        this.cluster = ReadyCluster.of(scenario.setup(), scenario.groups(), random, flaws, traced);
         this.raft = (FakeRaft) cluster.consensus();
-        this.agents = List.copyOf(cluster.agents());
+        this.agents = cluster.agents().stream()
+                .filter(agent -> !agent.node().group().equals(GroupSetup.BYSTANDER))
+                .toList();
         agents.forEach(agent -> hosts.add(agent.name()));
         cluster.coordinators().forEach(coordinator -> hosts.add(coordinator.name()));
     }
@@ -89,6 +94,8 @@ public final class Storm {
         readyNanos = cluster.nanos();
         cluster.redis().gossipEvery(GOSSIP_MICROS);
         cluster.time().every(WRITE_MICROS, WRITE_MICROS, this::clientsWrite);
+        Optional<GroupRun> groups = scenario.groups().map(setup -> new GroupRun(cluster, scenario));
+        groups.ifPresent(GroupRun::begin);
         applyImpairments();
         for (Fault fault : scenario.faults()) {
             cluster.time().at(readyNanos + fault.atMillis() * 1_000_000, () -> inject(fault));
@@ -103,7 +110,10 @@ public final class Storm {
                                 .orElse(0)
                         / 2);
         endAllFaults();
+        groups.ifPresent(GroupRun::onCalm);
         new RecoveryPhase(cluster).run();
+        groups.ifPresent(GroupRun::awaitConvergence);
+        cluster.dataInvariants().checkEnd();
     }
 
     /**
@@ -278,7 +288,7 @@ public final class Storm {
     }
 
     String shard(int number) {
-        return "s" + (1 + number % scenario.setup().shards());
+        return ReadyCluster.shardId(number % scenario.setup().shards(), scenario.groups().isPresent());
     }
 
     FakeAgent primary(int number) {

@@ -6,6 +6,7 @@ import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.Release;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -51,7 +52,7 @@ final class FlawFixture {
     FakeCluster withRaft() {
         long stepDownMicros = 10 * TIMEOUT_MILLIS * 1000;
         Setup setup = new Setup(1, 1, 3, 1, false, Impairments.NONE, stepDownMicros, false, false, Release.REDIS_7_0);
-        FakeCluster cluster = ReadyCluster.of(setup, new Random(0), flaws, true);
+        FakeCluster cluster = ReadyCluster.of(setup, Optional.empty(), new Random(0), flaws, true);
         await(cluster, "the cluster is ready", cluster::isReady);
         settle(cluster);
         return cluster;
