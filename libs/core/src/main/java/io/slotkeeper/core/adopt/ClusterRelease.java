@@ -1,6 +1,5 @@
 package io.slotkeeper.core.adopt;
 
-import java.util.function.Predicate;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.CommandOutcome;
@@ -14,6 +13,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -59,7 +59,7 @@ public final class ClusterRelease {
      *
      * @param wasManaged whether Slotkeeper was replacing failed primaries until now
      */
-    public void restart(boolean wasManaged) {
+    void restart(boolean wasManaged) {
         notified.clear();
         runningPrimaries.clear();
         if (wasManaged) {
@@ -72,7 +72,7 @@ public final class ClusterRelease {
      * Returns why the release must be aborted, as a clause. Redis would take 15 s to replace a primary that has just
      * died, and by then that primary may be back without its data.
      */
-    public Optional<String> risk() {
+    Optional<String> risk() {
         return shards().map(shard -> shard.primary().isDown()
                                 && runningPrimaries.contains(shard.primary().id())
                         ? Optional.of(shard.primary().name() + " has failed")

@@ -20,11 +20,11 @@ import java.util.stream.Stream;
  *   <li>No former primary still claims slots, or keeps keys that its successor may lack.
  * </ul>
  */
-public final class ReleaseCheck {
+final class ReleaseCheck {
     private ReleaseCheck() {}
 
     /** Returns the problems, each with its remedy; empty if the cluster can be released. */
-    public static List<String> problems(List<ShardView> shards) {
+    static List<String> problems(List<ShardView> shards) {
         List<String> silent = shards.stream()
                 .flatMap(ShardView::nodes)
                 .filter(node -> !node.agentAlive())

@@ -1,22 +1,22 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.request.ManagementRequest;
-import io.slotkeeper.core.request.RefusedException;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.request.RefusalCode;
-import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.record.GroupChanged;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.RefusedException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.Map;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.record.GroupChanged;
-import io.slotkeeper.core.map.SlotMap;
-import io.slotkeeper.core.adopt.ReleaseCheck;
+
 /** Checks the requests to adopt and release a group, and proposes the change. {@link Groups} has the table of transitions. */
 record GroupRequests(LoopContext context, GroupRecords records) {
     void onRequest(long id, ManagementRequest request) {
@@ -138,7 +138,7 @@ record GroupRequests(LoopContext context, GroupRecords records) {
         if (group.state() != ShardState.ACTIVE) {
             throw new RefusedException(RefusalCode.OPERATION_IN_PROGRESS, "group " + group.id() + " is " + group.state().label() + "; wait until it is active");
         }
-        refuseIfAny(RefusalCode.CLUSTER_NOT_HEALTHY, "group " + group.id() + " cannot be released: ", ReleaseCheck.problems(List.of(view)));
+        refuseIfAny(RefusalCode.CLUSTER_NOT_HEALTHY, "group " + group.id() + " cannot be released: ", GroupReleaseCheck.problems(view));
         answerOrPropose(
                 id,
                 dryRun,

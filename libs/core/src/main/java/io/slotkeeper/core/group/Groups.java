@@ -1,19 +1,21 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.adopt.ClusterRelease;
-import io.slotkeeper.core.map.Shard;
-import java.util.Map;
 import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.request.ManagementRequest;
-import java.util.HashMap;
-import io.slotkeeper.core.map.SlotMap;
-import java.util.List;
-import java.util.SortedMap;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
-import java.util.Optional;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.request.ManagementRequest;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
 /**
  * Forms, observes, adopts and releases groups of servers without cluster mode. The next step depends only on the slot map and
  * the heartbeats, so a new leader continues where the previous one stopped.
@@ -28,7 +30,7 @@ import java.util.Collection;
  * ACTIVE      release                                                              RELEASING
  * ACTIVE      the agents obey other coordinators; the nodes are not touched        OBSERVED
  * RELEASING   every agent has released its node                                    OBSERVED
- * RELEASING   the primary has died or restarted                                    ACTIVE
+ * RELEASING   a node has failed or restarted; see {@link GroupReleaseCheck}        ACTIVE
  * any         release, while all its agents are lost                               (none)
  * </pre>
  */
@@ -125,12 +127,13 @@ public final class Groups {
     }
 
     private void continueRelease(Shard group) {
-        ClusterRelease release = releases.computeIfAbsent(group.id(), name -> {
-            ClusterRelease started = new ClusterRelease(context, shard -> shard.id().equals(name));
-            started.restart(true);
-            return started;
-        });
-        Optional<String> risk = release.risk();
+        ShardView view = context.view(group);
+        if (view.anyNode(ObservedNode::awaitsFirstHeartbeat)) {
+            return;
+        }
+        ClusterRelease release = releases.computeIfAbsent(
+                group.id(), name -> new ClusterRelease(context, shard -> shard.id().equals(name)));
+        Optional<String> risk = GroupReleaseCheck.problems(view).stream().findFirst();
         if (risk.isPresent()) {
             context.propose(records.change(
                     group.withState(ShardState.ACTIVE),

@@ -94,6 +94,7 @@ public final class CommandGuard {
         }
         boolean givesUpSlots = guarded.command() instanceof AgentCommand.Yield
                 || guarded.command() instanceof AgentCommand.Follow
+                || guarded.command() instanceof AgentCommand.Replicate
                 || guarded.command() instanceof SlotCommand.DisownSlots
                 || guarded.command() instanceof SlotCommand.SetSlots;
         return givesUpSlots && promotionEpochs.getOrDefault(guard.shard(), -1L) == guard.epoch()
