@@ -100,6 +100,11 @@ public final class FakeAgent {
         return nodeState.keys() == 0 || dataMemory().mayHaveLostData(nodeState.runId());
     }
 
+    /** Returns whether the agent fences its node when the lease expires. */
+    public boolean enforcesLease() {
+        return guard.guards();
+    }
+
     DataTracker dataMemory() {
         return data.dataTracker();
     }

@@ -37,6 +37,9 @@ final class FakeGuard {
     private final FenceTimer fences = new FenceTimer();
     private Optional<LeaseEffect.Kill> killed = Optional.empty();
     private boolean stopped;
+    /** Whether the previous agent process may have left the node paused. */
+    private boolean mayHaveInheritedPause = true;
+
     private long releasedNanos = Long.MIN_VALUE;
     private long lastWakeUpId;
     private long reportedCpuLimit;
@@ -64,8 +67,10 @@ final class FakeGuard {
             fences.onView(nodeState, agent.clockNanos());
             boolean primary =
                     nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
+            // Without cluster mode, the replicas know their primary only by its address.
+            NodeId id = node.isStandalone() ? node.standalone().address : nodeState.id();
             step(new LeaseEvent.NodeProbed(
-                    nodeState.id(), nodeState.runId(), primary, nodeState.fenced(), agent.lacksData(nodeState)));
+                    id, nodeState.runId(), primary, nodeState.fenced(), agent.lacksData(nodeState)));
         }
         step(new LeaseEvent.Tick());
     }
@@ -75,8 +80,17 @@ final class FakeGuard {
             if (grant.sentNanos() > releasedNanos) {
                 fences.onLeaseGranted();
                 step(new LeaseEvent.Granted(grant));
+                endInheritedPause();
             }
         });
+    }
+
+    /** A lease proves that no switchover is in progress. */
+    private void endInheritedPause() {
+        if (mayHaveInheritedPause && agent.node().isStandalone() && keeper.enforcesLease()) {
+            mayHaveInheritedPause = false;
+            agent.node().pausedUntilNanos = Long.MIN_VALUE;
+        }
     }
 
     void onReleased() {
@@ -116,8 +130,10 @@ final class FakeGuard {
     }
 
     void onWritesPaused(long millis) {
-        long grace = keeper.pauseGraceNanos();
         FakeNode node = agent.node();
+        // No gossip would demote a standalone primary whose agent dies during a switchover.
+        long grace = node.isStandalone() ? AgentCommand.PauseWrites.GRACE_MILLIS * 1_000_000 : keeper.pauseGraceNanos();
+        mayHaveInheritedPause = false;
         if (grace > 0 && node.up && node.role == NodeRole.PRIMARY) {
             node.pausedUntilNanos =
                     cluster.nanos() + grace + (millis + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS) * 1_000_000;

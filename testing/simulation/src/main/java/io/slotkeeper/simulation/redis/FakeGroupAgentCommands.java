@@ -19,6 +19,7 @@ public final class FakeGroupAgentCommands {
             case REPLICATE -> replicate((AgentCommand.Replicate) command, node, redis);
             case PROMOTE -> promote((AgentCommand.Promote) command, node, redis);
             case DISCONNECT_CLIENTS -> disconnectClients(node, redis);
+            case RETIRE -> retire(node, redis);
             case CONFIGURE,
                     RELEASE,
                     PAUSE_WRITES,
@@ -53,7 +54,8 @@ public final class FakeGroupAgentCommands {
 
     private static Result promote(AgentCommand.Promote command, FakeNode node, FakeRedisCluster redis) {
         if (node.isPrimary()) {
-            return Result.DONE;
+            // A replica that has restarted is a primary too.
+            return redis.nodeState(node).isUnverified() ? Result.FAILED : Result.DONE;
         }
         redis.replicate();
         if (!FakeAgentCommands.hasReceived(node, command)) {
@@ -68,6 +70,17 @@ public final class FakeGroupAgentCommands {
             return Result.FAILED;
         }
         redis.standalone().disconnectClients(node);
+        return Result.DONE;
+    }
+
+    /** Turns a removed node into an empty, fenced primary. A primary keeps its keys. */
+    private static Result retire(FakeNode node, FakeRedisCluster redis) {
+        if (node.isPrimary() && node.keys > 0) {
+            return Result.FAILED;
+        }
+        node.fenced = true;
+        redis.standalone().replicaOfNoOne(node);
+        node.load(DataFile.NOTHING);
         return Result.DONE;
     }
 }

@@ -10,7 +10,7 @@ public final class FakeStandalone {
     public final String group;
 
     /** The address by which the node's replicas know it. */
-    final NodeId address;
+    public final NodeId address;
 
     /** The {@code replicaof} line of the config file. A node without one starts as a primary. */
     public Optional<FakeNode> configuredPrimary = Optional.empty();

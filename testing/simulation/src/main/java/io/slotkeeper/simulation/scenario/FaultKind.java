@@ -73,6 +73,7 @@ enum FaultKind {
     POWER_LOSS(GroupFaults::losePower),
     EMPTY_WITHOUT_AGENT(GroupFaults::restartEmptyWithoutAgent),
     CHAINED(GroupFaults::chain),
+    PAUSER_DEATH(GroupFaults::killAgentAfterPause),
     REPLICATE_LATE(NetworkFaults::delayReplicate);
 
     private static final Set<FaultKind> SET_UP_AT_START =

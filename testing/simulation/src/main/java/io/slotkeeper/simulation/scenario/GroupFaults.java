@@ -4,6 +4,7 @@ import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
+import io.slotkeeper.simulation.cluster.FaultTriggers;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
 import java.util.Optional;
@@ -11,10 +12,16 @@ import java.util.Random;
 
 /** Faults and requests that occur only in runs without cluster mode. */
 final class GroupFaults {
+    /** How long the writes are paused for an undisturbed switchover. */
+    private static final int SWITCHOVER_MICROS = 1000;
+
     private GroupFaults() {}
 
     /** Releases a group, and adopts it again after the fault's duration. {@link GroupOperator} retries a refusal. */
     static String release(Storm storm, Fault fault) {
+        if (!storm.tryAdmitRelease()) {
+            return "";
+        }
         String group = storm.shard(fault.first());
         storm.cluster().request(new ManagementRequest(ManagementAction.RELEASE, false, Optional.of(group)));
         storm.scheduleEnd(fault.durationMillis(), "the operator adopts " + group, () -> storm.cluster()
@@ -51,6 +58,18 @@ final class GroupFaults {
         stopAgent(storm, agent, fault.durationMillis());
         storm.cluster().restartUnnoticed(agent, true);
         return agent.name() + " dies, and its node restarts without its data";
+    }
+
+    /** Kills the next agent that pauses its node for a switchover, before or after the node is demoted. */
+    static String killAgentAfterPause(Storm storm, Fault fault) {
+        storm.onEvent(FaultTriggers.Event.PAUSE, fault.second() % SWITCHOVER_MICROS, agent -> {
+            if (!agent.isRunning()) {
+                return "";
+            }
+            stopAgent(storm, agent, fault.durationMillis());
+            return agent.name() + " dies";
+        });
+        return ProcessFaults.requestSwitchover(storm, fault) + ", and the next agent that pauses writes will die";
     }
 
     private static void stopAgent(Storm storm, FakeAgent agent, long millis) {

@@ -25,7 +25,7 @@ import java.util.Optional;
 final class GroupRun {
     private static final long WRITE_MICROS = 50_000;
     private static final long OPERATOR_MICROS = 200_000;
-    private static final long POLL_MILLIS = 50;
+    private static final long POLL_MILLIS = 100;
 
     private final FakeCluster cluster;
     private final List<FakeSentinelClient> clients;
@@ -68,9 +68,10 @@ final class GroupRun {
     }
 
     /** Waits until the groups have converged, which is a violation if it takes too long. */
-    void awaitConvergence() {
+    void awaitConvergence(RecoveryPhase recovery) {
         for (long waited = 0; problem().isPresent(); waited += POLL_MILLIS) {
             require(waited < RecoveryPhase.WRITABLE_MILLIS, () -> problem().orElseThrow());
+            recovery.followAdviceAndCheckHealthy();
             cluster.run(POLL_MILLIS);
         }
     }

@@ -352,21 +352,21 @@ final class RecoveryPhase {
 
     private void heal() {
         cluster.time().every(BAN_MICROS, BAN_MICROS, cluster.redis().commands()::expireBans);
-        boolean ready = await(
-                () -> {
-                    // A delayed command may have killed a node only now.
-                    cluster.redis().nodes().forEach(this::startIfDown);
-                    resumeOperations();
-                    undrainAll();
-                    failOverShardsWithoutPrimary();
-                    return raft.hasLeader() && repairAndCheckHealthy(status());
-                },
-                STATUS_MILLIS,
-                READY_MILLIS);
+        boolean ready = await(this::followAdviceAndCheckHealthy, STATUS_MILLIS, READY_MILLIS);
         require(
                 ready,
                 () -> "the cluster is not healthy " + READY_MILLIS + " ms after the last fault: " + status()
                         + cluster.consensus().state().operations());
+    }
+
+    /** Does what the status advises, and returns whether the cluster is healthy. */
+    boolean followAdviceAndCheckHealthy() {
+        // A delayed command may have killed a node only now.
+        cluster.redis().nodes().forEach(this::startIfDown);
+        resumeOperations();
+        undrainAll();
+        failOverShardsWithoutPrimary();
+        return raft.hasLeader() && repairAndCheckHealthy(status());
     }
 
     private boolean repairAndCheckHealthy(ClusterOverview status) {

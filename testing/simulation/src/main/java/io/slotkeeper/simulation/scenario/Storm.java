@@ -57,6 +57,7 @@ public final class Storm {
     private final List<String> hosts = new ArrayList<>();
     private final List<Runnable> unfinished = new ArrayList<>();
     private boolean calm;
+    private boolean released;
     private long faultsBlockedUntilNanos;
     private long readyNanos;
 
@@ -111,8 +112,9 @@ public final class Storm {
                         / 2);
         endAllFaults();
         groups.ifPresent(GroupRun::onCalm);
-        new RecoveryPhase(cluster).run();
-        groups.ifPresent(GroupRun::awaitConvergence);
+        RecoveryPhase recovery = new RecoveryPhase(cluster);
+        recovery.run();
+        groups.ifPresent(run -> run.awaitConvergence(recovery));
         cluster.dataInvariants().checkEnd();
     }
 
@@ -225,7 +227,26 @@ public final class Storm {
     }
 
     private boolean areFaultsBlocked() {
-        return cluster.nanos() < faultsBlockedUntilNanos;
+        return cluster.nanos() < faultsBlockedUntilNanos || (released && isAnyPrimaryUnguarded());
+    }
+
+    /**
+     * Returns whether a group may be released. The agent of a released primary fences nothing, so disruptive faults
+     * are blocked until it has a lease again.
+     */
+    boolean tryAdmitRelease() {
+        boolean admitted = cluster.network().hasNoCuts() && agents.stream().noneMatch(agent -> agent.node().hung);
+        released |= admitted;
+        if (!admitted) {
+            cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT);
+        }
+        return admitted;
+    }
+
+    private boolean isAnyPrimaryUnguarded() {
+        return cluster.map().shards().stream()
+                .anyMatch(group -> !group.state().isManaged()
+                        || !cluster.primaryOf(group.id()).enforcesLease());
     }
 
     /** If the cluster is undisturbed now, blocks disruptive faults for this long and returns true. */
