@@ -79,7 +79,7 @@ final class GroupReplicaPlanner {
                                 .map(node -> "the only spare nodes were removed earlier, and are reused only when you"
                                         + " name them: --nodes " + node.agent())
                                 .orElse("no spare node is available; start an empty server and an agent with --group "
-                                        + group.map(Shard::id).orElse("NAME") + ", and it joins by itself")));
+                                        + group.map(Shard::id).orElse("and the group's name") + "; it joins by itself")));
     }
 
     private static OperationPlan plan(Shard group, List<Node> nodes) {
