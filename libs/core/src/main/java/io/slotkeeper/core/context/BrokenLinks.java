@@ -38,7 +38,7 @@ final class BrokenLinks {
         boolean servesFullSyncs =
                 primary.filter(state -> !state.fullSyncBlocked()).isPresent();
         for (ObservedNode replica : view.replicas()) {
-            if (replica.follows(view.primary().id()) || !replica.isUpAs(NodeRole.REPLICA)) {
+            if (isConnected(view, replica) || !replica.isUpAs(NodeRole.REPLICA)) {
                 outages.remove(replica.id());
             } else if (servesFullSyncs) {
                 outages.compute(replica.id(), (id, known) -> updatedOutage(replica, known, now));
@@ -46,8 +46,14 @@ final class BrokenLinks {
         }
     }
 
-    /**
-     * Returns the replica's updated entry, or null for a new replica. The first full sync is not an outage, because the
+    /** The replicas of a group that Slotkeeper does not manage may know their primary by a host name. */
+    private static boolean isConnected(ShardView view, ObservedNode replica) {
+        return view.shard().state().isManaged()
+                ? replica.follows(view.primary().id())
+                : replica.reportedState().filter(ReportedNodeState::linkUp).isPresent();
+    }
+
+    /** Returns the replica's updated entry, or null for a new replica. The first full sync is not an outage, because the
      * replica has never been connected.
      */
     private static Outage updatedOutage(ObservedNode replica, Outage known, Moment now) {

@@ -134,7 +134,7 @@ final class Leadership {
         maintenanceRequests = new MaintenanceRequests(context, promotions, lostShards);
         declarations = new Declarations(context);
         adoption = new Adoption(context, declarations);
-groups = new Groups(context);
+groups = new Groups(context, declarations);
 groupJoiner = new GroupJoiner(context);
         progressTracker = new OperationProgressTracker(context, Optional.of(migrations));
         clusterWarnings = new ClusterWarnings(context);

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.DataComparison;
 import io.slotkeeper.core.analysis.Finding;
@@ -187,7 +188,7 @@ public final class Failovers {
 
     private void reinstate(ShardView view, ObservedNode candidate) {
         String shard = view.shard().id();
-        String text = view.primary().name() + " was demoted, and shard " + shard + " has no primary. "
+        String text = view.primary().name() + " was demoted, and " + ShardNames.of(view.shard()) + " has no primary. "
                 + (candidate.equals(view.primary())
                         ? "The demoted primary is promoted again."
                         : candidate.name() + " still has data and is promoted.");
@@ -248,8 +249,7 @@ public final class Failovers {
      * the new primary has accepted.
      */
     private void acceptSuccessor(ShardView view, ObservedNode successor) {
-        String text = successor.name() + " became the primary of shard "
-                + view.shard().id()
+        String text = successor.name() + " became the primary of " + ShardNames.of(view.shard())
                 + " without an election, and " + view.primary().name()
                 + " " + drivers.of(view.shard()).describeReplacedPrimary(view)
                 + (view.primary().isUp()
@@ -270,8 +270,7 @@ public final class Failovers {
             return;
         }
         freshReports.clear(view.shard().id());
-        String text = decision.finding().text() + " " + decision.candidate().name() + " takes over shard "
-                + view.shard().id() + ". " + LossEstimate.summary(decision.estimatedLossBytes())
+        String text = decision.finding().text() + " " + decision.candidate().name() + " takes over " + ShardNames.of(view.shard()) + ". " + LossEstimate.summary(decision.estimatedLossBytes())
                 + VersionSkew.warning(view, decision.candidate());
         ObservedNode primary = view.primary();
         String downRunId = primary.isDown() ? primary.runId() : "";

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.VersionSkew;
@@ -140,7 +141,7 @@ public final class Promotions {
             answer.accept(new PromotionResult.Planned(context.state().map().version(), candidate.node(), lossText));
             return;
         }
-        String text = "A " + request.kind().name().toLowerCase(Locale.ROOT) + " of shard " + shard.id() + " to "
+        String text = "A " + request.kind().name().toLowerCase(Locale.ROOT) + " of " + ShardNames.of(shard) + " to "
                 + candidate.name() + " " + reason
                 + (request.kind() == ElectionKind.SWITCHOVER ? warning : " " + lossText);
         long loss = request.kind() == ElectionKind.SWITCHOVER ? 0 : LossEstimate.bytes(context.view(shard), candidate);

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
@@ -58,12 +59,12 @@ final class RequestChecks {
         if (shard.state() == ShardState.FORMING) {
             return Checked.refused(
                     RefusalCode.CLUSTER_NOT_FORMED,
-                    "shard " + shard.id() + " is still forming; wait until it is active");
+                    ShardNames.of(shard) + " is still forming; wait until it is active");
         }
         if (shard.state() != ShardState.ACTIVE || context.isProposing(ProposalSubject.shard(shard.id()))) {
             return Checked.refused(
                     RefusalCode.OPERATION_IN_PROGRESS,
-                    "shard " + shard.id() + " is already " + shard.state().label() + "; wait until it is active again");
+                    ShardNames.of(shard) + " is already " + shard.state().label() + "; wait until it is active again");
         }
         if (request.kind() == ElectionKind.SWITCHOVER && context.isInCutover(shard.id())) {
             return Checked.refused(

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.group;
 
+import io.slotkeeper.core.membership.GroupMembership;
+import io.slotkeeper.core.map.SlotMap;
 import java.util.TreeMap;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.map.Shard;
@@ -35,7 +37,7 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
         reports = Map.copyOf(reports);
     }
 
-    /** Returns the nodes of every group that agents name. A node that the map lists in another group is left out. */
+    /** Returns the nodes of every group that agents name. Removed nodes and those of another group are left out. */
     public static SortedMap<String, GroupNodes> byName(ClusterModel context) {
         Map<String, List<ObservedNode>> nodes = new HashMap<>();
         Map<String, Map<NodeId, GroupReport>> reports = new HashMap<>();
@@ -52,7 +54,11 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
     }
 
     private static boolean belongsTo(ClusterModel context, Node node, String name) {
-        return context.state().map().shardOf(node.id()).filter(shard -> !shard.id().equals(name)).isEmpty();
+        SlotMap map = context.state().map();
+        boolean staysRemoved = map.shard(name).isPresent()
+                && new GroupMembership(context).isRemoved(node)
+                && !context.observed(node).isUpAs(NodeRole.REPLICA);
+        return !staysRemoved && map.shardOf(node.id()).filter(shard -> !shard.id().equals(name)).isEmpty();
     }
 
     /** Returns whether every node has reported its state, and whether Sentinels watch it. */

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.group;
 
+import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
@@ -18,18 +19,24 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Checks the requests to adopt and release a group, and proposes the change. {@link Groups} has the table of transitions. */
-record GroupRequests(LoopContext context, GroupRecords records) {
+record GroupRequests(LoopContext context, GroupRecords records, Declarations declarations) {
     void onRequest(long id, ManagementRequest request) {
-        try {
+        refuseOnFailure(id, () -> {
             SlotMap map = context.state().map();
             if (!map.shards().isEmpty() && !map.isStandalone()) {
                 throw new RefusedException(RefusalCode.WRONG_STATE, "these coordinators manage a cluster, which has no groups");
             }
             switch (request.wish()) {
                 case OBSERVE -> answer(id, "Slotkeeper observes every group that it does not manage, without a request.");
-                case ADOPT -> adopt(id, select(request, false), request.dryRun());
+                case ADOPT -> adoptIfSettingsFit(id, request);
                 case RELEASE -> release(id, select(request, true), request.dryRun());
             }
+        });
+    }
+
+    private void refuseOnFailure(long id, Runnable action) {
+        try {
+            action.run();
         } catch (RefusedException refused) {
             context.refuse(id, refused.code(), refused.getMessage());
         }
@@ -85,7 +92,17 @@ record GroupRequests(LoopContext context, GroupRecords records) {
                 "an agent of group " + nodes.name() + " has just started, or its server does not answer; try again in a few seconds");
     }
 
-    private void adopt(long id, Shard group, boolean dryRun) {
+    /** The memory check asks the primary, so the group is selected and checked again when the answer arrives. */
+    private void adoptIfSettingsFit(long id, ManagementRequest request) {
+        Shard group = select(request, false);
+        checkAdoptable(group);
+        declarations.findMemoryRisk(group, risk -> refuseOnFailure(id, () -> {
+            refuseIfAny(RefusalCode.ADOPTION_REFUSED, "group " + group.id() + " cannot be adopted: ", risk.stream().toList());
+            adopt(id, context.state().map().shard(group.id()).orElseThrow(() -> unpublished(Optional.of(group.id()))), request.dryRun());
+        }));
+    }
+
+    private GroupAdoptionCheck checkAdoptable(Shard group) {
         if (group.state() != ShardState.OBSERVED) {
             throw new RefusedException(RefusalCode.ALREADY_IN_CHARGE, "group " + group.id() + " is " + group.state().label() + "; there is nothing to adopt");
         }
@@ -95,7 +112,15 @@ record GroupRequests(LoopContext context, GroupRecords records) {
         if (!nodes.isKnown()) {
             throw stillListening(nodes);
         }
-        String roles = GroupRecords.describe(group) + check.bootGuardWarning();
+        return check;
+    }
+
+    private void adopt(long id, Shard group, boolean dryRun) {
+        GroupAdoptionCheck check = checkAdoptable(group);
+        GroupNodes nodes = check.nodes();
+        String roles = GroupRecords.describe(group)
+                + (context.state().maintenance().declared().values().isEmpty() ? "" : " The managed users, settings and functions apply to it too.")
+                + check.bootGuardWarning();
         String sentinels = String.join(", ", nodes.sentinels());
         if (dryRun) {
             answer(id, "Slotkeeper would manage group " + group.id() + ", with " + roles

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.group;
 
+import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.adopt.ClusterRelease;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
@@ -40,10 +41,10 @@ public final class Groups {
     private final GroupRequests requests;
     private final Map<String, ClusterRelease> releases = new HashMap<>();
 
-    public Groups(LoopContext context) {
+    public Groups(LoopContext context, Declarations declarations) {
         this.context = context;
         this.records = new GroupRecords(context);
-        this.requests = new GroupRequests(context, records);
+        this.requests = new GroupRequests(context, records, declarations);
     }
 
     /** Returns whether a request is about groups, and not about a cluster. */

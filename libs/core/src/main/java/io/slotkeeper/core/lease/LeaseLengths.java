@@ -1,5 +1,6 @@
 package io.slotkeeper.core.lease;
 
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.Moment;
@@ -164,7 +165,7 @@ final class LeaseLengths {
 
     private void proposeChange(Shard shard, LeaseTiming desired, String code, String reason) {
         boolean configured = desired.leaseMillis() == context.options().leases().leaseMillis();
-        String text = "The lease of shard " + shard.id() + " is now " + desired.leaseMillis() + " ms, because " + reason
+        String text = "The lease of " + ShardNames.of(shard) + " is now " + desired.leaseMillis() + " ms, because " + reason
                 + ". A primary whose host becomes unreachable is replaced after "
                 + desired.fencedAfterNanos() / 1_000_000 + " ms.";
         context.propose(new LeaseChanged(

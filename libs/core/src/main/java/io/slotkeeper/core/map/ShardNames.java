@@ -18,4 +18,9 @@ public final class ShardNames {
     public static String capitalized(Shard shard) {
         return (shard.isStandalone() ? "Group " : "Shard ") + shard.id();
     }
+
+    /** Returns {@code shard} or {@code group}, whichever the map holds. */
+    public static String noun(SlotMap map) {
+        return map.isStandalone() ? "group" : "shard";
+    }
 }

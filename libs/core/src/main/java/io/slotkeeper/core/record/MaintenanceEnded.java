@@ -1,5 +1,6 @@
 package io.slotkeeper.core.record;
 
+import io.slotkeeper.core.map.ShardNames;
 import java.util.Map;
 
 /**
@@ -21,8 +22,9 @@ public record MaintenanceEnded(String shard, String code, long atMillis) impleme
         if (!state.maintenance().pauses().containsKey(shard)) {
             return ApplyOutcome.unpublished(state);
         }
+        String noun = ShardNames.noun(state.map());
         String text = "The maintenance pause of "
-                + (shard.equals(Maintenance.CLUSTER) ? "all shards" : "shard " + shard) + " is over.";
+                + (shard.equals(Maintenance.CLUSTER) ? "all " + noun + "s" : noun + " " + shard) + " is over.";
         return ApplyOutcome.unpublished(
                 state.withMaintenance(state.maintenance().withoutPause(shard))
                         .withHistory(atMillis, shard, type(), code, text, Map.of()));

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.record;
 
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.Map;
 
@@ -25,8 +26,9 @@ public record MaintenancePaused(String shard, long forMillis, String reason, lon
         if (!shard.equals(Maintenance.CLUSTER) && state.map().shard(shard).isEmpty()) {
             return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
         }
+        String noun = ShardNames.noun(state.map());
         String text = "Automatic failovers and repairs of "
-                + (shard.equals(Maintenance.CLUSTER) ? "all shards" : "shard " + shard) + " are paused for "
+                + (shard.equals(Maintenance.CLUSTER) ? "all " + noun + "s" : noun + " " + shard) + " are paused for "
                 + forMillis / 1000 + " s" + (reason.isEmpty() ? "." : ": " + reason + ".");
         return ApplyOutcome.unpublished(
                 state.withMaintenance(state.maintenance().withPause(shard, new Maintenance.Pause(forMillis, reason)))

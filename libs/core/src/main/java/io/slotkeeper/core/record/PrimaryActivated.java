@@ -1,5 +1,6 @@
 package io.slotkeeper.core.record;
 
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
@@ -49,7 +50,7 @@ public record PrimaryActivated(String shard, long epoch, Map<String, Long> stats
     }
 
     private static String historyText(Node oldPrimary, Shard after) {
-        return after.primary().label() + " replaced " + oldPrimary.label() + " as primary of shard " + after.id()
+        return after.primary().label() + " replaced " + oldPrimary.label() + " as primary of " + ShardNames.of(after)
                 + ", epoch " + after.epoch() + ".";
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.repair;
 
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
@@ -64,7 +65,7 @@ final class RestartedPrimaries {
         return lossEvents.ensureCommitted(
                 shard.id(),
                 current.runId(),
-                () -> primary.name() + " has restarted, and shard " + shard.id()
+                () -> primary.name() + " has restarted, and " + ShardNames.of(shard)
                         + " continues with the data from its disk. " + lossText(current, previous));
     }
 
