@@ -72,7 +72,7 @@ public record FailoverPlanner(FailoverSettings settings) {
     }
 
     private Optional<SkipReason> guard(ShardView view, Finding finding, GuardContext context) {
-        if (view.shard().state() != ShardState.ACTIVE) {
+        if (view.shard().state() != ShardState.ACTIVE && view.shard().state().isManaged()) {
             return Optional.of(SkipReason.ELECTION_OPEN);
         }
         if (context.paused() && finding.code() != AnalysisCode.PRIMARY_RESTARTED_EMPTY) {

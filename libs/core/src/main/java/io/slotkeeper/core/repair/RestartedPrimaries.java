@@ -38,7 +38,9 @@ final class RestartedPrimaries {
     void check(ShardView view) {
         Shard shard = view.shard();
         ObservedNode primary = view.primary();
-        if (!context.isManaging(shard) || shard.state() == ShardState.FORMING
+        // A restart aborts the release of a group, so the group stays Slotkeeper's responsibility.
+        if ((!context.isManaging(shard) && shard.state() != ShardState.RELEASING)
+                || shard.state() == ShardState.FORMING
                 || shard.slots().isEmpty()) {
             initialRunIds.put(shard.id(), primary.runId());
         } else if (primary.isUp()
