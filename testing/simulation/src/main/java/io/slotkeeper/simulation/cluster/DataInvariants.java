@@ -39,6 +39,9 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     /** When the committed map last left a shard without slots. */
     private final Map<String, Long> withoutSlotsNanos = new HashMap<>();
 
+    /** When a node of each group last started while the group was not managed. */
+    private final Map<String, Long> unmanagedStartNanos = new HashMap<>();
+
     private boolean checking;
 
     private record Progress(String runId, String replicationId, long offset, long keys) {
@@ -134,6 +137,10 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     public void onStarted(FakeNode node, boolean lostWrites, boolean duringOtherFault) {
         cluster.trace(() ->
                 nameOf(node) + " has started with " + node.data + "; its previous process had " + node.dataAtExit);
+        cluster.map()
+                .shardOf(node.id)
+                .filter(group -> !group.state().isManaged())
+                .ifPresent(group -> unmanagedStartNanos.put(group.id(), cluster.nanos()));
         // The boot guard keeps a node of a group from serving unverified data, whatever else has failed.
         checker.onStart(node, lostWrites, duringOtherFault && !node.isStandalone());
     }
@@ -176,6 +183,11 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
         Optional<Shard> now = cluster.map().shard(shard);
         return now.filter(s -> s.slots().isEmpty()).isPresent()
                 || withoutSlotsNanos.getOrDefault(shard, Long.MIN_VALUE) >= nanos;
+    }
+
+    @Override
+    public boolean restartedUnmanagedSince(String group, long nanos) {
+        return unmanagedStartNanos.getOrDefault(group, Long.MIN_VALUE) >= nanos;
     }
 
     @Override

@@ -21,6 +21,9 @@ public interface CheckedCluster {
     /** Returns whether the shard had no slots in the committed map at any time since {@code nanos}. */
     boolean hadNoSlotsSince(String shard, long nanos);
 
+    /** Returns whether a node of the group has started since {@code nanos}, while Slotkeeper did not manage it. */
+    boolean restartedUnmanagedSince(String group, long nanos);
+
     /** Records that an exemption has applied. */
     void exempt(Exemption exemption);
 }

@@ -118,6 +118,11 @@ public final class LossChecker {
     private void requireExempt(SilentLoss loss) {
         Rollback rollback = loss.rollback();
         Write newest = loss.writes().get(0);
+        if (cluster.restartedUnmanagedSince(
+                rollback.shard(), ledger.acknowledgement(newest).nanos())) {
+            cluster.exempt(Exemption.RESTART_WHILE_RELEASED);
+            return;
+        }
         require(
                 cluster.hadNoSlotsSince(
                         rollback.shard(), ledger.acknowledgement(newest).nanos()),

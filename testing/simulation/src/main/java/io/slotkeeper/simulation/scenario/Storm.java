@@ -196,7 +196,7 @@ public final class Storm {
     /** Registers a fault that hits an agent some time after the next such event, unless the storm is over by then. */
     void onEvent(FaultTriggers.Event event, long micros, Function<FakeAgent, String> action) {
         cluster.faultTriggers().register(event, agent -> cluster.time().after(micros, () -> {
-            String text = calm ? "" : action.apply(agent);
+            String text = calm || !agents.contains(agent) ? "" : action.apply(agent);
             if (!text.isEmpty()) {
                 cluster.trace(() -> "FAULT after a " + event + ": " + text);
             }
