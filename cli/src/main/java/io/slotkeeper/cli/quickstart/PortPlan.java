@@ -28,10 +28,12 @@ final class PortPlan {
         PortPlan plan = new PortPlan();
         settings.topology().members().forEach(member -> {
             plan.add(member.port(), "Redis node " + member.agent(), "--redis-port");
-            plan.add(
-                    member.port() + BUS_OFFSET,
-                    "the cluster bus of Redis node " + member.agent() + " (its port + " + BUS_OFFSET + ")",
-                    "--redis-port");
+            if (!settings.topology().standalone()) {
+                plan.add(
+                        member.port() + BUS_OFFSET,
+                        "the cluster bus of Redis node " + member.agent() + " (its port + " + BUS_OFFSET + ")",
+                        "--redis-port");
+            }
         });
         for (int i = 0; i < settings.coordinators(); i++) {
             String id = "coordinator c" + (i + 1);

@@ -9,9 +9,11 @@ import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.commandline.StopSignal;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
+import io.slotkeeper.core.protocol.GroupReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -30,6 +32,10 @@ import picocli.CommandLine.Spec;
         description = "Runs a whole cluster on this machine: redis-server processes, their agents and a"
                 + " coordinator. Prints READY and the URL once it is writable; Ctrl-C stops everything.")
 public final class QuickstartCommand implements Callable<Integer> {
+    private static final int CLUSTER_SHARDS = 3;
+    private static final int CLUSTER_REPLICAS = 1;
+    private static final int GROUP_REPLICAS = 2;
+
     @Spec
     CommandSpec spec;
 
@@ -41,27 +47,33 @@ public final class QuickstartCommand implements Callable<Integer> {
     Path config;
 
     @Option(
+            names = "--standalone",
+            fallbackValue = "true",
+            description = "Runs the group " + GroupReport.DEFAULT_NAME + " instead of a cluster: one primary and its"
+                    + " replicas without cluster mode, for Sentinel clients.")
+    boolean standalone;
+
+    @Option(
             names = "--shards",
             paramLabel = "N",
-            defaultValue = "3",
             converter = CountConverter.Shards.class,
-            description = "Number of shards, 1 to 500. Default: ${DEFAULT-VALUE}.")
-    int shards;
+            description = "Number of shards, 1 to 500. Default: " + CLUSTER_SHARDS + ".")
+    Integer shards;
 
     @Option(
             names = "--replicas",
             paramLabel = "N",
-            defaultValue = "1",
             converter = CountConverter.Replicas.class,
-            description = "Replicas per shard, 0 to 5. Default: ${DEFAULT-VALUE}.")
-    int replicas;
+            description = "Replicas per shard, 0 to 5. Default: " + CLUSTER_REPLICAS + ", or " + GROUP_REPLICAS
+                    + " with --standalone.")
+    Integer replicas;
 
     @Option(
             names = "--redis-port",
             paramLabel = "PORT",
             defaultValue = "7000",
             converter = PortConverter.class,
-            description = "First of the consecutive Redis ports. Each node also uses its port + 10000."
+            description = "First of the consecutive Redis ports. A cluster node also uses its port + 10000."
                     + " Default: ${DEFAULT-VALUE}.")
     int redisPort;
 
@@ -174,7 +186,7 @@ public final class QuickstartCommand implements Callable<Integer> {
     }
 
     QuickstartSettings settings() {
-        Topology topology = new Topology(shards, replicas, redisPort, zones);
+        Topology topology = topology();
         if (zones.stream().anyMatch(String::isBlank)) {
             throw new ParameterException(
                     spec.commandLine(), "--zones " + zones + " contains an empty name. Give each zone a name.");
@@ -189,6 +201,23 @@ public final class QuickstartCommand implements Callable<Integer> {
                 tls,
                 writeSafety.value(),
                 new QuickstartSettings.Redis(Optional.ofNullable(redisServer), access));
+    }
+
+    private Topology topology() {
+        if (!standalone) {
+            return new Topology(
+                    Objects.requireNonNullElse(shards, CLUSTER_SHARDS),
+                    Objects.requireNonNullElse(replicas, CLUSTER_REPLICAS),
+                    redisPort,
+                    zones);
+        }
+        if (shards != null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--shards cannot be combined with --standalone, because a group has one primary and no slots."
+                            + " Remove one of them.");
+        }
+        return Topology.group(Objects.requireNonNullElse(replicas, GROUP_REPLICAS), redisPort, zones);
     }
 
     /**

@@ -144,6 +144,10 @@ final class QuickstartDirectory implements AutoCloseable {
         for (int i = 1; i <= coordinators; i++) {
             requireContent(coordinator("c" + i), "the Raft log of coordinator c" + i);
         }
+        if (topology.standalone()) {
+            // A standalone server has no state besides its data, which a replica can replace.
+            return;
+        }
         topology.members()
                 .forEach(member -> requireContent(
                         node(member.port()).resolve("nodes.conf"), "the cluster state of node " + member.agent()));

@@ -16,21 +16,22 @@ import java.nio.file.StandardCopyOption;
  * @param replicas the number of replicas per shard
  * @param redisPort the port of the first node
  * @param coordinators the number of coordinators
+ * @param standalone whether the nodes form a group without cluster mode
  * @param formed whether the cluster has ever been writable. Until then, an interrupted start may have left incomplete
  *     files
  */
-record QuickstartManifest(int shards, int replicas, int redisPort, int coordinators, boolean formed) {
+record QuickstartManifest(int shards, int replicas, int redisPort, int coordinators, boolean standalone, boolean formed) {
     /** The manifest's file name. */
     static final String FILE = "quickstart.yaml";
 
     static QuickstartManifest of(QuickstartSettings settings) {
         Topology topology = settings.topology();
         return new QuickstartManifest(
-                topology.shards(), topology.replicas(), topology.redisPort(), settings.coordinators(), false);
+                topology.shards(), topology.replicas(), topology.redisPort(), settings.coordinators(), topology.standalone(), false);
     }
 
     QuickstartManifest asFormed() {
-        return new QuickstartManifest(shards, replicas, redisPort, coordinators, true);
+        return new QuickstartManifest(shards, replicas, redisPort, coordinators, standalone, true);
     }
 
     /** Replaces the file atomically. */
@@ -42,8 +43,9 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
                 replicas: %d
                 redis-port: %d
                 coordinators: %d
+                standalone: %s
                 formed: %s
-                """.formatted(shards, replicas, redisPort, coordinators, formed));
+                """.formatted(shards, replicas, redisPort, coordinators, standalone, formed));
         Files.move(
                 temporary,
                 directory.resolve(FILE),
@@ -65,6 +67,8 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
                     number(content, "replicas"),
                     number(content, "redis-port"),
                     number(content, "coordinators"),
+                    // Release 0.2 did not write this key.
+                    content.entries().containsKey("standalone") && Boolean.parseBoolean(text(content, "standalone")),
                     Boolean.parseBoolean(text(content, "formed")));
         } catch (IllegalArgumentException | CommandFailure e) {
             throw new CommandFailure(
@@ -82,6 +86,12 @@ record QuickstartManifest(int shards, int replicas, int redisPort, int coordinat
      * @throws CommandFailure naming the flag that differs
      */
     void requireSame(QuickstartManifest requested, Path directory) {
+        if (standalone != requested.standalone) {
+            String advice = standalone
+                    ? " holds a group without cluster mode. Start it with --standalone"
+                    : " holds a cluster. Start it without --standalone";
+            throw new CommandFailure(ExitCode.FAILED, directory + advice + ", or choose another --data-dir.");
+        }
         requireSame("--shards", shards, requested.shards, directory);
         requireSame("--replicas", replicas, requested.replicas, directory);
         requireSame("--redis-port", redisPort, requested.redisPort, directory);

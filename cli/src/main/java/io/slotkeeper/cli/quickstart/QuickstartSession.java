@@ -23,11 +23,13 @@ final class QuickstartSession {
     private final QuickstartSettings settings;
     private final QuickstartConsole console;
     private final QuickstartCluster cluster;
+    private final UsageHints hints;
 
     QuickstartSession(QuickstartSettings settings, ProcessLauncher launcher, Terminal terminal) {
         this.settings = settings;
         this.console = new QuickstartConsole(terminal);
         this.cluster = new QuickstartCluster(settings, launcher, console);
+        this.hints = UsageHints.beforeStart(settings);
     }
 
     /**
@@ -112,17 +114,7 @@ final class QuickstartSession {
 
     private void printReady() {
         console.line("READY " + settings.url());
-        int redisPort = settings.topology().redisPort();
-        String password = settings.redis().password().isPresent() ? "REDISCLI_AUTH=... " : "";
-        String coordinator = settings.ports().http() == 8080 ? "" : " --coordinator " + settings.url();
-        console.line(console.terminal()
-                .paint(
-                        Style.FAINT,
-                        "  " + password + "redis-cli -c -p " + redisPort + "    any Redis Cluster client works\n"
-                                + "  slotkeeper status" + coordinator + "\n"
-                                + "  dashboard: open the READY URL in a browser\n"
-                                + "  also: slots, nodes, watch, history, switchover, failover\n"
-                                + "  kill -9 a redis-server to see a failover; Ctrl-C stops everything"));
+        console.line(console.terminal().paint(Style.FAINT, hints.text(cluster.client())));
     }
 
     private void show(long since, StopSignal signal) {

@@ -4,6 +4,7 @@ import io.slotkeeper.local.LocalServer;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisProcessException;
 import io.slotkeeper.local.RedisServerOptions;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,13 +49,18 @@ final class RedisNodes implements AutoCloseable {
         this.scheduler = scheduler;
         this.messages = messages;
         for (Topology.Member member : settings.topology().members()) {
-            RedisServerOptions options = RedisServerOptions.in(directory.node(member.port()), member.port())
-                    .withBootGuard(true)
+            RedisServerOptions options = defaults(settings.topology(), directory.node(member.port()), member.port())
                     .withPersistence(!directory.isTemporary());
             servers.add(new LocalServer(
                     binary,
                     settings.redis().password().map(options::withPassword).orElse(options)));
         }
+    }
+
+    private static RedisServerOptions defaults(Topology topology, Path directory, int port) {
+        return topology.standalone()
+                ? RedisServerOptions.standaloneIn(directory, port)
+                : RedisServerOptions.in(directory, port).withBootGuard(true);
     }
 
     /** Starts all servers. */

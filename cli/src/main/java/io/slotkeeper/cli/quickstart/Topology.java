@@ -10,10 +10,21 @@ import java.util.List;
  * @param replicas replicas per shard, 0 to 5
  * @param redisPort the port of the first node; the other nodes use the following ports
  * @param zones the zones, assigned to the nodes round-robin; never empty
+ * @param standalone whether the nodes form one group without cluster mode; {@code shards} is then 1
  */
-record Topology(int shards, int replicas, int redisPort, List<String> zones) {
+record Topology(int shards, int replicas, int redisPort, List<String> zones, boolean standalone) {
     Topology {
         zones = List.copyOf(zones);
+    }
+
+    /** Creates the layout of a cluster. */
+    Topology(int shards, int replicas, int redisPort, List<String> zones) {
+        this(shards, replicas, redisPort, zones, false);
+    }
+
+    /** Returns the layout of one group without cluster mode. */
+    static Topology group(int replicas, int redisPort, List<String> zones) {
+        return new Topology(1, replicas, redisPort, zones, true);
     }
 
     /** Returns the number of nodes. */

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One redis-server child process in cluster mode, with the settings that Slotkeeper needs ({@link RedisConf}).
+ * One redis-server child process, with the settings that Slotkeeper needs ({@link RedisConf}).
  *
  * <p>The process never outlives this JVM ({@link ProcessReaper}). Methods block and are thread-safe; starting and
  * stopping are mutually exclusive.
@@ -56,7 +56,9 @@ public class LocalServer implements AutoCloseable {
             throw new IllegalStateException("redis-server on port " + port() + " is already running, pid " + pid());
         }
         requireFree(port(), "port");
-        requireFree(port() + FreePorts.BUS_OFFSET, "cluster bus port");
+        if (options.clusterMode()) {
+            requireFree(port() + FreePorts.BUS_OFFSET, "cluster bus port");
+        }
         try {
             Files.createDirectories(options.directory());
             Path conf = RedisConf.write(options);
@@ -227,8 +229,9 @@ public class LocalServer implements AutoCloseable {
     private void requireFree(int requiredPort, String name) {
         if (options.endpoint().enter().isEmpty() && !awaitFree(requiredPort)) {
             throw new RedisProcessException("The " + name + " " + requiredPort + " (Redis port " + port()
-                    + ") is taken on " + options.endpoint().bind() + ". A node needs its port and port + "
-                    + FreePorts.BUS_OFFSET + ". Stop the process that listens there, or choose another port.");
+                    + ") is taken on " + options.endpoint().bind() + ". "
+                    + (options.clusterMode() ? "A node needs its port and port + " + FreePorts.BUS_OFFSET + ". " : "")
+                    + "Stop the process that listens there, or choose another port.");
         }
     }
 

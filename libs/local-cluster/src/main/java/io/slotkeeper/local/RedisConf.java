@@ -20,6 +20,14 @@ import java.util.List;
 public final class RedisConf {
     public static final int SYNC_GUARD_SECONDS = 999_999_999;
 
+    private static final List<String> CLUSTER_LINES = List.of(
+            "cluster-enabled yes",
+            "cluster-config-file nodes.conf",
+            "cluster-node-timeout 15000",
+            "cluster-replica-no-failover yes",
+            "cluster-allow-replica-migration no",
+            "cluster-require-full-coverage no");
+
     private RedisConf() {}
 
     /** Writes {@code redis.conf}. Only its owner can read the file, because it may contain the password. */
@@ -57,13 +65,10 @@ public final class RedisConf {
                 "dir " + quoted(options.directory().toString()),
                 "logfile " + quoted(options.directory().resolve("redis.log").toString()),
                 "bind " + options.endpoint().bind(),
-                options.tls().isPresent() ? "port 0" : "port " + options.port(),
-                "cluster-enabled yes",
-                "cluster-config-file nodes.conf",
-                "cluster-node-timeout 15000",
-                "cluster-replica-no-failover yes",
-                "cluster-allow-replica-migration no",
-                "cluster-require-full-coverage no"));
+                options.tls().isPresent() ? "port 0" : "port " + options.port()));
+        if (options.clusterMode()) {
+            lines.addAll(CLUSTER_LINES);
+        }
         lines.addAll(accessLines(options));
         options.tls().ifPresent(files -> lines.addAll(tlsLines(options.port(), files)));
         lines.addAll(persistenceLines(options));

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param syncGuard see {@link RedisConf}; false only for a server without a Slotkeeper agent
  * @param bootGuard whether the server starts fenced, and rejects writes until a coordinator has verified it
  * @param extraLines lines appended to redis.conf, where the last line for a setting wins
+ * @param clusterMode false for a standalone server, which has no cluster bus
  */
 public record RedisServerOptions(
         Path directory,
@@ -26,19 +27,20 @@ public record RedisServerOptions(
         boolean persistent,
         boolean syncGuard,
         boolean bootGuard,
-        List<String> extraLines) {
+        List<String> extraLines,
+        boolean clusterMode) {
 
     /**
      * Where a server listens.
      *
      * @param bind the local address
-     * @param port 1–55535; the cluster bus uses port + 10000
+     * @param port 1–65535. In cluster mode at most 55535, because the cluster bus uses port + 10000
      * @param unixSocket the path of an additional Unix socket, at most 100 bytes long
      * @param enter the command prefix that runs the server in the address's network namespace (see
      *     {@link Machine#enter()}); empty for this JVM's own network
      */
     public record Endpoint(String bind, int port, Optional<Path> unixSocket, List<String> enter) {
-        private static final int MAX_PORT = 65_535 - FreePorts.BUS_OFFSET;
+        private static final int MAX_PORT = 65_535;
         private static final int MAX_SOCKET_PATH = 100;
 
         /** Checks the ranges. */
@@ -46,8 +48,7 @@ public record RedisServerOptions(
             Objects.requireNonNull(bind, "bind");
             enter = List.copyOf(enter);
             if (port < 1 || port > MAX_PORT) {
-                throw new IllegalArgumentException("Redis port " + port + " is not in 1-" + MAX_PORT
-                        + ": the cluster bus needs port + " + FreePorts.BUS_OFFSET + ". Choose a lower port.");
+                throw new IllegalArgumentException("Redis port " + port + " is not in 1-" + MAX_PORT + ".");
             }
             if (unixSocket
                     .filter(path -> path.toString().length() > MAX_SOCKET_PATH)
@@ -62,6 +63,11 @@ public record RedisServerOptions(
     public RedisServerOptions {
         directory = directory.toAbsolutePath().normalize();
         Objects.requireNonNull(endpoint, "endpoint");
+        int maxClusterPort = Endpoint.MAX_PORT - FreePorts.BUS_OFFSET;
+        if (clusterMode && endpoint.port() > maxClusterPort) {
+            throw new IllegalArgumentException("Redis port " + endpoint.port() + " is not in 1-" + maxClusterPort
+                    + ": the cluster bus needs port + " + FreePorts.BUS_OFFSET + ". Choose a lower port.");
+        }
         extraLines = List.copyOf(extraLines);
         Stream.concat(password.stream(), extraLines.stream())
                 .filter(text -> text.chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0))
@@ -72,8 +78,17 @@ public record RedisServerOptions(
                 });
     }
 
-    /** Returns the defaults: loopback address, no password, no persistence, sync guard on. */
+    /** Returns the defaults: cluster mode, loopback address, no password, no persistence, sync guard on. */
     public static RedisServerOptions in(Path directory, int port) {
+        return defaults(directory, port, true);
+    }
+
+    /** Returns the defaults of a server in a group: those of {@link #in}, but standalone and with the boot guard. */
+    public static RedisServerOptions standaloneIn(Path directory, int port) {
+        return defaults(directory, port, false).withBootGuard(true);
+    }
+
+    private static RedisServerOptions defaults(Path directory, int port, boolean clusterMode) {
         return new RedisServerOptions(
                 directory,
                 new Endpoint("127.0.0.1", port, Optional.empty(), List.of()),
@@ -82,12 +97,27 @@ public record RedisServerOptions(
                 false,
                 true,
                 false,
-                List.of());
+                List.of(),
+                clusterMode);
     }
 
     /** Returns the client port. */
     public int port() {
         return endpoint.port();
+    }
+
+    /**
+     * Returns a copy for a standalone server. It starts as a primary, and the {@code --group} of its agent decides
+     * which group it joins. The guards stay as they are.
+     */
+    public RedisServerOptions withoutClusterMode() {
+        return new RedisServerOptions(
+                directory, endpoint, password, tls, persistent, syncGuard, bootGuard, extraLines, false);
+    }
+
+    /** Returns a copy for a standalone server that starts as a replica of the given server. */
+    public RedisServerOptions withReplicaOf(String host, int primaryPort) {
+        return withoutClusterMode().withLine("replicaof " + host + " " + primaryPort);
     }
 
     /** Returns a copy that listens on another address. */
@@ -108,42 +138,45 @@ public record RedisServerOptions(
 
     /** Returns a copy with another endpoint. */
     public RedisServerOptions withEndpoint(Endpoint other) {
-        return new RedisServerOptions(directory, other, password, tls, persistent, syncGuard, bootGuard, extraLines);
+        return new RedisServerOptions(directory, other, password, tls, persistent, syncGuard, bootGuard, extraLines, clusterMode);
     }
 
     /** Returns a copy that requires this password. */
     public RedisServerOptions withPassword(String secret) {
         return new RedisServerOptions(
-                directory, endpoint, Optional.of(secret), tls, persistent, syncGuard, bootGuard, extraLines);
+                directory, endpoint, Optional.of(secret), tls, persistent, syncGuard, bootGuard, extraLines, clusterMode);
     }
 
     /** Returns a copy that accepts only TLS. */
     public RedisServerOptions withTls(Tls certificates) {
         return new RedisServerOptions(
-                directory, endpoint, password, Optional.of(certificates), persistent, syncGuard, bootGuard, extraLines);
+                directory, endpoint, password, Optional.of(certificates), persistent, syncGuard, bootGuard, extraLines, clusterMode);
     }
 
     /** Returns a copy with the AOF on or off. */
     public RedisServerOptions withPersistence(boolean appendOnly) {
-        return new RedisServerOptions(directory, endpoint, password, tls, appendOnly, syncGuard, bootGuard, extraLines);
+        return new RedisServerOptions(directory, endpoint, password, tls, appendOnly, syncGuard, bootGuard, extraLines, clusterMode);
     }
 
     /** Returns a copy with the sync guard on or off. */
     public RedisServerOptions withSyncGuard(boolean guarded) {
         return new RedisServerOptions(
-                directory, endpoint, password, tls, persistent, guarded, bootGuard && guarded, extraLines);
+                directory, endpoint, password, tls, persistent, guarded, bootGuard && guarded, extraLines, clusterMode);
     }
 
     /** Returns a copy with the boot guard on or off. */
     public RedisServerOptions withBootGuard(boolean guarded) {
-        return new RedisServerOptions(directory, endpoint, password, tls, persistent, syncGuard, guarded, extraLines);
+        return new RedisServerOptions(directory, endpoint, password, tls, persistent, syncGuard, guarded, extraLines, clusterMode);
     }
 
     /**
-     * Returns a copy without the settings that Slotkeeper needs. The server then fails over and serves full syncs on
-     * its own.
+     * Returns a copy without the settings that Slotkeeper needs. The server then serves full syncs on its own, and
+     * also fails over on its own in cluster mode.
      */
     public RedisServerOptions withRedisDefaults() {
+        if (!clusterMode) {
+            return withSyncGuard(false);
+        }
         return withSyncGuard(false)
                 .withLine("cluster-replica-no-failover no")
                 .withLine("cluster-allow-replica-migration yes")
@@ -160,7 +193,8 @@ public record RedisServerOptions(
                 persistent,
                 syncGuard,
                 bootGuard,
-                Stream.concat(extraLines.stream(), Stream.of(line)).toList());
+                Stream.concat(extraLines.stream(), Stream.of(line)).toList(),
+                clusterMode);
     }
 
     /** Omits the password and the extra lines, which may contain secrets. */
@@ -168,7 +202,7 @@ public record RedisServerOptions(
     public String toString() {
         return "RedisServerOptions[directory=" + directory + ", endpoint=" + endpoint + ", password="
                 + (password.isPresent() ? "***" : "none") + ", persistent=" + persistent + ", syncGuard=" + syncGuard
-                + ", extraLines=" + extraLines.size() + "]";
+                + ", extraLines=" + extraLines.size() + ", clusterMode=" + clusterMode + "]";
     }
 
     /** The PEM files of a server that uses TLS. */
