@@ -56,7 +56,10 @@ public final class DrillCommand extends ClientCommand {
             })
     List<String> faults = List.of();
 
-    @Option(names = "--shard", paramLabel = "SHARD", description = "Shard to drill. Default: the first shard.")
+    @Option(
+            names = {"--shard", "--group"},
+            paramLabel = "SHARD",
+            description = "Shard or group to drill. Default: the first one.")
     String shard;
 
     @Option(

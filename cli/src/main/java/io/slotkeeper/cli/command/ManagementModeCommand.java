@@ -7,7 +7,9 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
@@ -33,11 +35,14 @@ abstract class ManagementModeCommand extends ClientCommand {
         this.targetPhases = targetPhases;
     }
 
-    @Override
-    final void run(CoordinatorClient client, Terminal terminal) {
-        output.print(terminal, () -> sendRequest(client), ManagementModeCommand::printResponse);
+    /** Sends the request. A cluster then changes its phase, whereas a group is adopted or observed immediately. */
+    final void changeMode(CoordinatorClient client, Terminal terminal, Optional<String> group) {
+        output.print(terminal, () -> sendRequest(client, group), ManagementModeCommand::printResponse);
         if (!dryRun) {
             JsonNode status = awaitCompletion(client);
+            if (StatusView.isStandalone(status)) {
+                return;
+            }
             if (!targetPhases.contains(Json.text(status.path("phase")))) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
@@ -50,8 +55,11 @@ abstract class ManagementModeCommand extends ClientCommand {
         }
     }
 
-    private String sendRequest(CoordinatorClient client) {
-        return client.post("/v1/" + action, Json.write(Map.of("dryRun", dryRun)), ELECTION_ALLOWANCE);
+    private String sendRequest(CoordinatorClient client, Optional<String> group) {
+        Map<String, Object> request = new LinkedHashMap<>();
+        request.put("dryRun", dryRun);
+        group.ifPresent(name -> request.put("group", name));
+        return client.post("/v1/" + action, Json.write(request), ELECTION_ALLOWANCE);
     }
 
     private static void printResponse(Terminal terminal, JsonNode answer) {
@@ -63,7 +71,9 @@ abstract class ManagementModeCommand extends ClientCommand {
     private static JsonNode awaitCompletion(CoordinatorClient client) {
         long deadline = System.nanoTime() + COMPLETION_TIMEOUT.toNanos();
         JsonNode status = Json.parse(client.get("/v1/status"));
-        while (TRANSITIONAL_PHASES.contains(Json.text(status.path("phase"))) && System.nanoTime() < deadline) {
+        while (!StatusView.isStandalone(status)
+                && TRANSITIONAL_PHASES.contains(Json.text(status.path("phase")))
+                && System.nanoTime() < deadline) {
             sleepBeforePoll("Interrupted. The coordinators continue the change; see `slotkeeper status`.");
             status = Json.parse(client.get("/v1/status"));
         }

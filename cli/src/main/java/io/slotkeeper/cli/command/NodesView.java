@@ -18,15 +18,19 @@ public final class NodesView {
 
     /** Returns a table with one row per node, including nodes that have not joined the cluster yet. */
     public static Table table(JsonNode answer) {
+        boolean groups = Json.elements(answer.path("nodes")).anyMatch(node -> node.hasNonNull("group"))
+                && Json.elements(answer.path("nodes"))
+                        .allMatch(node -> node.hasNonNull("group") || !node.hasNonNull("id"));
+        String unit = groups ? "GROUP" : "SHARD";
         Table table = new Table(
-                "AGENT", "NODE", "ADDRESS", "ZONE", "SHARD", "ROLE", "PROCESS", "LAG>", "SEEN>", "MEMBERSHIP", "NOTE");
+                "AGENT", "NODE", "ADDRESS", "ZONE", unit, "ROLE", "PROCESS", "LAG>", "SEEN>", "MEMBERSHIP", "NOTE");
         Json.elements(answer.path("nodes"))
                 .forEach(node -> table.row(
                         Cell.of(Json.text(node.path("agent"))),
                         Cell.of(Json.shortId(node), Style.FAINT),
                         Cell.of(Json.address(node)),
                         Cell.of(Json.text(node.path("zone"))),
-                        Cell.of(Json.text(node.path("shard"))),
+                        Cell.of(Json.text(node.path(node.hasNonNull("shard") ? "shard" : "group"))),
                         role(node),
                         process(node),
                         Cell.of(Units.bytes(node.path("lagBytes").asLong(-1))),

@@ -1,5 +1,8 @@
 package io.slotkeeper.cli.command;
 
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.commandline.Terminal;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
 
@@ -11,5 +14,10 @@ import picocli.CommandLine.Command;
 public final class ObserveCommand extends ManagementModeCommand {
     public ObserveCommand() {
         super("observe", Set.of("observing"));
+    }
+
+    @Override
+    void run(CoordinatorClient client, Terminal terminal) {
+        changeMode(client, terminal, Optional.empty());
     }
 }

@@ -162,19 +162,24 @@ final class OperationView {
         return Json.text(progress.path("slotsDone")) + " of " + Json.text(progress.path("slots")) + " slots";
     }
 
-    /** Prints all operations that the coordinators retain. */
-    static void printAll(Terminal terminal, JsonNode answer) {
-        Table table = new Table("ID>", "KIND", "STATE", "SLOTS>", "DONE>", "KEYS>", "STARTED", "REASON");
-        Json.elements(answer.path("operations"))
-                .forEach(operation -> table.row(
-                        Cell.of(Json.text(operation.path("id"))),
-                        Cell.of(Json.text(operation.path("kind"))),
-                        Cell.of(state(operation), style(state(operation))),
-                        Cell.of(Json.text(operation.path("progress").path("slots"))),
-                        Cell.of(Json.text(operation.path("progress").path("slotsDone"))),
-                        Cell.of(Json.text(operation.path("progress").path("keys"))),
-                        Cell.of(Json.text(operation.path("startedAt"))),
-                        Cell.of(Json.text(operation.path("reason")))));
+    /** Prints all operations that the coordinators retain. Those of groups move no slots or keys. */
+    static void printAll(Terminal terminal, JsonNode answer, boolean groups) {
+        Table table = groups
+                ? new Table("ID>", "KIND", "STATE", "STARTED", "REASON")
+                : new Table("ID>", "KIND", "STATE", "SLOTS>", "DONE>", "KEYS>", "STARTED", "REASON");
+        for (JsonNode operation : answer.path("operations")) {
+            List<Cell> cells = new ArrayList<>();
+            cells.add(Cell.of(Json.text(operation.path("id"))));
+            cells.add(Cell.of(Json.text(operation.path("kind"))));
+            cells.add(Cell.of(state(operation), style(state(operation))));
+            if (!groups) {
+                Stream.of("slots", "slotsDone", "keys")
+                        .forEach(name -> cells.add(Cell.of(Json.text(operation.path("progress").path(name)))));
+            }
+            cells.add(Cell.of(Json.text(operation.path("startedAt"))));
+            cells.add(Cell.of(Json.text(operation.path("reason"))));
+            table.row(cells.toArray(Cell[]::new));
+        }
         terminal.block(table.isEmpty() ? "There are no operations yet.\n" : table.render(terminal.ansi()));
     }
 

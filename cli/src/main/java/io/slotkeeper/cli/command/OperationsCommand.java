@@ -56,7 +56,8 @@ public final class OperationsCommand extends ClientCommand {
                     spec.commandLine(), "Missing operation ID. `slotkeeper operations` lists the IDs.");
         }
         if (id == null) {
-            output.print(terminal, () -> client.get("/v1/operations"), OperationView::printAll);
+            output.print(terminal, () -> client.get("/v1/operations"), (screen, answer) ->
+                    OperationView.printAll(screen, answer, StatusView.hasGroups(Json.parse(client.get("/v1/slots")))));
         } else {
             output.print(terminal, () -> sendRequest(client, terminal), OperationView::print);
         }

@@ -47,11 +47,24 @@ public final class OutputOptions {
         try {
             return request.get();
         } catch (ProblemException e) {
-            if (json()) {
-                terminal.line(e.body().stripTrailing());
-            }
-            throw new CommandFailure(e.exitCode(), e.getMessage(), e);
+            throw reported(terminal, e);
         }
+    }
+
+    /** Runs requests that print their own result. With JSON output, a problem document is printed. */
+    void run(Terminal terminal, Runnable requests) {
+        try {
+            requests.run();
+        } catch (ProblemException e) {
+            throw reported(terminal, e);
+        }
+    }
+
+    private CommandFailure reported(Terminal terminal, ProblemException problem) {
+        if (json()) {
+            terminal.line(problem.body().stripTrailing());
+        }
+        return new CommandFailure(problem.exitCode(), problem.getMessage(), problem);
     }
 
     /** Prints a response in the selected format. */

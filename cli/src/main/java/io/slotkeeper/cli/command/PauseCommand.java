@@ -16,7 +16,10 @@ import picocli.CommandLine.ParameterException;
 public final class PauseCommand extends MaintenanceCommand {
     private static final Duration MIN_DURATION = Duration.ofSeconds(1);
 
-    @Option(names = "--shard", paramLabel = "SHARD", description = "Shard to pause. Default: all shards.")
+    @Option(
+            names = {"--shard", "--group"},
+            paramLabel = "SHARD",
+            description = "Shard or group to pause. Default: all.")
     String shard;
 
     @Option(

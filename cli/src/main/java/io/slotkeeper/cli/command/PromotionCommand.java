@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 abstract class PromotionCommand extends ClientCommand {
     private final String kind;
 
-    @Parameters(paramLabel = "SHARD", description = "Shard ID, such as s1.")
+    @Parameters(paramLabel = "SHARD", description = "Shard ID, such as s1, or group name.")
     String shard;
 
     @Option(

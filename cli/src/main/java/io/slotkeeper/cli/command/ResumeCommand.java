@@ -8,9 +8,9 @@ import picocli.CommandLine.Option;
 @Command(name = "resume", description = "Ends a maintenance pause early.")
 public final class ResumeCommand extends MaintenanceCommand {
     @Option(
-            names = "--shard",
+            names = {"--shard", "--group"},
             paramLabel = "SHARD",
-            description = "Ends this shard's pause. Default: the cluster-wide pause.")
+            description = "Ends the pause of this shard or group. Default: the cluster-wide pause.")
     String shard;
 
     @Override

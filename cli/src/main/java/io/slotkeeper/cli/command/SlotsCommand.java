@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.command;
 
 import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.RestPaths;
 import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
@@ -34,8 +35,14 @@ public final class SlotsCommand extends ClientCommand {
         } else if (key != null) {
             output.print(terminal, () -> client.get("/v1/keys/" + RestPaths.segment(key)), SlotsView::printOne);
         } else {
-            output.print(terminal, () -> client.get("/v1/slots"), SlotsView::printMap);
+            output.print(terminal, () -> slotMap(client), SlotsView::printMap);
         }
+    }
+
+    /** Clients read groups from the slot map too, so only the request for one slot returns the refusal. */
+    private static String slotMap(CoordinatorClient client) {
+        String map = client.get("/v1/slots");
+        return StatusView.hasGroups(Json.parse(map)) ? client.get("/v1/slots/0") : map;
     }
 
     /** Parses a slot number. */

@@ -7,6 +7,8 @@ import io.slotkeeper.cli.output.Table;
 import io.slotkeeper.cli.output.TextWrap;
 import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Terminal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Formats the response of {@code GET /v1/status} as text and a table. */
@@ -27,32 +29,47 @@ public final class StatusView {
                 + (status.hasNonNull("clusterName") ? "  cluster " + Json.text(status.path("clusterName")) : "") + "\n"
                 + String.join("\n", TextWrap.lines(Json.text(status.path("text")), columns)) + "\n"
                 + Json.elements(status.path("pauses"))
-                        .map(pause -> terminal.paint(Style.WARNING, pause(pause)) + "\n")
+                        .map(pause -> terminal.paint(Style.WARNING, pause(pause, hasGroups(status))) + "\n")
                         .collect(Collectors.joining());
     }
 
-    private static String pause(JsonNode pause) {
+    private static String pause(JsonNode pause, boolean groups) {
+        String all = groups ? "all groups" : "all shards";
         String reason = Json.text(pause.path("reason"));
-        return "paused: " + (pause.hasNonNull("shard") ? Json.text(pause.path("shard")) : "all shards") + ", "
+        return "paused: " + (pause.hasNonNull("shard") ? Json.text(pause.path("shard")) : all) + ", "
                 + (pause.path("leftMillis").asLong() + 999) / 1000 + " s left"
                 + (reason.isEmpty() ? "" : ", " + reason);
     }
 
-    /** Returns a table with one row per shard. */
+    /** Returns whether the coordinators manage groups, or expect to. */
+    static boolean isStandalone(JsonNode status) {
+        return Json.text(status.path("mode")).equals("standalone");
+    }
+
+    /** Returns whether a status or a slot map lists groups. */
+    static boolean hasGroups(JsonNode answer) {
+        return isStandalone(answer.path("shards").path(0));
+    }
+
+    /** Returns a table with one row per shard or group. */
     public static Table shards(JsonNode status) {
-        Table table = new Table("SHARD", "STATE", "EPOCH>", "SLOTS>", "PRIMARY", "REPLICAS", "LAG>", "FINDINGS");
-        Json.elements(status.path("shards"))
-                .forEach(shard -> table.row(
-                        Cell.of(Json.text(shard.path("id"))),
-                        state(shard),
-                        Cell.of(Json.text(shard.path("epoch"))),
-                        Cell.of(Json.slotCount(shard.path("slots"))),
-                        Cell.of(Json.address(shard.path("primary"))),
-                        Cell.of(Json.elements(shard.path("replicas"))
-                                .map(Json::address)
-                                .collect(Collectors.joining(" "))),
-                        Cell.of(Units.bytes(shard.path("maxLagBytes").asLong(-1))),
-                        findings(shard)));
+        boolean groups = hasGroups(status);
+        Table table = groups
+                ? new Table("GROUP", "STATE", "EPOCH>", "PRIMARY", "REPLICAS", "LAG>", "FINDINGS")
+                : new Table("SHARD", "STATE", "EPOCH>", "SLOTS>", "PRIMARY", "REPLICAS", "LAG>", "FINDINGS");
+        for (JsonNode shard : status.path("shards")) {
+            List<Cell> cells = new ArrayList<>(
+                    List.of(Cell.of(Json.text(shard.path("id"))), state(shard), Cell.of(Json.text(shard.path("epoch")))));
+            if (!groups) {
+                cells.add(Cell.of(Json.slotCount(shard.path("slots"))));
+            }
+            cells.add(Cell.of(Json.address(shard.path("primary"))));
+            cells.add(Cell.of(
+                    Json.elements(shard.path("replicas")).map(Json::address).collect(Collectors.joining(" "))));
+            cells.add(Cell.of(Units.bytes(shard.path("maxLagBytes").asLong(-1))));
+            cells.add(findings(shard));
+            table.row(cells.toArray(Cell[]::new));
+        }
         return table;
     }
 

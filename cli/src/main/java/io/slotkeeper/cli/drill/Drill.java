@@ -82,9 +82,7 @@ public final class Drill {
     /** Describes the write load, for the plan. */
     public String describeWriteLoad() {
         DrillTarget target = target();
-        return "During the drill, two writers set keys " + DrillRun.PREFIX + "* in slots "
-                + target.slots().get(0) + " to "
-                + target.slots().get(target.slots().size() - 1) + " of shard " + target.shard()
+        return "During the drill, two writers set keys " + DrillRun.PREFIX + "* in " + target.keyspace()
                 + ", each about once per millisecond. The keys are deleted afterwards, or expire after "
                 + DrillRun.EXPIRY.toMinutes() + " minutes. The current primary is looked up before each fault.";
     }

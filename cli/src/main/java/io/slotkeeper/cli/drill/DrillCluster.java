@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Health;
 import io.slotkeeper.admin.Json;
+import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.time.Duration;
@@ -28,6 +29,14 @@ final class DrillCluster {
 
     JsonNode status() {
         return Json.parse(client.get("/v1/status"));
+    }
+
+    /** Returns the current primary of a shard. */
+    Optional<NodeAddress> primaryOf(String shard) {
+        return Json.elements(status().path("shards"))
+                .filter(each -> Json.text(each.path("id")).equals(shard))
+                .map(each -> NodeAddress.of(each.path("primary")))
+                .findFirst();
     }
 
     /** Returns the number of coordinators given with {@code --coordinator}. */

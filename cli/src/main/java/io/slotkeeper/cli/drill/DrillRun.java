@@ -72,11 +72,7 @@ final class DrillRun {
             Optional<String> problem = cluster.awaitHealthy(settings.settle());
             long recoveryMillis = (System.nanoTime() - faultNanos) / 1_000_000;
             load.stop();
-            List<NodeAddress> nodes = Stream.concat(
-                            target.nodes().stream(), load.acks().stream().map(Ack::node))
-                    .distinct()
-                    .toList();
-            WrittenKeys keys = new WrittenKeys(redis, nodes, load.acks());
+            WrittenKeys keys = new WrittenKeys(redis, possibleOwners(target, load), load.acks());
             long lost = keys.countLost();
             keys.remove();
             if (problem.isPresent()) {
@@ -87,6 +83,16 @@ final class DrillRun {
             }
             return outcome(fault, target, load, faultNanos, lost, historySequence, recoveryMillis);
         }
+    }
+
+    /** Returns the nodes to read the keys from. A standalone replica would answer instead of redirecting. */
+    private List<NodeAddress> possibleOwners(DrillTarget target, DrillLoad load) {
+        if (target.standalone()) {
+            return List.of(cluster.primaryOf(target.shard()).orElse(target.primary()));
+        }
+        return Stream.concat(target.nodes().stream(), load.acks().stream().map(Ack::node))
+                .distinct()
+                .toList();
     }
 
     private DrillOutcome outcome(

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  * @param primaryAgent the name of the primary's agent
  * @param replicaAgent the name of the first replica's agent
  * @param nodes the addresses of all nodes of the shard
- * @param slots a few of the shard's slots, for the writers
+ * @param slots a few of the shard's slots, for the writers. In a group, the one slot is only part of the key names
+ * @param standalone whether the shard is a group without cluster mode
  */
 record DrillTarget(
         String shard,
@@ -25,7 +26,8 @@ record DrillTarget(
         String primaryAgent,
         String replicaAgent,
         List<NodeAddress> nodes,
-        List<Integer> slots) {
+        List<Integer> slots,
+        boolean standalone) {
     private static final int SLOT_COUNT = 8;
 
     /**
@@ -53,13 +55,22 @@ record DrillTarget(
                         "Shard " + id + " has no replica to fail over to. Choose another shard with --shard."));
         List<NodeAddress> nodes = new ArrayList<>(List.of(NodeAddress.of(shard.path("primary"))));
         Json.elements(shard.path("replicas")).forEach(node -> nodes.add(NodeAddress.of(node)));
+        boolean standalone = Json.text(shard.path("mode")).equals("standalone");
         return new DrillTarget(
                 id,
                 NodeAddress.of(shard.path("primary")),
                 agentOf(status, shard.path("primary")),
                 agentOf(status, replica),
                 nodes,
-                slots(shard.path("slots")));
+                standalone ? List.of(0) : slots(shard.path("slots")),
+                standalone);
+    }
+
+    /** Describes where the writers' keys are. */
+    String keyspace() {
+        return standalone
+                ? "database 0 of group " + shard
+                : "slots " + slots.get(0) + " to " + slots.get(slots.size() - 1) + " of shard " + shard;
     }
 
     private static String agentOf(JsonNode status, JsonNode node) {

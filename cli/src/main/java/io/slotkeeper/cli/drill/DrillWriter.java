@@ -84,7 +84,10 @@ final class DrillWriter implements Runnable {
     }
 
     private NodeAddress retryElsewhere(RedisCallException failure, long firstNanos) {
-        errors.accept(failure.code());
+        // READONLY is how a standalone replica redirects a client, but it does not name the primary.
+        if (!target.standalone() || !failure.code().equals("READONLY")) {
+            errors.accept(failure.code());
+        }
         LockSupport.parkNanos(System.nanoTime() - firstNanos > SLOW_RETRY_AFTER_NANOS ? SLOW_RETRY_NANOS : RETRY_NANOS);
         nextNode = (nextNode + 1) % target.nodes().size();
         return target.nodes().get(nextNode);

@@ -2,6 +2,7 @@ package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
+import io.slotkeeper.coordinator.topology.TopologyOptions;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.local.FreePorts;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ record UsageHints(QuickstartSettings settings, List<Integer> sentinelPorts) {
                         .filter(topology -> topology.port() != 0)
                         .filter(topology ->
                                 !topology.optional() || FreePorts.isFree(QuickstartSettings.HOST, topology.port()))
-                        .map(topology -> topology.port())
+                        .map(TopologyOptions::port)
                         .toList());
     }
 
