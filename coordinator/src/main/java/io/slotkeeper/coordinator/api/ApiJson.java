@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.FrameEncoder;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
@@ -56,7 +57,7 @@ public final class ApiJson {
     /** Describes a shard of the slot map, together with its analysis results if there are any. */
     static ObjectNode shard(Shard shard, Optional<ShardStatus> status, SlotMap map) {
         ObjectNode json = FrameEncoder.shard(shard, map);
-        json.put("slotCount", shard.slots().size());
+        json.put("slotCount", FrameEncoder.visibleSlots(shard).size());
         json.put("refusal", status.flatMap(ShardStatus::refusal).orElse(""));
         json.put("maxLagBytes", status.map(ShardStatus::maxLagBytes).orElse(-1L));
         json.put("leaseMillis", status.map(ShardStatus::leaseMillis).orElse(-1L));
@@ -83,6 +84,10 @@ public final class ApiJson {
                 .put("reportAgeMillis", status.reportAgeMillis())
                 .put("lagBytes", status.lagBytes())
                 .put("drained", status.drained());
+        status.group().ifPresent(group -> {
+            ArrayNode sentinels = json.put("group", group).putArray("sentinels");
+            status.sentinels().forEach(sentinels::add);
+        });
         json.put(
                 "serverVersion",
                 status.reportedState()
@@ -144,6 +149,7 @@ public final class ApiJson {
                 .put("leader", operations.leader().orElse(null))
                 .put("clusterId", state.clusterId())
                 .put("version", state.map().version())
+                .put("mode", hasGroups(state) ? FrameEncoder.STANDALONE : "cluster")
                 .put("ready", overview.ready())
                 .put("phase", overview.phase())
                 .put("text", overview.text());
@@ -154,6 +160,13 @@ public final class ApiJson {
                 .put("reason", pause.reason()));
         json.set("warnings", warnings(overview));
         return json;
+    }
+
+    /** Returns whether these coordinators manage groups. While the map is empty, the registered nodes decide. */
+    static boolean hasGroups(ClusterState state) {
+        return state.map().shards().isEmpty()
+                ? !state.nodes().isEmpty() && state.nodes().values().stream().allMatch(Node::isStandalone)
+                : state.map().isStandalone();
     }
 
     private static ArrayNode warnings(ClusterOverview overview) {

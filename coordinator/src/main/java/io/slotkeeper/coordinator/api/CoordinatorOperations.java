@@ -47,4 +47,7 @@ public interface CoordinatorOperations {
 
     /** Returns the ID of the leader, if known. */
     Optional<String> leader();
+
+    /** Returns the number of coordinators that vote, including this one and those that are down. */
+    int voterCount();
 }

@@ -48,6 +48,8 @@ final class DashboardState {
             "agentAlive",
             "drained",
             "serverVersion",
+            "group",
+            "sentinels",
             "note");
 
     private static final List<String> LOAD_METRICS = List.of(

@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.ManagementResult;
@@ -8,14 +9,15 @@ import io.slotkeeper.core.request.Result;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * Serves {@code POST /v1/observe}, {@code /v1/adopt} and {@code /v1/release}, which change the management mode of the
- * cluster.
+ * cluster or of a group.
  */
 record ManagementEndpoints(CoordinatorOperations operations) {
-    private static final Set<String> FIELDS = Set.of("dryRun");
+    private static final Set<String> FIELDS = Set.of("dryRun", "group");
 
     List<RestOperation> endpoints() {
         return Arrays.stream(ManagementAction.values())
@@ -30,7 +32,15 @@ record ManagementEndpoints(CoordinatorOperations operations) {
 
     /** Parses the request body for a management action. */
     static ManagementRequest read(ManagementAction action, byte[] body) {
-        return new ManagementRequest(action, JsonBody.flag(JsonBody.read(body, FIELDS), "dryRun"));
+        JsonNode json = JsonBody.read(body, FIELDS);
+        Optional<String> group = JsonBody.text(json, "group");
+        if (group.filter(name -> !GroupReport.NAME.matcher(name).matches()).isPresent()) {
+            throw new ApiException(
+                    ProblemCode.INVALID_REQUEST,
+                    "field group is not a group name; a name has 1 to 64 letters, digits, dots, dashes and"
+                            + " underscores, and starts with a letter or digit");
+        }
+        return new ManagementRequest(action, JsonBody.flag(json, "dryRun"), group);
     }
 
     /** Converts a result to the response body, or throws {@link ApiException} for a refusal. */

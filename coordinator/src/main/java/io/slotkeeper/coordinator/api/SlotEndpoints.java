@@ -8,6 +8,7 @@ import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.OperationResult;
+import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
@@ -52,6 +53,7 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
     }
 
     private void slot(RoutingContext ctx) {
+        requireSlots();
         Responses.json(ctx, location(slotOf(ctx)));
     }
 
@@ -60,6 +62,7 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
      * the primary are not delayed.
      */
     private void content(RoutingContext ctx) {
+        requireSlots();
         int slot = slotOf(ctx);
         String shard = owner(slot, operations.state().map()).id();
         SlotSet one = SlotSet.of(List.of(SlotRange.of(slot)));
@@ -81,6 +84,15 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
         });
     }
 
+    private void requireSlots() {
+        if (ApiJson.hasGroups(operations.state())) {
+            throw new ApiException(
+                    RefusalCode.NO_SLOTS,
+                    "these servers run without cluster mode, so there are no slots, and each group has its own keys;"
+                            + " see `slotkeeper status` or /v1/shards for the primary of each group");
+        }
+    }
+
     private static int slotOf(RoutingContext ctx) {
         String given = ctx.pathParam("slot");
         if (!given.matches("[0-9]{1,5}") || Integer.parseInt(given) >= KeySlot.SLOTS) {
@@ -91,6 +103,7 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
     }
 
     private void key(RoutingContext ctx) {
+        requireSlots();
         byte[] key = PercentEncoding.decode(ctx.request().path().substring(KEYS.length()));
         Responses.json(ctx, location(KeySlot.of(key)));
     }

@@ -124,6 +124,11 @@ public final class Control implements CoordinatorOperations {
                 .mapEmpty();
     }
 
+    @Override
+    public int voterCount() {
+        return log.voters().size();
+    }
+
     private Set<String> coordinators() {
         return log.voters().stream().map(Voter::id).collect(Collectors.toSet());
     }

@@ -123,6 +123,27 @@ enum RequestCodec {
         }
     },
     CUSTODY("custody", List.of(ManagementRequest.class)) {
+        /**
+         * Marks the action of a request for one group. A leader of release 0.2 ignores unknown fields and would apply
+         * the action to its whole cluster, but it refuses this unknown action.
+         */
+        private static final String GROUP = "GROUP_";
+
+        @Override
+        JsonObject write(Request<?> request) {
+            JsonObject json = super.write(request);
+            if (json.getString("group") == null) {
+                json.remove("group");
+                return json;
+            }
+            return json.put("wish", GROUP + json.getString("wish"));
+        }
+
+        @Override
+        Request<?> readRequest(JsonObject json) {
+            return super.readRequest(json.put("wish", json.getString("wish").replace(GROUP, "")));
+        }
+
         @Override
         Result readSuccess(JsonObject json) {
             return RecordJson.read(json, ManagementResult.Accepted.class);

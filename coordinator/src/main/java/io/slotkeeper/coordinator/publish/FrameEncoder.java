@@ -17,6 +17,9 @@ import java.util.List;
 
 /** Encodes the JSON frames specified in docs/protocol.md. Stateless and thread-safe. */
 public final class FrameEncoder {
+    /** The {@code mode} of a group of servers without cluster mode. */
+    public static final String STANDALONE = "standalone";
+
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private FrameEncoder() {}
@@ -47,12 +50,20 @@ public final class FrameEncoder {
     /** Encodes a shard in the format of frames and of the REST API. */
     public static ObjectNode shard(Shard shard, SlotMap map) {
         ObjectNode json = JSON.objectNode().put("id", shard.id()).put("epoch", shard.epoch());
-        json.set("slots", slots(shard.slots()));
+        if (shard.isStandalone()) {
+            json.put("mode", STANDALONE);
+        }
+        json.set("slots", slots(visibleSlots(shard)));
         json.put("state", shard.state().label());
         json.set("primary", node(shard.primary(), map));
         ArrayNode replicas = json.putArray("replicas");
         shard.replicas().forEach(replica -> replicas.add(node(replica, map)));
         return json;
+    }
+
+    /** Returns the slots that users see. A group has none, although the map represents its keyspace as all slots. */
+    public static SlotSet visibleSlots(Shard shard) {
+        return shard.isStandalone() ? SlotSet.empty() : shard.slots();
     }
 
     /** Encodes slots as ranges, each with its first and last slot. */

@@ -86,9 +86,14 @@ public final class RedisChannel {
         return shard.state() == ShardState.FAILING_OVER;
     }
 
-    /** Returns the nodes whose agents are asked to publish. Active primaries, which clients use, come first. */
+    /**
+     * Returns the nodes whose agents are asked to publish. Active primaries, which clients use, come first. Groups have
+     * no such channel: a message would reach only one group, and would advance the replication offset there.
+     */
     private List<Node> publishers() {
-        List<Shard> shards = List.copyOf(map.get().shards());
+        List<Shard> shards = map.get().shards().stream()
+                .filter(shard -> !shard.isStandalone())
+                .toList();
         Stream<Node> primaries = shards.stream()
                 .filter(shard -> shard.state() == ShardState.ACTIVE)
                 .map(Shard::primary);

@@ -28,12 +28,14 @@ final class CoordinatorBackend implements SessionBackend {
     private final Vertx vertx;
     private final CoordinatorOperations operations;
     private final Address advertisedAddress;
+    private final ConnectedClients clients;
     private final long startedNanos = System.nanoTime();
 
     /** The nodes whose lookups the leader has not recorded yet. */
     private final Set<NodeId> unrecorded = new HashSet<>();
 
-    CoordinatorBackend(Vertx vertx, CoordinatorOperations operations, Address advertisedAddress) {
+    CoordinatorBackend(Vertx vertx, CoordinatorOperations operations, Address advertisedAddress, ConnectedClients clients) {
+        this.clients = clients;
         this.vertx = vertx;
         this.operations = operations;
         this.advertisedAddress = advertisedAddress;
@@ -52,6 +54,11 @@ final class CoordinatorBackend implements SessionBackend {
     @Override
     public Duration uptime() {
         return Duration.ofNanos(System.nanoTime() - startedNanos);
+    }
+
+    @Override
+    public int connectedClients() {
+        return clients.size();
     }
 
     /** Reports the lookup in the background, because clients must find their primary even without a leader. */

@@ -5,6 +5,7 @@ import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.coordinator.group.PeerAddresses;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.slotkeeper.coordinator.topology.emulation.CommandTable;
+import io.slotkeeper.coordinator.topology.emulation.GroupHealth;
 import io.slotkeeper.coordinator.topology.emulation.SentinelEvents;
 import io.slotkeeper.coordinator.topology.emulation.TopologyView;
 import io.slotkeeper.core.map.Address;
@@ -34,10 +35,14 @@ import org.slf4j.LoggerFactory;
  * node health, every second ──┼→ topology view ─┬→ replies
  * other coordinators ─────────┘                 └→ events for subscribers, when the view has changed
  * </pre>
+ *
+ * <p>Clients of groups choose their replicas from the node health, so it is refreshed more often for groups, and after
+ * every change of the map.
  */
 final class TopologyVerticle extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyVerticle.class);
     private static final long REFRESH_MILLIS = 1000;
+    private static final long GROUP_REFRESH_MILLIS = 200;
     private static final int MAX_CLIENTS = 10_000;
     /**
      * Clients may use at most a quarter of the file descriptors, because the log and the agent connections also need
@@ -51,18 +56,23 @@ final class TopologyVerticle extends VerticleBase {
     private final AdminAccess admin;
     private final TopologyPort.Sources sources;
     private final ConnectedClients clients = new ConnectedClients(maxClients());
+    private final ServerTracker servers = new ServerTracker();
     private CommandTable commands;
     private CoordinatorBackend backend;
     private Optional<PeerAddresses> peerAddresses = Optional.empty();
     private NetServer server;
     private SlotMap map = SlotMap.empty();
     private NodeHealthSummary health = NodeHealthSummary.NONE;
+    private GroupHealth groups = GroupHealth.NONE;
 
     /**
      * Whether the slot map has ever listed a node as down. It cannot while a coordinator of release 0.2 is in the group,
      * and only the leader knows the feature level. Until the first such node, the agents' reports are used instead.
      */
     private boolean mapListsDownNodes;
+
+    /** The view that subscribers have received the events for. */
+    private TopologyView announced;
 
     private Future<?> refreshing = Future.succeededFuture();
     private long refreshedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(REFRESH_MILLIS);
@@ -86,13 +96,15 @@ final class TopologyVerticle extends VerticleBase {
     public Future<?> start() {
         commands = CommandTable.parse(resource("commands.txt"));
         backend = new CoordinatorBackend(
-                vertx, sources.operations(), new Address(sources.advertisedHost(), address.port()));
+                vertx, sources.operations(), new Address(sources.advertisedHost(), address.port()), clients);
         changed(sources.publisher().current(), health);
         server = vertx.createNetServer(serverOptions()).connectHandler(this::connected);
         return server.listen(address.port(), address.host()).onSuccess(listening -> {
-            unsubscribe = sources.publisher()
-                    .addChangeListener(() -> context.runOnContext(
-                            v -> changed(sources.publisher().current(), health)));
+            unsubscribe = sources.publisher().addChangeListener(() -> {
+                // Read the map on the publishing thread: a skipped version would lose the events of a failover.
+                SlotMap published = sources.publisher().current();
+                context.runOnContext(v -> mapChanged(published));
+            });
             changed(sources.publisher().current(), health);
             if (!outside) {
                 // The outside addresses of the other coordinators are unknown, so only the inside port lists them.
@@ -109,6 +121,7 @@ final class TopologyVerticle extends VerticleBase {
                     refresh();
                 }
             });
+            vertx.setPeriodic(GROUP_REFRESH_MILLIS, tick -> refreshGroups());
         });
     }
 
@@ -155,35 +168,56 @@ final class TopologyVerticle extends VerticleBase {
         List<Address> others = peerAddresses.map(PeerAddresses::addresses).orElse(List.of());
         return new TopologyView(
                 map,
-                mapListsDownNodes ? map.downNodes() : health.down(),
+                mapListsDownNodes || map.isStandalone() ? map.downNodes() : health.down(),
                 health.serverVersion(),
                 here,
                 others,
                 outside,
-                encrypted);
+                encrypted,
+                map.isStandalone() ? groups : GroupHealth.NONE);
     }
 
     // --- topology state ------------------------------------------------------------------------------------------
 
     /** Refreshes the node health, unless a refresh has just run or is in progress. */
     private Future<?> refresh() {
-        if (refreshing.isComplete()
-                && System.nanoTime() - refreshedNanos > TimeUnit.MILLISECONDS.toNanos(REFRESH_MILLIS) / 2) {
+        return refreshIfOlderThan((map.isStandalone() ? GROUP_REFRESH_MILLIS : REFRESH_MILLIS) / 2);
+    }
+
+    private Future<?> refreshIfOlderThan(long millis) {
+        if (refreshing.isComplete() && System.nanoTime() - refreshedNanos >= TimeUnit.MILLISECONDS.toNanos(millis)) {
             refreshedNanos = System.nanoTime();
-            refreshing =
-                    sources.operations().overview().onSuccess(overview -> changed(map, NodeHealthSummary.of(overview)));
+            refreshing = sources.operations().overview().onSuccess(overview -> {
+                groups = new GroupHealth(
+                        servers.update(overview.nodes(), System.nanoTime()),
+                        sources.operations().voterCount(),
+                        sources.publisher().hasLeaderContact());
+                changed(map, NodeHealthSummary.of(overview));
+            });
         }
         return refreshing;
     }
 
+    private void refreshGroups() {
+        if (map.isStandalone() && clients.size() > 0) {
+            refreshIfOlderThan(0);
+        }
+    }
+
+    private void mapChanged(SlotMap next) {
+        changed(next, health);
+        refreshGroups();
+    }
+
     private void changed(SlotMap nextMap, NodeHealthSummary next) {
-        TopologyView before = topologyView(address, false);
+        TopologyView before = announced;
         map = nextMap;
         health = next;
         mapListsDownNodes |= !map.downNodes().isEmpty();
+        announced = topologyView(address, false);
         List<TopologyConnection> subscribers = clients.subscribers();
         if (!subscribers.isEmpty()) {
-            SentinelEvents.between(before, topologyView(address, false))
+            SentinelEvents.between(before, announced)
                     .forEach(event -> subscribers.forEach(client -> client.sendEvent(event)));
         }
     }

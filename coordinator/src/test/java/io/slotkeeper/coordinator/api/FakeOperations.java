@@ -81,6 +81,11 @@ public class FakeOperations implements CoordinatorOperations {
         this.publisher = publisher;
     }
 
+    @Override
+    public int voterCount() {
+        return 1;
+    }
+
     /** Applies a record. Records are applied one at a time, as in the real log. */
     public synchronized ApplyOutcome apply(SlotMapRecord record) {
         ApplyOutcome outcome = record.applyTo(state);

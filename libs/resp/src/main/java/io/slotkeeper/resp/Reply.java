@@ -29,6 +29,9 @@ public sealed interface Reply {
     /** A bulk string. */
     record BulkString(String bytes) implements Reply {}
 
+    /** Plain text, such as the reply to {@code INFO}. RESP2 encodes it as a bulk string. */
+    record VerbatimText(String text) implements Reply {}
+
     /** Nil. */
     record Nil() implements Reply {}
 

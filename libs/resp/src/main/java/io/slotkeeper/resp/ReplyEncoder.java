@@ -32,6 +32,8 @@ public final class ReplyEncoder {
             out.line(':', Long.toString(number.value()));
         } else if (reply instanceof Reply.BulkString text) {
             out.bulkString(text.bytes().getBytes(StandardCharsets.ISO_8859_1));
+        } else if (reply instanceof Reply.VerbatimText verbatim) {
+            putVerbatim(verbatim.text());
         } else if (reply instanceof Reply.Nil) {
             out.line(resp3 ? '_' : '$', resp3 ? "" : "-1");
         } else if (reply instanceof Reply.NilArray) {
@@ -43,6 +45,15 @@ public final class ReplyEncoder {
             put(resp3 ? '%' : '*', fields.namesAndValues(), resp3 ? size / 2 : size);
         } else if (reply instanceof Reply.PushReply event) {
             put(resp3 ? '>' : '*', event.items(), event.items().size());
+        }
+    }
+
+    private void putVerbatim(String text) {
+        if (resp3) {
+            String content = "txt:" + text;
+            out.line('=', content.length() + "\r\n" + content);
+        } else {
+            put(Reply.text(text));
         }
     }
 

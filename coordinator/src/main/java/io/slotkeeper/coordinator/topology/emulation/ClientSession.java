@@ -32,7 +32,7 @@ import java.util.Set;
  * CLUSTER                          cluster          master
  * </pre>
  *
- * <p>Not thread-safe.
+ * <p>If the map holds groups, the port is only a Sentinel; see {@link SentinelMode}. Not thread-safe.
  */
 public final class ClientSession {
     private static final Reply NO_AUTH = Reply.error("NOAUTH Authentication required.");
@@ -130,6 +130,12 @@ public final class ClientSession {
         if (authenticator.isPasswordRequired() && !authenticated) {
             return reply(NO_AUTH);
         }
+        Optional<Reply> refusal = topology.map().isStandalone()
+                ? SentinelMode.refusal(command, isSubscribed() && protocol == 2)
+                : Optional.empty();
+        if (refusal.isPresent()) {
+            return reply(refusal.get());
+        }
         if (!command.isComplete()) {
             return reply(handleLongCommand(command, topology));
         }
@@ -209,27 +215,13 @@ public final class ClientSession {
         }
         name = requestedName;
         protocol = words.size() > 1 ? Integer.parseInt(words.get(1)) : protocol;
-        return new Reply.MapReply(List.of(
-                Reply.text("server"),
-                Reply.text("redis"),
-                Reply.text("version"),
-                Reply.text(topology.serverVersion()),
-                Reply.text("proto"),
-                Reply.number(protocol),
-                Reply.text("id"),
-                Reply.number(clientId),
-                Reply.text("mode"),
-                Reply.text(mode()),
-                Reply.text("role"),
-                Reply.text("master"),
-                Reply.text("modules"),
-                Reply.items()));
+        return ServerInfo.hello(protocol, clientId, mode(topology), topology);
     }
 
     // --- queries -------------------------------------------------------------------------------------------------
 
-    private String mode() {
-        return kind == ClientKind.SENTINEL ? "sentinel" : "cluster";
+    private String mode(TopologyView topology) {
+        return kind == ClientKind.SENTINEL || topology.map().isStandalone() ? "sentinel" : "cluster";
     }
 
     /** Answers a command of which a part is missing. That is possible only if the reply depends on nothing but a slot. */
@@ -261,8 +253,8 @@ public final class ClientSession {
                 kind = ClientKind.CLUSTER;
                 yield ClusterReplies.answer(query, topology);
             }
-            case "info" -> Reply.text(ServerInfo.of(words, mode(), topology, backend));
-            case "command" -> CommandReplies.answer(words, commands);
+            case "info" -> plainText(ServerInfo.of(words, mode(topology), topology, backend), topology);
+            case "command" -> CommandReplies.answer(words, topology.map().isStandalone() ? SentinelMode.COMMANDS : commands);
             case "role" -> role(topology);
             case "time" -> words.size() == 1 ? time(backend.now()) : wrongArity(command);
             case "acl" -> query.keyword(1).equals("whoami") ? Reply.text("default") : notANodeError(command);
@@ -275,18 +267,22 @@ public final class ClientSession {
             // Some clients run CONFIG GET before anything else. An empty reply lets them continue.
             case "config" ->
                 words.size() > 2 && words.get(1).equalsIgnoreCase("get") ? Reply.fields() : notANodeError(command);
-            case "client" -> client(words);
+            case "client" -> client(words, topology);
             default -> redirect(query, topology).orElseGet(() -> notANodeError(command));
         };
     }
 
+    private static Reply plainText(String text, TopologyView topology) {
+        return topology.map().isStandalone() ? new Reply.VerbatimText(text) : Reply.text(text);
+    }
+
     private Reply role(TopologyView topology) {
-        return kind == ClientKind.CLUSTER
+        return kind == ClientKind.CLUSTER && !topology.map().isStandalone()
                 ? Reply.items(Reply.text("master"), Reply.number(0), Reply.items())
                 : Reply.items(
                         Reply.text("sentinel"),
                         Reply.texts(
-                                topology.map().shards().stream().map(Shard::id).toList()));
+                                topology.masters().stream().map(Shard::id).toList()));
     }
 
     private static Reply time(Instant now) {
@@ -301,7 +297,7 @@ public final class ClientSession {
         return text.isEmpty() ? new Reply.Status("PONG") : Reply.text(text);
     }
 
-    private Reply client(List<String> words) {
+    private Reply client(List<String> words, TopologyView topology) {
         String subcommand = words.size() > 1 ? words.get(1).toLowerCase(Locale.ROOT) : "";
         return switch (subcommand) {
             case "setname" -> {
@@ -318,7 +314,7 @@ public final class ClientSession {
             case "caching" -> requireChoice(words, "yes", "no");
             case "capa" -> words.size() > 2 ? Reply.OK : wrongArity("client|capa");
             case "id" -> Reply.number(clientId);
-            case "info", "list" -> Reply.text("id=" + clientId + " name=" + name + " db=0 resp=" + protocol + "\n");
+            case "info", "list" -> plainText("id=" + clientId + " name=" + name + " db=0 resp=" + protocol + "\n", topology);
             default -> Reply.error("ERR unknown subcommand '" + subcommand + "'. Try CLIENT ID, SETNAME or SETINFO.");
         };
     }

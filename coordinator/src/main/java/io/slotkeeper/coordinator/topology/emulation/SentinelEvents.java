@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
  * a node is down, or up again       +sdown, -sdown       as for +slave, or: master s1 127.0.0.1 7001
  * a shard was added or removed      +monitor, -monitor
  * </pre>
+ *
+ * <p>{@link GroupEvents} has the events of groups.
  */
 public final class SentinelEvents {
     private SentinelEvents() {}
@@ -34,8 +36,12 @@ public final class SentinelEvents {
     /** Returns the events between two views, in the order in which they must be sent. */
     public static List<Published> between(TopologyView before, TopologyView after) {
         List<Published> events = new ArrayList<>();
-        for (Shard shard : after.map().shards()) {
-            Optional<Shard> known = before.map().shard(shard.id());
+        for (Shard shard : after.masters()) {
+            Optional<Shard> known = before.master(shard.id());
+            if (shard.isStandalone()) {
+                events.addAll(new GroupEvents(before, after, shard).since(known));
+                continue;
+            }
             if (known.isEmpty()) {
                 events.add(new Published("+monitor", master(shard, after) + " quorum 1"));
                 continue;
@@ -43,8 +49,7 @@ public final class SentinelEvents {
             Address old = before.addressOf(known.get().primary());
             Address now = after.addressOf(shard.primary());
             if (!old.equals(now)) {
-                events.add(new Published(
-                        "+switch-master", String.join(" ", shard.id(), old.host(), port(old), now.host(), port(now))));
+                events.add(switchMaster(shard, old, now));
             }
             Set<Address> addresses =
                     known.get().replicas().stream().map(before::addressOf).collect(Collectors.toSet());
@@ -57,30 +62,34 @@ public final class SentinelEvents {
                             after.isDown(node) ? "+sdown" : "-sdown",
                             node.equals(shard.primary()) ? master(shard, after) : slave(node, shard, after))));
         }
-        before.map().shards().stream()
-                .filter(shard -> after.map().shard(shard.id()).isEmpty())
+        before.masters().stream()
+                .filter(shard -> after.master(shard.id()).isEmpty())
                 .forEach(shard -> events.add(new Published("-monitor", master(shard, before))));
         return events;
     }
 
-    private static String master(Shard shard, TopologyView topology) {
+    static Published switchMaster(Shard shard, Address old, Address now) {
+        return new Published(
+                "+switch-master", String.join(" ", shard.id(), old.host(), port(old), now.host(), port(now)));
+    }
+
+    static String master(Shard shard, TopologyView topology) {
         Address address = topology.addressOf(shard.primary());
         return String.join(" ", "master", shard.id(), address.host(), port(address));
     }
 
-    private static String slave(Node replica, Shard shard, TopologyView topology) {
+    static String slave(Node replica, Shard shard, TopologyView topology) {
         Address address = topology.addressOf(replica);
+        return member("slave " + address, address, shard, topology);
+    }
+
+    static String sentinel(Address address, Shard shard, TopologyView topology) {
+        return member("sentinel " + SentinelFields.idOf(address), address, shard, topology);
+    }
+
+    private static String member(String name, Address address, Shard shard, TopologyView topology) {
         Address primary = topology.addressOf(shard.primary());
-        return String.join(
-                " ",
-                "slave",
-                address.toString(),
-                address.host(),
-                port(address),
-                "@",
-                shard.id(),
-                primary.host(),
-                port(primary));
+        return String.join(" ", name, address.host(), port(address), "@", shard.id(), primary.host(), port(primary));
     }
 
     private static String port(Address address) {

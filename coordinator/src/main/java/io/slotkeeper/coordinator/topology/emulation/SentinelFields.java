@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.topology.emulation;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -21,24 +22,30 @@ final class SentinelFields {
     private final List<Reply> fields = new ArrayList<>();
 
     /** Starts with the fields that all three kinds have. */
-    private SentinelFields(String name, Address address, String runId, String flags) {
+    private SentinelFields(String name, Address address, String runId, SentinelFlags flags) {
         add("name", name).add("ip", address.host()).add("port", address.port());
-        add("runid", runId).add("flags", flags);
+        add("runid", runId).add("flags", flags.text());
         add("link-pending-commands", 0).add("link-refcount", 1);
+        if (flags.failoverInProgress()) {
+            add("failover-state", "wait_promotion");
+        }
         add("last-ping-sent", 0).add("last-ok-ping-reply", 0).add("last-ping-reply", 0);
+        flags.timers().forEach(timer -> add(timer, 0));
         add("down-after-milliseconds", 1000);
     }
 
     static Reply master(Shard shard, TopologyView topology) {
         Node primary = shard.primary();
-        String flags = topology.isPrimaryDown(shard) ? "master,s_down,o_down" : "master";
         return new SentinelFields(
-                        shard.id(), topology.addressOf(primary), primary.id().hex(), flags)
+                        shard.id(),
+                        topology.addressOf(primary),
+                        runId(primary, topology),
+                        SentinelFlags.ofPrimary(shard, topology))
                 .addRole("master")
                 .add("config-epoch", shard.epoch())
                 .add("num-slaves", shard.replicas().size())
-                .add("num-other-sentinels", topology.otherCoordinators().size())
-                .add("quorum", topology.coordinatorCount() / 2 + 1)
+                .add("num-other-sentinels", topology.coordinatorCount() - 1L)
+                .add("quorum", topology.quorum())
                 .add("failover-timeout", 1000)
                 .add("parallel-syncs", 1)
                 .toReply();
@@ -47,23 +54,31 @@ final class SentinelFields {
     static Reply replica(Node replica, Shard shard, TopologyView topology) {
         Address address = topology.addressOf(replica);
         Address primary = topology.addressOf(shard.primary());
-        boolean down = topology.isDown(replica);
+        GroupHealth.Server server = topology.groups().of(replica);
+        boolean linkUp = !topology.isDown(replica) && (server.linkUp() || !shard.isStandalone());
         return new SentinelFields(
-                        address.toString(), address, replica.id().hex(), down ? "slave,s_down,disconnected" : "slave")
-                .addRole("slave")
+                        address.toString(),
+                        address,
+                        runId(replica, topology),
+                        SentinelFlags.ofReplica(replica, shard, topology))
+                .addRole(server.role() == NodeRole.PRIMARY ? "master" : "slave")
                 .add("master-link-down-time", 0)
-                .add("master-link-status", down ? "err" : "ok")
+                .add("master-link-status", linkUp ? "ok" : "err")
                 .add("master-host", primary.host())
                 .add("master-port", primary.port())
                 .add("slave-priority", 100)
-                .add("slave-repl-offset", 0)
+                .add("slave-repl-offset", server.offset())
                 .add("replica-announced", 1)
                 .toReply();
     }
 
+    private static String runId(Node node, TopologyView topology) {
+        return node.isStandalone() ? topology.groups().of(node).runId() : node.id().hex();
+    }
+
     static Reply sentinel(Address address) {
         String id = idOf(address);
-        return new SentinelFields(id, address, id, "sentinel")
+        return new SentinelFields(id, address, id, SentinelFlags.SENTINEL)
                 .add("last-hello-message", 0)
                 .add("voted-leader", "?")
                 .add("voted-leader-epoch", 0)

@@ -14,13 +14,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Answers one {@code SENTINEL} command. Each shard appears as a monitored master, with the shard ID as the master name.
+ * Answers one {@code SENTINEL} command. Each shard or group appears as a monitored master, with its ID as the name.
  */
 final class SentinelReplies {
     private static final Reply NO_SUCH_MASTER = Reply.error("ERR No such master with that name");
 
     private static final String HELP = """
-            SENTINEL <subcommand> [<arg> ...]. A master name is a shard ID. Subcommands are:
+            SENTINEL <subcommand> [<arg> ...]. A master name is a shard ID or a group name. Subcommands are:
             CKQUORUM <master-name>
             CONFIG GET <pattern>
             FAILOVER <master-name>
@@ -72,9 +72,7 @@ final class SentinelReplies {
                         shard.replicas().stream().map(replica -> SentinelFields.replica(replica, shard, topology))));
             case "sentinels" ->
                 ofShard(shard -> array(topology.otherCoordinators().stream().map(SentinelFields::sentinel)));
-            case "ckquorum" ->
-                ofShard(shard -> new Reply.Status("OK " + topology.coordinatorCount()
-                        + " usable Sentinels. Quorum and failover authorization can be reached"));
+            case "ckquorum" -> ofShard(shard -> quorum());
             case "myid" -> withArguments(0, () -> Reply.text(SentinelFields.idOf(backend.advertisedAddress())));
             case "reset" ->
                 withArguments(
@@ -120,19 +118,37 @@ final class SentinelReplies {
                 });
     }
 
+    private Reply quorum() {
+        String usable = topology.reachableCoordinators() + " usable Sentinels. ";
+        return topology.groups().hasLeader()
+                ? new Reply.Status("OK " + usable + "Quorum and failover authorization can be reached")
+                : Reply.error("NOQUORUM " + usable
+                        + "Not enough available Sentinels to reach the majority and authorize a failover");
+    }
+
+    /** Only a cluster needs this: when the primary of a group is demoted, its agent always closes the connections. */
+    private void recordLookup(Shard shard) {
+        if (!shard.isStandalone()) {
+            backend.onSentinelLookup(shard.primary());
+        }
+    }
+
     private Reply address(Shard shard) {
-        backend.onSentinelLookup(shard.primary());
+        recordLookup(shard);
         Address address = topology.addressOf(shard.primary());
         return Reply.texts(List.of(address.host(), Integer.toString(address.port())));
     }
 
     private Reply master(Shard shard) {
-        backend.onSentinelLookup(shard.primary());
+        recordLookup(shard);
         return SentinelFields.master(shard, topology);
     }
 
     /** Reports the state of a primary. A coordinator never votes for a Sentinel. */
     private Reply isDown() {
+        if (!words.subList(3, 5).stream().allMatch(word -> word.matches("-?\\d{1,18}"))) {
+            return Reply.error("ERR value is not an integer or out of range");
+        }
         boolean down = shards().filter(topology::isPrimaryDown)
                 .map(shard -> topology.addressOf(shard.primary()))
                 .anyMatch(address -> address.host().equals(words.get(2))
@@ -162,11 +178,11 @@ final class SentinelReplies {
     }
 
     private Stream<Shard> shards() {
-        return topology.map().shards().stream();
+        return topology.masters().stream();
     }
 
     private Optional<Shard> shard() {
-        return topology.map().shard(words.get(2));
+        return topology.master(words.get(2));
     }
 
     private Reply ofShard(Function<Shard, Reply> answer) {
@@ -181,7 +197,10 @@ final class SentinelReplies {
         return ClientSession.wrongArity("sentinel|" + command.keyword(1));
     }
 
-    private static Reply unsupported() {
+    private Reply unsupported() {
+        if (topology.map().isStandalone()) {
+            return SentinelMode.notConfigurable(command.keyword(1));
+        }
         return Reply.error("ERR a coordinator cannot be configured like a Sentinel; use the slotkeeper command");
     }
 

@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.resp.Reply;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -9,12 +10,30 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Builds the reply to {@code INFO}, with the fields that clients check before they use a server. Stateless. */
+/** Builds the replies to {@code HELLO} and {@code INFO}, with the fields that clients check. Stateless. */
 final class ServerInfo {
     private static final Set<String> EVERYTHING = Set.of("all", "default", "everything");
 
     private ServerInfo() {}
+
+    /** Returns the reply to {@code HELLO}. A Sentinel reports no role. */
+    static Reply hello(int protocol, long clientId, String mode, TopologyView topology) {
+        Map<String, Reply> fields = new LinkedHashMap<>();
+        fields.put("server", Reply.text("redis"));
+        fields.put("version", Reply.text(topology.serverVersion()));
+        fields.put("proto", Reply.number(protocol));
+        fields.put("id", Reply.number(clientId));
+        fields.put("mode", Reply.text(mode));
+        if (!topology.map().isStandalone()) {
+            fields.put("role", Reply.text("master"));
+        }
+        fields.put("modules", Reply.items());
+        return new Reply.MapReply(fields.entrySet().stream()
+                .flatMap(field -> Stream.of(Reply.text(field.getKey()), field.getValue()))
+                .toList());
+    }
 
     /**
      * Returns the requested sections.
@@ -52,6 +71,16 @@ final class ServerInfo {
                         "server_time_usec:" + ChronoUnit.MICROS.between(Instant.EPOCH, backend.now()),
                         "uptime_in_seconds:" + backend.uptime().toSeconds(),
                         "uptime_in_days:" + backend.uptime().toDays()));
+        if (topology.map().isStandalone()) {
+            sections.put("Clients", ClusterReplies.lines("connected_clients:" + backend.connectedClients()));
+        } else {
+            addClusterNodeSections(sections, id);
+        }
+        sections.put("Sentinel", sentinel(topology));
+        return sections;
+    }
+
+    private static void addClusterNodeSections(Map<String, String> sections, String id) {
         sections.put("Persistence", ClusterReplies.lines("loading:0"));
         sections.put(
                 "Replication",
@@ -64,20 +93,18 @@ final class ServerInfo {
                         "master_repl_offset:0",
                         "second_repl_offset:-1"));
         sections.put("Cluster", ClusterReplies.lines("cluster_enabled:1"));
-        sections.put("Sentinel", sentinel(topology));
-        return sections;
     }
 
     private static String sentinel(TopologyView topology) {
         StringBuilder text = new StringBuilder(ClusterReplies.lines(
-                "sentinel_masters:" + topology.map().shards().size(),
+                "sentinel_masters:" + topology.masters().size(),
                 "sentinel_tilt:0",
                 "sentinel_tilt_since_seconds:-1",
                 "sentinel_running_scripts:0",
                 "sentinel_scripts_queue_length:0",
                 "sentinel_simulate_failure_flags:0"));
         int index = 0;
-        for (Shard shard : topology.map().shards()) {
+        for (Shard shard : topology.masters()) {
             text.append(ClusterReplies.lines("master" + index++ + ":name=" + shard.id()
                     + ",status=" + (topology.isPrimaryDown(shard) ? "odown" : "ok")
                     + ",address=" + topology.addressOf(shard.primary())

@@ -18,6 +18,9 @@ public interface SessionBackend {
     /** Returns how long the port has been open. */
     Duration uptime();
 
+    /** Returns the number of open connections to the port. */
+    int connectedClients();
+
     /** Called when a reply directs a Sentinel client to a primary. */
     void onSentinelLookup(Node primary);
 

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param otherCoordinators the topology addresses of the other coordinators, sorted by coordinator ID
  * @param outside whether the client reaches nodes at their outside addresses
  * @param encrypted whether the client uses TLS, and will therefore also use it with the nodes
+ * @param groups the state of the servers, if the map holds groups
  */
 public record TopologyView(
         SlotMap map,
@@ -30,13 +31,39 @@ public record TopologyView(
         Address localAddress,
         List<Address> otherCoordinators,
         boolean outside,
-        boolean encrypted) {
+        boolean encrypted,
+        GroupHealth groups) {
     public TopologyView {
         Objects.requireNonNull(map);
         Objects.requireNonNull(serverVersion);
         Objects.requireNonNull(localAddress);
         down = Set.copyOf(down);
         otherCoordinators = List.copyOf(otherCoordinators);
+    }
+
+    /** Creates the view of a cluster. */
+    public TopologyView(
+            SlotMap map,
+            Set<NodeId> down,
+            String serverVersion,
+            Address localAddress,
+            List<Address> otherCoordinators,
+            boolean outside,
+            boolean encrypted) {
+        this(map, down, serverVersion, localAddress, otherCoordinators, outside, encrypted, GroupHealth.NONE);
+    }
+
+    /** Returns the shards that Sentinel clients see. A group appears once it accepts writes. */
+    List<Shard> masters() {
+        return map.shards().stream().filter(TopologyView::isMaster).toList();
+    }
+
+    Optional<Shard> master(String name) {
+        return map.shard(name).filter(TopologyView::isMaster);
+    }
+
+    private static boolean isMaster(Shard shard) {
+        return !shard.isStandalone() || shard.state() != ShardState.FORMING;
     }
 
     /** Returns the address at which the client reaches a node. */
@@ -50,11 +77,32 @@ public record TopologyView(
     }
 
     boolean isPrimaryDown(Shard shard) {
-        return isDown(shard.primary()) || shard.state() == ShardState.LOST;
+        return isDown(shard.primary())
+                || shard.state() == ShardState.LOST
+                || (shard.isStandalone() && shard.state() == ShardState.FAILING_OVER);
     }
 
+    /** Returns whether clients may read from a replica of a group. Stale data is the newest while the primary is down. */
+    boolean isReadable(Node replica, Shard group) {
+        return !isDown(replica)
+                && switch (groups.of(replica).data()) {
+                    case CURRENT -> true;
+                    case STALE -> isPrimaryDown(group);
+                    case UNUSABLE -> false;
+                };
+    }
+
+    /** Returns the number of Sentinels. A Sentinel also counts those that are down, and clients may require a minimum. */
     int coordinatorCount() {
+        return Math.max(groups.voters(), reachableCoordinators());
+    }
+
+    int reachableCoordinators() {
         return 1 + otherCoordinators.size();
+    }
+
+    int quorum() {
+        return coordinatorCount() / 2 + 1;
     }
 
     /**

@@ -32,6 +32,11 @@ public final class FakeBackend implements SessionBackend, ClientSession.Authenti
     }
 
     @Override
+    public int connectedClients() {
+        return 1;
+    }
+
+    @Override
     public Duration uptime() {
         return Duration.ofSeconds(7);
     }

@@ -1,0 +1,68 @@
+package io.slotkeeper.coordinator.topology;
+
+import io.slotkeeper.coordinator.topology.emulation.GroupHealth.Data;
+import io.slotkeeper.coordinator.topology.emulation.GroupHealth.Server;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.overview.NodeStatus;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Derives from the agents' reports which servers of groups are fit for reads. Not thread-safe. */
+final class ServerTracker {
+    /** Every promotion breaks the replication links briefly. Clients should keep their replicas meanwhile. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private Map<NodeId, Server> servers = Map.of();
+    private final Map<NodeId, InSync> lastInSync = new HashMap<>();
+
+    /** The latest moment at which a process was known to have its group's current data. */
+    private record InSync(String runId, long nanos) {}
+
+    /** Returns the state of each server of a group. */
+    Map<NodeId, Server> update(List<NodeStatus> nodes, long nowNanos) {
+        Map<NodeId, Server> next = new HashMap<>();
+        for (NodeStatus status : nodes) {
+            status.node()
+                    .filter(Node::isStandalone)
+                    .ifPresent(node -> next.put(node.id(), server(node.id(), status, nowNanos)));
+        }
+        lastInSync.keySet().retainAll(next.keySet());
+        servers = Map.copyOf(next);
+        return servers;
+    }
+
+    private Server server(NodeId id, NodeStatus status, long nowNanos) {
+        Optional<ReportedNodeState> reported = status.reportedState().filter(state -> mayAnswer(status.process()));
+        if (reported.isEmpty()) {
+            Server last = servers.getOrDefault(id, Server.UNKNOWN);
+            return new Server(last.runId(), last.role(), false, last.offset(), Data.UNUSABLE);
+        }
+        ReportedNodeState state = reported.get();
+        if (isInSync(status, state)) {
+            lastInSync.put(id, new InSync(state.runId(), nowNanos));
+        }
+        InSync last = lastInSync.get(id);
+        boolean current = last != null && last.runId().equals(state.runId()) && nowNanos - last.nanos() < GRACE_NANOS;
+        boolean replica = state.role() == NodeRole.REPLICA;
+        Data data = current ? Data.CURRENT : replica && state.synced() ? Data.STALE : Data.UNUSABLE;
+        return new Server(state.runId(), state.role(), replica && state.linkUp(), state.offset(), data);
+    }
+
+    /** A server whose agent is lost keeps its last report. The slot map lists it as down if a probe fails. */
+    private static boolean mayAnswer(ProcessState process) {
+        return process != ProcessState.GONE && process != ProcessState.LOADING && process != ProcessState.HUNG;
+    }
+
+    private static boolean isInSync(NodeStatus status, ReportedNodeState state) {
+        return state.role() == NodeRole.REPLICA
+                ? state.synced() && state.linkUp()
+                : status.role().equals("primary") && status.agentAlive() && !state.fenced() && !state.isUnverified();
+    }
+}
