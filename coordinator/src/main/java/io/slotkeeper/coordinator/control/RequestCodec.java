@@ -124,24 +124,24 @@ enum RequestCodec {
     },
     CUSTODY("custody", List.of(ManagementRequest.class)) {
         /**
-         * Marks the action of a request for one group. A leader of release 0.2 ignores unknown fields and would apply
-         * the action to its whole cluster, but it refuses this unknown action.
+         * The prefix of an action on a group. A leader of release 0.2 ignores unknown fields and would adopt or release
+         * its cluster, but it refuses an unknown action.
          */
-        private static final String GROUP = "GROUP_";
+        private static final String ON_GROUP = "ON_GROUP_";
 
         @Override
         JsonObject write(Request<?> request) {
             JsonObject json = super.write(request);
-            if (json.getString("group") == null) {
+            if (json.getValue("group") == null) {
                 json.remove("group");
                 return json;
             }
-            return json.put("wish", GROUP + json.getString("wish"));
+            return json.put("wish", ON_GROUP + json.getString("wish"));
         }
 
         @Override
         Request<?> readRequest(JsonObject json) {
-            return super.readRequest(json.put("wish", json.getString("wish").replace(GROUP, "")));
+            return super.readRequest(json.copy().put("wish", json.getString("wish").replace(ON_GROUP, "")));
         }
 
         @Override
