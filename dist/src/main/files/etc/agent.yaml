@@ -12,6 +12,9 @@ name: a1
 # The address of the Redis node.
 redis: 127.0.0.1:6379
 
+# For a server without cluster mode: its group, which Sentinel clients use as the master name.
+# group: mymaster
+
 # The address at which coordinators and other agents reach this host.
 host: 127.0.0.1
 

@@ -33,11 +33,11 @@ seeds:
 #   - c2=10.0.0.2:6701
 #   - c3=10.0.0.3:6701
 
-# The size of the cluster to form from empty nodes.
+# The size of the cluster to form from empty nodes. Groups without cluster mode use only `replicas`.
 shards: 3
 replicas: 1
 
-# For an existing Redis Cluster: form no cluster, and change no node until `slotkeeper adopt`.
+# For an existing Redis Cluster or Sentinel group: form nothing, and change no node until `slotkeeper adopt`.
 # adopt: yes
 
 # Notifications about failovers and other events. The file contains a webhook URL.
