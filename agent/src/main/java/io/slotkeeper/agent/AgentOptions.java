@@ -2,6 +2,7 @@ package io.slotkeeper.agent;
 
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.protocol.DrillPermission;
+import io.slotkeeper.core.protocol.GroupReport;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,6 +22,9 @@ import java.util.regex.Pattern;
  * @param timing the agent's intervals and timeouts
  * @param endpoints the ports on which the agent listens
  * @param drills the faults that the agent may inject at the leader's command
+ * @param group the group of a server without cluster mode, see {@link GroupReport#NAME}; if empty, the agent detects
+ *     the server's mode
+ * @param roleHook the program to run when the node's role changes
  */
 public record AgentOptions(
         String name,
@@ -32,7 +36,9 @@ public record AgentOptions(
         Optional<RedisTls> tls,
         AgentTiming timing,
         AgentEndpoints endpoints,
-        DrillPermission drills) {
+        DrillPermission drills,
+        Optional<String> group,
+        Optional<RoleHook> roleHook) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,63}");
 
     /**
@@ -69,6 +75,11 @@ public record AgentOptions(
         Objects.requireNonNull(timing);
         Objects.requireNonNull(endpoints);
         Objects.requireNonNull(drills);
+        if (group.isPresent() && !GroupReport.NAME.matcher(group.get()).matches()) {
+            throw new IllegalArgumentException("'" + group.get() + "' is not a group name; use 1 to 64 letters, digits,"
+                    + " dots, dashes and underscores, starting with a letter or digit");
+        }
+        Objects.requireNonNull(roleHook);
     }
 
     /**
@@ -88,7 +99,9 @@ public record AgentOptions(
                 Optional.empty(),
                 AgentTiming.defaults(),
                 AgentEndpoints.LOCAL,
-                DrillPermission.NONE);
+                DrillPermission.NONE,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Same as {@link #of(String, RedisAddress)}, but with a separate address for clients and other nodes. */
@@ -103,7 +116,9 @@ public record AgentOptions(
                 Optional.empty(),
                 AgentTiming.defaults(),
                 AgentEndpoints.LOCAL,
-                DrillPermission.NONE);
+                DrillPermission.NONE,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns the address at which clients and other nodes reach the node. */
@@ -119,13 +134,13 @@ public record AgentOptions(
     /** Returns a copy with the given credentials. */
     public AgentOptions withCredentials(Credentials other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, Optional.of(other), tls, timing, endpoints, drills);
+                name, redis, announce, outside, zone, Optional.of(other), tls, timing, endpoints, drills, group, roleHook);
     }
 
     /** Returns a copy that uses TLS for connections to nodes. */
     public AgentOptions withTls(RedisTls other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, credentials, Optional.of(other), timing, endpoints, drills);
+                name, redis, announce, outside, zone, credentials, Optional.of(other), timing, endpoints, drills, group, roleHook);
     }
 
     /** Returns a copy that serves HTTP on the given port. */
@@ -140,16 +155,28 @@ public record AgentOptions(
                 tls,
                 timing,
                 endpoints.withHealthPort(other),
-                drills);
+                drills,
+                group,
+                roleHook);
     }
 
     /** Returns a copy with the given intervals and timeouts. */
     public AgentOptions withTiming(AgentTiming other) {
-        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, other, endpoints, drills);
+        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, other, endpoints, drills, group, roleHook);
     }
 
     /** Returns a copy with the given drill permission. */
     public AgentOptions withDrills(DrillPermission other) {
-        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, endpoints, other);
+        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, endpoints, other, group, roleHook);
+    }
+
+    /** Returns a copy for a server without cluster mode in the given group. */
+    public AgentOptions withGroup(String other) {
+        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, endpoints, drills, Optional.of(other), roleHook);
+    }
+
+    /** Returns a copy that runs the given hook when the node's role changes. */
+    public AgentOptions withRoleHook(RoleHook other) {
+        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, endpoints, drills, group, Optional.of(other));
     }
 }

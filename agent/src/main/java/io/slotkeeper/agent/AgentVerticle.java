@@ -4,8 +4,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.agent.command.CommandExecutor;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
-import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.DetectingDriver;
 import io.slotkeeper.agent.driver.cluster.ClusterDriver;
+import io.slotkeeper.agent.driver.standalone.StandaloneDriver;
 import io.slotkeeper.agent.gate.ImportGate;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.health.AgentMetrics;
@@ -45,7 +46,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private final Consumer<Dismissal> dismissed;
     private volatile AgentIdentity identity;
     private volatile NodeState lastState;
-    private NodeDriver driver;
+    private DetectingDriver driver;
     private NodeWatch node;
     private ClientConnection client;
     private ReplicationHistoryWatch data;
@@ -70,7 +71,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         this.options = options;
         this.registry = registry;
         this.dismissed = dismissed;
-        this.identity = identity(UUID.randomUUID().toString(), guessedBusPort());
+        this.identity = identity(UUID.randomUUID().toString(), options.group().isPresent() ? 0 : guessedBusPort());
     }
 
     @Override
@@ -79,7 +80,13 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         metrics = new AgentMetrics(registry, () -> notReadyReason().isEmpty());
         BuildInfo.current().bindTo(registry);
         options.endpoints().identity().ifPresent(own -> own.registerMetrics(registry));
-        driver = new ClusterDriver(vertx, options, settings, this);
+        driver = new DetectingDriver(
+                vertx,
+                options,
+                settings,
+                this,
+                watch -> new ClusterDriver(vertx, options, settings, watch),
+                watch -> new StandaloneDriver(vertx, options, settings, watch));
         node = driver.node();
         data = new ReplicationHistoryWatch(vertx, options, report -> heartbeats.onData(report));
         acks = new ReplicaAckRequester(new SideConnection(vertx, options), settings);
@@ -87,7 +94,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         guard = new LeaseGuard(vertx, options.endpoints(), driver, settings, data.dataTracker());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guardStatus);
-        heartbeats = new HeartbeatSender(vertx, transport, node, reporter, options, guard, metrics::recordHeartbeat);
+        heartbeats = new HeartbeatSender(vertx, transport, driver, reporter, options, guard, metrics::recordHeartbeat);
         // FUNCTION LOAD blocks while writes are paused, so it must not share the driver's connection.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredReconciler(client, new SideConnection(vertx, options), options.credentials());
@@ -106,7 +113,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         lastState = node.state();
         return startHealthServer()
                 .compose(served -> guard.start(transport, identity))
-                .compose(guarding -> gate.start())
+                .compose(guarding -> options.group().isPresent() ? Future.<Void>succeededFuture() : gate.start())
                 .onSuccess(listening -> {
                     executor.start(transport, identity.commandAddress());
                     node.start();
@@ -128,6 +135,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         load.stop();
         client.close();
         executor.stop();
+        driver.stop();
         return guard.stop()
                 .eventually(conditions::stop)
                 .eventually(channel::stop)
@@ -141,8 +149,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     @Override
     public void onStateRead() {
         lastState = node.state();
-        int busPort = driver.busPort();
-        if (busPort > 0 && options.announced().busPort() == 0 && busPort != identity.busPort()) {
+        int busPort = busPort();
+        if (busPort != identity.busPort()) {
             identity = identity(identity.instance(), busPort);
         }
         declared.onStateRead(lastState);
@@ -210,6 +218,14 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private AgentIdentity identity(String instance, int busPort) {
         AgentOptions.Announce announce = options.announced();
         return new AgentIdentity(options.name(), instance, options.zone(), announce.host(), announce.port(), busPort);
+    }
+
+    /** Returns the bus port to report. The coordinators take 0 to mean a server without cluster mode. */
+    private int busPort() {
+        if (driver.isStandalone()) {
+            return 0;
+        }
+        return driver.busPort() > 0 && options.announced().busPort() == 0 ? driver.busPort() : guessedBusPort();
     }
 
     private int guessedBusPort() {

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -34,6 +35,7 @@ final class HeartbeatSender {
     private final Vertx vertx;
     private final Heartbeats sender;
     private final AgentOptions options;
+    private final NodeDriver driver;
     private final NodeWatch node;
     private final Reporter reporter;
     private final Runnable onSent;
@@ -57,7 +59,7 @@ final class HeartbeatSender {
     HeartbeatSender(
             Vertx vertx,
             MessageTransport transport,
-            NodeWatch node,
+            NodeDriver driver,
             Reporter reporter,
             AgentOptions options,
             LeaseGuard guard,
@@ -65,7 +67,8 @@ final class HeartbeatSender {
         this.vertx = vertx;
         this.sender = new Heartbeats(transport);
         this.options = options;
-        this.node = node;
+        this.driver = driver;
+        this.node = driver.node();
         this.reporter = reporter;
         this.schedule = new HeartbeatPacer(options.timing().heartbeat().toMillis());
         this.guard = guard;
@@ -146,7 +149,8 @@ final class HeartbeatSender {
                 condition,
                 outsideReport(),
                 load,
-                capabilities(report)));
+                capabilities(report),
+                driver.groupReport()));
         load = Optional.empty();
         onSent.run();
     }
@@ -156,6 +160,9 @@ final class HeartbeatSender {
      * name.
      */
     private Optional<ExternalAddressReport> outsideReport() {
+        if (node.state().nodeState().filter(ReportedNodeState::isStandalone).isPresent()) {
+            return Optional.of(new ExternalAddressReport(options.name(), options.outside()));
+        }
         return node.clusterNodes()
                 .map(nodes -> new ExternalAddressReport(
                         options.name(),

@@ -3,6 +3,7 @@ package io.slotkeeper.agent.command;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.Dismissal;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
+import io.slotkeeper.agent.driver.Handlers;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
@@ -15,9 +16,7 @@ import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -46,7 +45,7 @@ final class CommandDispatcher implements NodeDriver.Registry {
             CommandType.DISCLAIM,
             CommandType.FORGET);
 
-    private final Map<CommandType, CommandHandler<AgentCommand>> handlers = new EnumMap<>(CommandType.class);
+    private final Handlers handlers = new Handlers();
     private final ConfigureHandler configure;
 
     CommandDispatcher(
@@ -60,9 +59,9 @@ final class CommandDispatcher implements NodeDriver.Registry {
         ReplicationPoller polling = new ReplicationPoller(vertx, node);
         WritePause pause = new WritePause(node, polling, writeGuard);
         WriteFence fence = new WriteFence(driver, settings, writeGuard);
-        configure = new ConfigureHandler(node, settings, options.credentials());
+        configure = new ConfigureHandler(node, settings, options.credentials(), driver::usesSetting);
         on(CommandType.CONFIGURE, AgentCommand.Configure.class, configure);
-        on(CommandType.FOLLOW, AgentCommand.Follow.class, driver::follow);
+        on(CommandType.DISCONNECT_CLIENTS, AgentCommand.DisconnectClients.class, new DisconnectClientsHandler(node));
         PromoteHandler promote = new PromoteHandler(vertx, node, driver.promotion(), writeGuard);
         on(CommandType.PROMOTE, AgentCommand.Promote.class, promote);
         on(CommandType.STOP_SCRIPT, AgentCommand.StopScript.class, new StopScriptHandler(node));
@@ -103,10 +102,7 @@ final class CommandDispatcher implements NodeDriver.Registry {
 
     /** Executes a command. */
     Future<Outcome> handle(AgentCommand command, Permit permit) {
-        CommandHandler<AgentCommand> handler = handlers.get(command.type());
-        return handler == null
-                ? Future.succeededFuture(Outcome.failed("the mode of this node does not support " + command.type()))
-                : handler.handle(command, permit);
+        return handlers.handle(command, permit, () -> "the mode of this node does not support " + command.type());
     }
 
     /** Returns whether the command must wait until all earlier multi-step commands have completed. */
@@ -121,7 +117,7 @@ final class CommandDispatcher implements NodeDriver.Registry {
 
     @Override
     public <O extends AgentCommand> void on(CommandType type, Class<O> kind, CommandHandler<O> handler) {
-        handlers.put(type, (command, permit) -> handler.handle(kind.cast(command), permit));
+        handlers.on(type, kind, handler);
     }
 
     private static Future<Outcome> allowSync(NodeWatch node, boolean isSameProcess) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Applies settings to the node. Reads all current values, then saves and changes those that differ. Each setting gets
@@ -28,11 +29,14 @@ final class ConfigureHandler implements CommandHandler<AgentCommand.Configure> {
     private final NodeWatch node;
     private final NodeSettings settings;
     private final Optional<Credentials> credentials;
+    private final Predicate<String> usedInMode;
 
-    ConfigureHandler(NodeWatch node, NodeSettings settings, Optional<Credentials> credentials) {
+    ConfigureHandler(
+            NodeWatch node, NodeSettings settings, Optional<Credentials> credentials, Predicate<String> usedInMode) {
         this.node = node;
         this.settings = settings;
         this.credentials = credentials;
+        this.usedInMode = usedInMode;
     }
 
     @Override
@@ -80,7 +84,7 @@ final class ConfigureHandler implements CommandHandler<AgentCommand.Configure> {
 
     /** Returns the current values of the settings that the server supports and that differ from the wanted values. */
     private Future<Map<String, String>> readDiffering(Map<String, String> wanted) {
-        List<String> names = List.copyOf(wanted.keySet());
+        List<String> names = wanted.keySet().stream().filter(usedInMode).toList();
         return new ServingNode(node)
                 .run(names.stream().map(NodeRequests::configGet).toList())
                 .map(replies -> {

@@ -14,6 +14,7 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Fences and unfences the node at the leader's command. The fence is a {@code min-replicas-to-write} value that encodes
@@ -68,6 +69,11 @@ final class WriteFence {
      * first.
      */
     Future<Outcome> unfence(AgentCommand.Unfence command, Permit permit) {
+        if (mayHaveRestarted()
+                || standaloneState().filter(ReportedNodeState::isUnverified).isPresent()) {
+            return Future.succeededFuture(
+                    Outcome.failed("the node may have restarted, and stays fenced until its data is verified"));
+        }
         if (!writeGuard.mayUnfence(permit.epoch())) {
             return Future.succeededFuture(Outcome.failed(
                     "the node has no lease, or a newer command has fenced it; a new lease lifts a fence caused by lease expiry, otherwise"
@@ -83,6 +89,9 @@ final class WriteFence {
      * in effect.
      */
     Future<Outcome> requireReplicas(AgentCommand.RequireReplicas command, Permit permit) {
+        if (mayHaveRestarted()) {
+            return Future.succeededFuture(Outcome.failed("the node is not serving commands: BUSY or LOADING"));
+        }
         settings.requireReplicas(command.replicas());
         settings.recordMaxLag(NodeSettings.STRICT_LAG);
         return node.runAndRefresh(List.of(
@@ -108,6 +117,18 @@ final class WriteFence {
         requests.addAll(writes);
         requests.add(set(writeGuard.isFenced() ? settings.fencedValue() : settings.unfencedValue()));
         return node.runAndRefresh(requests).map(replies -> replies.subList(1, 1 + writes.size()));
+    }
+
+    /**
+     * Returns whether a standalone process that the agent has not identified yet may be answering. It would accept the
+     * setting while it loads its data, and serve without its boot guard afterwards.
+     */
+    private boolean mayHaveRestarted() {
+        return !node.isViewFresh() && driver.groupReport().isPresent();
+    }
+
+    private Optional<ReportedNodeState> standaloneState() {
+        return node.state().nodeState().filter(ReportedNodeState::isStandalone);
     }
 
     private static Request set(String value) {

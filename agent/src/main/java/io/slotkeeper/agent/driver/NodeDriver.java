@@ -1,8 +1,6 @@
 package io.slotkeeper.agent.driver;
 
 import io.slotkeeper.agent.handler.CommandHandler;
-import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -11,10 +9,13 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
-import io.vertx.core.Future;
+import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The agent's operations that depend on the server's mode: probe, identity, promote, follow and fence. Command guards,
@@ -33,6 +34,18 @@ public interface NodeDriver {
     /** Returns the node, which is probed and identified by this driver's {@link TopologyProbe}. The caller starts and stops it. */
     NodeWatch node();
 
+    /** Creates the probe for this mode. */
+    TopologyProbe newProbe();
+
+    /** Returns the ID by which the node's replicas report it as their primary. Peer lease requests carry this ID. */
+    NodeId idKnownToReplicas(ReportedNodeState nodeState);
+
+    /** Returns the heartbeat section of a server without cluster mode; empty in cluster mode. */
+    Optional<GroupReport> groupReport();
+
+    /** Returns whether the setting has a meaning in this mode. The agent never changes any other setting. */
+    boolean usesSetting(String name);
+
     /** Returns the port on which other servers connect to the node; 0 if the node has none or has not replied yet. */
     int busPort();
 
@@ -44,9 +57,6 @@ public interface NodeDriver {
      * commands.
      */
     Promotion warmUpPromotion(WatchedNode dryRunNode);
-
-    /** Makes the node a replica of the given primary. Repeating the command is harmless. */
-    Future<Outcome> follow(AgentCommand.Follow command, Permit permit);
 
     /** Returns the commands that make the node reject writes. They are sent as one pipeline, and must include {@link NodeSettings#fence()}. */
     List<Request> fence();
@@ -61,4 +71,7 @@ public interface NodeDriver {
 
     /** Called after every probe, once the agent's shared components have processed the state. */
     void onState(NodeState state);
+
+    /** Closes the driver's own connections. A later {@link #onState} may open them again. */
+    void stop();
 }

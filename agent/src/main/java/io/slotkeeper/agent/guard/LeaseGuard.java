@@ -141,7 +141,8 @@ public final class LeaseGuard implements WriteGuard {
                 nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
         fences.onView(nodeState, System.nanoTime());
         boolean lacksData = nodeState.keys() == 0 || data.mayHaveLostData(nodeState.runId());
-        step(new LeaseEvent.NodeProbed(nodeState.id(), nodeState.runId(), primary, nodeState.fenced(), lacksData));
+        step(new LeaseEvent.NodeProbed(
+                driver.idKnownToReplicas(nodeState), nodeState.runId(), primary, nodeState.fenced(), lacksData));
     }
 
     private void onLeaseMessage(byte[] message) {

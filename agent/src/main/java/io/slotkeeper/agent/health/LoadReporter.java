@@ -10,6 +10,7 @@ import io.slotkeeper.bus.line.PeriodicTimer;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,8 @@ public final class LoadReporter {
         values.put(NodeLoad.MEMORY_LIMIT_BYTES, memory.number("maxmemory", 0));
         // A replica counts its primary among its clients.
         long others = OWN_CONNECTIONS + (InfoReply.parse(replies.get(4).text()).linkUp() ? 1 : 0);
+        // The agent of a standalone server also subscribes to the hellos of Sentinels.
+        others += node.state().nodeState().filter(ReportedNodeState::isStandalone).isPresent() ? 1 : 0;
         values.put(NodeLoad.CLIENTS, Math.max(0, clients.number("connected_clients", 0) - others));
         values.put(NodeLoad.SLOWEST_ANSWER_MICROS, slowestNanos / 1000);
         slowestNanos = 0;

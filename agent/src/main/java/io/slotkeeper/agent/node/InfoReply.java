@@ -169,6 +169,14 @@ public final class InfoReply {
         return false;
     }
 
+    /** Returns the number of connected replicas. Valkey lists a replica twice during a dual-channel full sync. */
+    public int connectedReplicas() {
+        return (int) IntStream.iterate(0, i -> has("slave" + i), i -> i + 1)
+                .mapToObj(i -> text("slave" + i))
+                .filter(replica -> !isMigrationReader(replica) && !replica.contains("type=rdb-channel"))
+                .count();
+    }
+
     /** Returns whether a replica, or a tool that acts as one, is waiting for an RDB. */
     boolean hasWaitingReplica() {
         return lines.contains("state=wait_bgsave");

@@ -12,7 +12,6 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.resp.Keyspace;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,23 +35,9 @@ public final class NodeProbe {
         CONNECT
     }
 
-    private static final List<Request> LIGHT = List.of(NodeRequests.INFO_REPLICATION, NodeRequests.INFO_KEYSPACE);
-    private static final List<Request> SETTINGS =
-            List.of(NodeRequests.configGet("min-replicas-*"), NodeRequests.configGet("repl*"));
-    private static final List<Request> PROCESS = List.of(
-            NodeRequests.of("INFO", "server"),
-            NodeRequests.of("INFO", "commandstats"),
-            NodeRequests.configGet("logfile"),
-            NodeRequests.configGet("dir"));
-
     private final NodeSettings settings;
     private final TopologyProbe topology;
-    private final List<Request> requests;
-    /** The positions in {@link #requests} at which a light probe ends, the settings begin, and a full probe ends. */
-    private final int lightEnd;
-
-    private final int settingsStart;
-    private final int fullEnd;
+    private final ProbeRequests requests;
     private InfoReply replication = InfoReply.parse("");
     private final ProcessStart start = new ProcessStart();
     private Optional<ServerProcess> process = Optional.empty();
@@ -72,6 +57,8 @@ public final class NodeProbe {
     private boolean mayNeedSyncBlock;
     /** Whether the command that blocks full syncs is in flight. */
     private boolean syncBlockPending;
+    /** Whether a managed standalone server has restarted without a fence, and the agent's fence is not confirmed. */
+    private boolean needsFence;
 
     private String knownRunId = "";
     /**
@@ -84,16 +71,7 @@ public final class NodeProbe {
     NodeProbe(NodeSettings settings, TopologyProbe topology) {
         this.settings = settings;
         this.topology = topology;
-        List<Request> all = new ArrayList<>(LIGHT);
-        all.addAll(topology.lightRequests());
-        lightEnd = all.size();
-        all.addAll(topology.fullRequests());
-        settingsStart = all.size();
-        all.addAll(SETTINGS);
-        all.add(topology.settingsRequest());
-        fullEnd = all.size();
-        all.addAll(PROCESS);
-        requests = List.copyOf(all);
+        this.requests = new ProbeRequests(topology);
     }
 
     /** Forgets the process identity, because a different process may reply on the new connection. */
@@ -103,16 +81,12 @@ public final class NodeProbe {
 
     /** Returns the requests for a probe. Pass their replies to {@link #read}. */
     List<Request> requests(Depth depth) {
-        return switch (depth) {
-            case LIGHT -> requests.subList(0, lightEnd);
-            case FULL -> requests.subList(0, fullEnd);
-            case CONNECT -> requests;
-        };
+        return requests.of(depth);
     }
 
     /** Returns whether these are the replies to a probe of depth {@link Depth#FULL}. */
     boolean isFull(List<NodeReply> replies) {
-        return replies.size() == fullEnd;
+        return replies.size() == requests.of(Depth.FULL).size();
     }
 
     /** Processes the replies to {@link #requests}. */
@@ -173,6 +147,22 @@ public final class NodeProbe {
         syncHeld |= syncBlockPending;
         config = syncBlockPending ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config;
         syncBlockPending = false;
+    }
+
+    /** Returns whether the caller must fence a new process now. The reported state already shows it as fenced. */
+    boolean needsFence() {
+        return needsFence;
+    }
+
+    /** Called when the node has replied to that fence, or is lost. All earlier probes have been answered by then. */
+    void onFenceEnded(boolean confirmed) {
+        fenced |= needsFence && confirmed;
+        needsFence = false;
+    }
+
+    /** Returns whether the agent may change the sync guard by itself. An observed standalone server is left alone. */
+    boolean mayKeepSyncGuard() {
+        return !topology.isStandalone() || settings.isManaged();
     }
 
     /**
@@ -245,12 +235,14 @@ public final class NodeProbe {
     }
 
     private ProbeOutcome readAll(List<NodeReply> replies) {
-        if (replies.size() > fullEnd) {
-            start.onInitialProbe(
-                    InfoReply.parse(replies.get(fullEnd).text()),
-                    InfoReply.parse(replies.get(fullEnd + 1).text()));
+        if (topology.isLoading(requests.lightTopology(replies))) {
+            return ProbeOutcome.LOADING;
+        }
+        List<NodeReply> details = requests.processDetails(replies);
+        if (!details.isEmpty()) {
+            start.onInitialProbe(InfoReply.parse(details.get(0).text()), InfoReply.parse(details.get(1).text()));
             identified = true;
-            unusable = serverProblem().or(() -> configProblem(replies));
+            unusable = serverProblem().or(() -> configProblem(requests.settings(replies)));
         }
         if (!identified) {
             return ProbeOutcome.BUSY;
@@ -259,21 +251,22 @@ public final class NodeProbe {
             return ProbeOutcome.unusable(unusable.get(), false);
         }
         replication = InfoReply.parse(replies.get(0).text());
-        if (replies.size() > fullEnd) {
+        if (!details.isEmpty()) {
             recordStartupRole();
         }
         holdsStartupData &= !replication.hasReplicatedData();
         keys = Keyspace.parse(replies.get(1).text()).keys();
-        topology.readLight(replies.subList(LIGHT.size(), lightEnd), replication);
-        if (replies.size() >= fullEnd) {
+        topology.readLight(requests.lightTopology(replies), replication);
+        if (!details.isEmpty() || isFull(replies)) {
             Map<String, String> reportedSettings = new HashMap<>();
-            settingsAmong(replies).forEach(reply -> reportedSettings.putAll(reply.fields()));
-            topology.readFull(replies.subList(lightEnd, settingsStart), start.server(), reportedSettings);
+            requests.settings(replies).forEach(reply -> reportedSettings.putAll(reply.fields()));
+            topology.readFull(requests.fullTopology(replies), start.server(), reportedSettings);
             readConfig(reportedSettings);
         }
-        if (replies.size() > fullEnd) {
+        if (!details.isEmpty()) {
             mayNeedSyncBlock = mayOverwriteReplicas() || hasInheritedGuard();
-            recordProcess(replies.get(fullEnd + 2), replies.get(fullEnd + 3));
+            needsFence = topology.isStandalone() && settings.isManaged() && start.isRestart() && !fenced;
+            recordProcess(details.get(2), details.get(3));
         }
         Optional<NodeProblem> problem =
                 keys > 0 && replication.isPrimary() ? topology.problemOfData() : Optional.empty();
@@ -298,7 +291,6 @@ public final class NodeProbe {
      * none of that history.
      */
     private void recordStartupRole() {
-
         if (!start.server().text("run_id").equals(knownRunId)) {
             knownRunId = start.server().text("run_id");
             holdsStartupData = start.isRecent() && replication.isPrimary();
@@ -315,8 +307,8 @@ public final class NodeProbe {
         settings.nodeTimeout()
                 .ifPresent(regularTimeout -> reportedSettings.put(NodeSettings.NODE_TIMEOUT, regularTimeout));
         config = NodeConfig.of(reportedSettings);
-        hasRequiredSettings = NodeConfig.areAsRequired(reportedSettings);
-        if (hasRequiredSettings) {
+        hasRequiredSettings = topology.hasRequiredSettings(reportedSettings);
+        if (hasRequiredSettings && (!topology.isStandalone() || settings.isConfigured(knownRunId))) {
             settings.managed(true);
         }
         syncHeld = SyncGuard.of(config.syncDelaySeconds()).awaitsLeader();
@@ -335,19 +327,15 @@ public final class NodeProbe {
                 : Optional.of(NodeProblem.UNSUPPORTED_VERSION);
     }
 
-    private List<NodeReply> settingsAmong(List<NodeReply> replies) {
-        return replies.subList(settingsStart, fullEnd);
-    }
-
     /**
      * Detects settings that make the node unusable. A node whose {@code CONFIG} command is renamed cannot be fenced.
      * That case is reported as {@code NO_PERMISSION}, because leaders of earlier releases could not decode a new value.
      */
-    private Optional<NodeProblem> configProblem(List<NodeReply> replies) {
-        if (settingsAmong(replies).stream().anyMatch(NodeReply::isError)) {
+    private Optional<NodeProblem> configProblem(List<NodeReply> settingReplies) {
+        if (settingReplies.stream().anyMatch(NodeReply::isError)) {
             return Optional.of(NodeProblem.NO_PERMISSION);
         }
-        return topology.problemOfSettings(replies.get(fullEnd - 1));
+        return topology.problemOfSettings(settingReplies.get(settingReplies.size() - 1));
     }
 
     private ResumePoint resumed() {
@@ -385,7 +373,7 @@ public final class NodeProbe {
                 self.knownNodes(),
                 self.anomalies(),
                 topology.isServing(),
-                fenced,
+                fenced || needsFence,
                 syncHeld || syncBlockPending,
                 settings.isConfigured(start.server().text("run_id")) && hasRequiredSettings,
                 syncBlockPending ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config,

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +61,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final AgentOptions options;
     private final AgentTiming timing;
     private final NodeConnection connection;
-    private final NodeProbe probe;
+    private final NodeSettings settings;
+    private final ServerMode mode;
     private final ProbeSchedule schedule;
     private final SyncGuardKeeper syncGuard;
     private final ShutdownFence shutdown;
@@ -72,6 +72,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final Deque<Long> pendingProbes = new ArrayDeque<>();
     private final SilenceTracker silence;
     private final ProblemLog problems;
+    private NodeProbe probe;
     private ProcessState process = ProcessState.UNKNOWN;
 
     private Optional<ReportedNodeState> nodeState = Optional.empty();
@@ -88,29 +89,25 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     /** Whether the last probe was answered completely, so that the view is current. */
     private boolean viewFresh;
 
-    public NodeWatch(
-            Vertx vertx,
-            AgentOptions options,
-            NodeSettings settings,
-            TopologyProbe topology,
-            Supplier<List<Request>> fence,
-            Listener listener) {
+    public NodeWatch(Vertx vertx, AgentOptions options, NodeSettings settings, ServerMode mode, Listener listener) {
         this.options = options;
         this.timing = options.timing();
         this.listener = listener;
         this.silence = new SilenceTracker(STALL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
         this.problems = new ProblemLog(vertx, options.redis());
-        this.probe = new NodeProbe(settings, topology);
+        this.settings = settings;
+        this.mode = mode;
         this.schedule = new ProbeSchedule(vertx, timing, this::tick);
-        this.syncGuard = new SyncGuardKeeper(this, options.redis());
+        this.syncGuard = new SyncGuardKeeper(this, options.redis(), mode::fence);
         this.osProcess = new NodeProcess(vertx, options.timing(), this::onExitAlarm);
-        this.shutdown = new ShutdownFence(this, settings, fence, osProcess, probe::process);
+        this.shutdown = new ShutdownFence(this, settings, mode::fence, osProcess, this::server);
         this.exitWatch = new ProcessExitWatch(vertx, shutdown::checkLiveness, this::onProcessExit);
         this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
     }
 
     /** Starts connecting to the node, and retries indefinitely. */
     public void start() {
+        probe = new NodeProbe(settings, mode.newProbe());
         connection.open();
     }
 
@@ -206,14 +203,21 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     @Override
     public Future<List<NodeReply>> runAndRefresh(List<Request> commands) {
         Future<List<NodeReply>> done = connection.run(commands);
-        return runTimed(probe.requests(NodeProbe.Depth.FULL)).compose(answers -> {
-            processReplies(answers);
-            return done;
-        });
+        return refresh().compose(read -> done);
     }
 
-    private ProbeOutcome processReplies(List<NodeReply> probeReplies) {
+    /** Returns whether the probe was answered completely. Ignores a probe that was sent before a change of mode. */
+    private boolean processReplies(NodeProbe sender, List<NodeReply> probeReplies) {
+        if (!sender.equals(probe)) {
+            return false;
+        }
         ProbeOutcome outcome = probe.read(probeReplies);
+        if (mode.trySwitch(outcome.problem())) {
+            probe = new NodeProbe(settings, mode.newProbe());
+            nodeState = Optional.empty();
+            identify();
+            return false;
+        }
         process = outcome.process();
         if (process == ProcessState.LOADING) {
             schedule.scheduleEarlyProbe();
@@ -229,19 +233,17 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             osProcess.onReply();
         }
         if (outcome.complete()) {
-            if (probe.tryBeginSyncBlock()) {
-                syncGuard.markUnverified().onComplete(answered -> probe.onSyncBlockEnded());
-            }
+            syncGuard.guardNewProcess(probe);
             schedule.onView(nodeState, probe.nodeState());
             nodeState = probe.nodeState();
         }
         problems.onProblem(outcome.problem());
         listener.onStateRead();
         // Run this after the listener, which restores a fence that was lifted manually.
-        if (outcome.complete() && probe.isFull(probeReplies)) {
+        if (outcome.complete() && probe.isFull(probeReplies) && probe.mayKeepSyncGuard()) {
             nodeState.ifPresent(fresh -> syncGuard.onView(fresh, probe.isSyncRequested()));
         }
-        return outcome;
+        return outcome.complete();
     }
 
     @Override
@@ -257,6 +259,10 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         problems.onConnected();
         process = ProcessState.UNKNOWN;
         answered = false;
+        identify();
+    }
+
+    private void identify() {
         identified = false;
         viewFresh = false;
         probe.onNewConnection();
@@ -307,8 +313,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         NodeRequests.login(options.credentials()).ifPresent(requests::add);
         int skip = requests.size();
         requests.addAll(probe.requests(NodeProbe.Depth.CONNECT));
+        NodeProbe sender = probe;
         return runTimed(requests).map(replies -> {
-            identified = processReplies(replies.subList(skip, replies.size())).complete();
+            identified = processReplies(sender, replies.subList(skip, replies.size()));
             probe.processInfo().ifPresent(osProcess::identify);
             nodeState.filter(fresh -> identified).map(ReportedNodeState::runId).ifPresent(exitWatch::onIdentified);
             return null;
@@ -316,8 +323,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private Future<Void> sendProbe(NodeProbe.Depth depth) {
+        NodeProbe sender = probe;
         return runTimed(probe.requests(depth)).compose(replies -> {
-            processReplies(replies);
+            processReplies(sender, replies);
             return depth == NodeProbe.Depth.LIGHT && probe.isStale()
                     ? sendProbe(NodeProbe.Depth.FULL)
                     : Future.succeededFuture();

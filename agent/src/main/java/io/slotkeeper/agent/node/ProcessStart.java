@@ -24,6 +24,11 @@ final class ProcessStart {
         return server;
     }
 
+    /** Returns whether the previous connection led to another process. */
+    boolean isRestart() {
+        return restarted;
+    }
+
     boolean isRecent() {
         return restarted || server.number("uptime_in_seconds", Long.MAX_VALUE) < RECENT_SECONDS;
     }

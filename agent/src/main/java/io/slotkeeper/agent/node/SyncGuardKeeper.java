@@ -9,27 +9,53 @@ import io.slotkeeper.core.protocol.SyncGuard;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs the {@link SyncGuard} transitions that need no leader. Works only from the node's reported state, so it
- * keeps no history. Runs on the agent's event loop.
+ * Performs the {@link SyncGuard} transitions that need no leader. Also stands in for a missing boot
+ * guard. Runs on the agent's event loop.
  */
 final class SyncGuardKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(SyncGuardKeeper.class);
 
     private final NodeCommands node;
     private final RedisAddress address;
+    private final Supplier<List<Request>> fence;
     private boolean changing;
+    private boolean fencing;
 
-    SyncGuardKeeper(NodeCommands node, RedisAddress address) {
+    SyncGuardKeeper(NodeCommands node, RedisAddress address, Supplier<List<Request>> fence) {
         this.node = node;
         this.address = address;
+        this.fence = fence;
+    }
+
+    /** Sets the parts of the boot guard that the probe has found missing. Called after every complete probe. */
+    void guardNewProcess(NodeProbe probe) {
+        if (probe.needsFence() && !fencing) {
+            fencing = true;
+            node.run(fence.get())
+                    .map(replies -> replies.stream().noneMatch(NodeReply::isError))
+                    .otherwise(false)
+                    .onSuccess(confirmed -> {
+                        fencing = false;
+                        probe.onFenceEnded(confirmed);
+                        LOG.warn(
+                                "The node at {} has restarted without a fence, and {}. Add {} to its command line",
+                                address,
+                                confirmed ? "may have accepted writes until now" : "could not be fenced",
+                                BootGuard.arguments(0));
+                    });
+        }
+        if (probe.tryBeginSyncBlock()) {
+            markUnverified().onComplete(answered -> probe.onSyncBlockEnded());
+        }
     }
 
     /** Blocks full syncs on a process that started without the boot guard. Only a leader can unblock them. */
-    Future<?> markUnverified() {
+    private Future<?> markUnverified() {
         LOG.warn(
                 "The node at {} has started without the boot guard; full syncs are blocked until its data is verified."
                         + " Add {} to its command line, so that this does not depend on the agent",

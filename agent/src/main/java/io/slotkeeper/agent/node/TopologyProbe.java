@@ -32,8 +32,8 @@ public interface TopologyProbe {
             TopologyAnomalies anomalies) {}
 
     /**
-     * Returns the requests for every heartbeat. A loading server must reject at least one of them, and a stale replica
-     * must reject none.
+     * Returns the requests for every heartbeat. A stale replica must reject none of them. A loading server must reject
+     * at least one, unless {@link #isLoading} recognizes it.
      */
     List<Request> lightRequests();
 
@@ -51,6 +51,18 @@ public interface TopologyProbe {
 
     /** Returns why a primary that holds keys cannot be managed; empty if it can. */
     Optional<NodeProblem> problemOfData();
+
+    /** Returns whether the replies to {@link #lightRequests} show that the server is loading its data. */
+    boolean isLoading(List<NodeReply> replies);
+
+    /** Returns whether the settings that this mode requires are in effect. */
+    boolean hasRequiredSettings(Map<String, String> settings);
+
+    /**
+     * Returns whether the server runs without cluster mode. Such a server accepts writes as soon as it has started, and
+     * its settings do not show whether Slotkeeper manages it.
+     */
+    boolean isStandalone();
 
     /** Reads the replies to {@link #lightRequests}. */
     void readLight(List<NodeReply> replies, InfoReply replication);

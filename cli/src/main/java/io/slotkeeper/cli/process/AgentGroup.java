@@ -111,7 +111,9 @@ final class AgentGroup implements RunningServer {
                         settings.ports().migration(),
                         settings.access(),
                         identity),
-                settings.drills());
+                settings.drills(),
+                settings.group(),
+                settings.roleHook());
     }
 
     private static Optional<Credentials> credentials(RedisAccess access) {

@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.process;
 
 import io.slotkeeper.agent.RedisTls;
+import io.slotkeeper.agent.RoleHook;
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.protocol.DrillPermission;
@@ -18,6 +19,8 @@ import java.util.Optional;
  * @param access the tokens and TLS settings of the metrics endpoint
  * @param hangTimeouts the timeouts for unanswered probes
  * @param drills which faults the agent may inject
+ * @param group the group of a server without cluster mode; if empty, the agent detects the server's mode
+ * @param roleHook the program to run when the node's role changes
  */
 public record AgentSettings(
         String name,
@@ -27,7 +30,27 @@ public record AgentSettings(
         Ports ports,
         AccessOptions access,
         HangTimeouts hangTimeouts,
-        DrillPermission drills) {
+        DrillPermission drills,
+        Optional<String> group,
+        Optional<RoleHook> roleHook) {
+    /** Creates the settings of an agent without a group name and without a hook. */
+    public AgentSettings(
+            String name,
+            JoinSettings membership,
+            Node node,
+            String zone,
+            Ports ports,
+            AccessOptions access,
+            HangTimeouts hangTimeouts,
+            DrillPermission drills) {
+        this(name, membership, node, zone, ports, access, hangTimeouts, drills, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a copy with another group. */
+    public AgentSettings withGroup(Optional<String> other) {
+        return new AgentSettings(name, membership, node, zone, ports, access, hangTimeouts, drills, other, roleHook);
+    }
+
     /**
      * The ports that an agent listens on.
      *

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.server;
 
+import io.slotkeeper.agent.RoleHook;
 import io.slotkeeper.cli.command.RedisLoginOptions;
 import io.slotkeeper.cli.command.RedisTlsOptions;
 import io.slotkeeper.cli.config.PortConverter;
@@ -37,6 +38,13 @@ public final class RunAgentCommand extends ServerCommand {
             defaultValue = "127.0.0.1:6379",
             description = "Address of the node: HOST:PORT or unix:/PATH. Default: ${DEFAULT-VALUE}.")
     String redis;
+
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "Group of a server without cluster mode, which is also its Sentinel master name."
+                    + " Default: the agent detects the mode, and such a server joins the group mymaster.")
+    String group;
 
     @Option(
             names = "--announce",
@@ -91,6 +99,21 @@ public final class RunAgentCommand extends ServerCommand {
                     + " as hung. Must exceed --hang-after. Default: ${DEFAULT-VALUE}.")
     Duration busyAfter;
 
+    @Option(
+            names = "--on-role-change",
+            paramLabel = "COMMAND",
+            description = "Program to run, without a shell, when the node's role changes. It gets three more"
+                    + " arguments: the role (primary, replica or none), the group and the agent's name.")
+    String onRoleChange;
+
+    @Option(
+            names = "--on-role-change-timeout",
+            paramLabel = "DURATION",
+            defaultValue = "10s",
+            converter = DurationConverter.class,
+            description = "Time after which that program is killed. Default: ${DEFAULT-VALUE}.")
+    Duration onRoleChangeTimeout;
+
     @Mixin
     AgentEndpointOptions endpoints;
 
@@ -133,7 +156,9 @@ public final class RunAgentCommand extends ServerCommand {
                 endpoints.ports(),
                 endpoints.access(),
                 new AgentSettings.HangTimeouts(hangAfter, busyAfter),
-                drills.permission());
+                drills.permission(),
+                Optional.ofNullable(group),
+                Optional.ofNullable(onRoleChange).map(command -> RoleHook.parse(command, onRoleChangeTimeout)));
         ListenPorts.requireDistinct(settings);
         return settings;
     }

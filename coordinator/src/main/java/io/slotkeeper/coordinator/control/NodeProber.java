@@ -4,6 +4,7 @@ import io.slotkeeper.bus.RedisPing;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.Presence;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.Consumer;
 
@@ -20,14 +21,23 @@ final class NodeProber {
     }
 
     void probe(Node node) {
-        ping.probe(node.host(), node.port(), node.id())
-                .otherwise(Presence.NOBODY)
-                .onSuccess(found -> {
-                    loop.accept(new ControlEvent.NodeProbed(node.id(), found, ""));
-                    if (found == Presence.ITSELF) {
-                        runIds.of(node)
-                                .onSuccess(runId -> loop.accept(new ControlEvent.NodeProbed(node.id(), found, runId)));
-                    }
-                });
+        Future<Presence> presence = node.isStandalone()
+                ? ping.probeStandalone(node.host(), node.port())
+                : ping.probe(node.host(), node.port(), node.id());
+        presence.otherwise(Presence.NOBODY).onSuccess(found -> {
+            loop.accept(new ControlEvent.NodeProbed(node.id(), found, ""));
+            if (found == Presence.ITSELF) {
+                runIds.of(node).onSuccess(runId -> loop.accept(new ControlEvent.NodeProbed(node.id(), found, runId)));
+            } else if (found == Presence.SOMEBODY && node.isStandalone()) {
+                runIds.of(node).onSuccess(runId -> onStandaloneRunId(node, runId));
+            }
+        });
+    }
+
+    /** A standalone server has no ID. Its run ID shows the control loop whether it is still the same process. */
+    private void onStandaloneRunId(Node node, String runId) {
+        if (!runId.isEmpty()) {
+            loop.accept(new ControlEvent.NodeProbed(node.id(), Presence.ITSELF, runId));
+        }
     }
 }

@@ -39,7 +39,24 @@ public final class RedisPing {
 
     /** Returns what responds at the address of the expected node. The future fails if nothing responds in time. */
     public Future<Presence> probe(String host, int port, NodeId expected) {
-        Future<Presence> plainResult = exchange(CLUSTER_MYID, host, port, received -> plainResult(received, expected));
+        return probeWith(host, port, received -> plainResult(received, expected));
+    }
+
+    /**
+     * Returns what responds at the address of a server without cluster mode. Such a server has no ID, so the best result
+     * is {@link Presence#SOMEBODY}. The future fails if nothing responds in time.
+     */
+    public Future<Presence> probeStandalone(String host, int port) {
+        return probeWith(host, port, RedisPing::standaloneResult);
+    }
+
+    /** Only a server in cluster mode replies to {@code CLUSTER MYID} with anything but an error. */
+    private static Optional<Presence> standaloneResult(Buffer received) {
+        return Optional.of(isTls(received) || received.getByte(0) == '-' ? Presence.SOMEBODY : Presence.ANOTHER);
+    }
+
+    private Future<Presence> probeWith(String host, int port, Function<Buffer, Optional<Presence>> parser) {
+        Future<Presence> plainResult = exchange(CLUSTER_MYID, host, port, parser);
         Future<Presence> tlsResult = exchange(EMPTY_CLIENT_HELLO, host, port, RedisPing::tlsResult);
         return Future.any(plainResult, tlsResult)
                 .map(any -> plainResult.succeeded() ? plainResult.result() : tlsResult.result());

@@ -4,9 +4,9 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.SlotCutovers;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.ProbeAddressHandler;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
@@ -14,6 +14,7 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.node.SideConnection;
+import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.AtomicSlotsHandler;
 import io.slotkeeper.agent.slots.DisownSlotsHandler;
@@ -27,13 +28,15 @@ import io.slotkeeper.agent.slots.ScanSlotsHandler;
 import io.slotkeeper.agent.slots.SetSlotsHandler;
 import io.slotkeeper.agent.slots.SlotLanes;
 import io.slotkeeper.agent.slots.TakeSlotsHandler;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,11 +56,11 @@ public final class ClusterDriver implements NodeDriver {
     private String addressCheckedRunId = "";
 
     /** Creates the driver without connecting. */
-    public ClusterDriver(Vertx vertx, AgentOptions options, NodeSettings settings, NodeWatch.Listener listener) {
+    public ClusterDriver(Vertx vertx, AgentOptions options, NodeSettings settings, NodeWatch node) {
         this.vertx = vertx;
         this.options = options;
         this.settings = settings;
-        this.node = new NodeWatch(vertx, options, settings, new ClusterProbe(), this::fence, listener);
+        this.node = node;
         this.rejoinDelay = new RejoinDelayShortener(vertx, node, settings);
         this.addressProbe = new NodeAddressProbe(vertx, options);
         this.meet = new MeetHandler(vertx, node, new HostResolver(vertx), rejoinDelay, addressProbe);
@@ -68,6 +71,26 @@ public final class ClusterDriver implements NodeDriver {
     @Override
     public NodeWatch node() {
         return node;
+    }
+
+    @Override
+    public TopologyProbe newProbe() {
+        return new ClusterProbe();
+    }
+
+    @Override
+    public NodeId idKnownToReplicas(ReportedNodeState nodeState) {
+        return nodeState.id();
+    }
+
+    @Override
+    public Optional<GroupReport> groupReport() {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean usesSetting(String name) {
+        return true;
     }
 
     @Override
@@ -85,11 +108,6 @@ public final class ClusterDriver implements NodeDriver {
         return new ClusterPromotion(vertx, dryRunNode, () -> {});
     }
 
-    @Override
-    public Future<Outcome> follow(AgentCommand.Follow command, Permit permit) {
-        return follow.handle(command, permit);
-    }
-
     /** A replica redirects writes to its primary, so only a primary needs a fence. */
     @Override
     public List<Request> fence() {
@@ -100,14 +118,11 @@ public final class ClusterDriver implements NodeDriver {
     public void addHandlers(Registry registry, ClientPause pause, NodeCommands unfenced) {
         CutoverPause cutoverPause = new CutoverPause(pause);
         ForgetHandler forget = new ForgetHandler(node);
+        registry.on(CommandType.FOLLOW, AgentCommand.Follow.class, follow);
         registry.on(CommandType.MEET, AgentCommand.Meet.class, meet);
-        registry.on(CommandType.LOOK, AgentCommand.ProbeNode.class, new ProbeAddressHandler(addressProbe));
+        registry.on(CommandType.LOOK, AgentCommand.ProbeNode.class, new ProbeAddressHandler(addressProbe::identifyRepeatedly));
         registry.on(CommandType.SURVEY, AgentCommand.CheckMembers.class, forget::survey);
         registry.on(CommandType.FORGET, AgentCommand.Forget.class, forget);
-        registry.on(
-                CommandType.DISCONNECT_CLIENTS,
-                AgentCommand.DisconnectClients.class,
-                new DisconnectClientsHandler(node));
         registry.on(CommandType.YIELD, AgentCommand.Yield.class, new YieldHandler(node, unfenced));
         registry.on(CommandType.RETIRE, AgentCommand.Retire.class, new RetireHandler(node, unfenced));
         registry.on(CommandType.DISCLAIM, AgentCommand.DropSlotClaims.class, new DisclaimHandler(node));
@@ -166,6 +181,11 @@ public final class ClusterDriver implements NodeDriver {
     public void onState(NodeState state) {
         state.nodeState().ifPresent(this::correctOwnAddress);
         imports.onNodeState(state);
+    }
+
+    @Override
+    public void stop() {
+        // The handlers connect on demand, and their connections close with the verticle.
     }
 
     /**

@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import java.util.List;
@@ -67,6 +68,21 @@ final class ClusterProbe implements TopologyProbe {
     public Optional<NodeProblem> problemOfData() {
         return nodes.filter(all -> all.lines().size() == 1 && all.ownership().isEmpty())
                 .map(alone -> NodeProblem.DATA_WITHOUT_SLOTS);
+    }
+
+    @Override
+    public boolean isLoading(List<NodeReply> replies) {
+        return false;
+    }
+
+    @Override
+    public boolean hasRequiredSettings(Map<String, String> settings) {
+        return NodeConfig.areAsRequired(settings);
+    }
+
+    @Override
+    public boolean isStandalone() {
+        return false;
     }
 
     @Override

@@ -1,18 +1,16 @@
 package io.slotkeeper.agent.driver.cluster;
 
+import io.slotkeeper.agent.driver.Erasure;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Permit;
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,12 +19,6 @@ import java.util.Optional;
  * data.
  */
 final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
-
-    private static final List<Request> ERASE = List.of(
-            NodeRequests.of("FUNCTION", "FLUSH"),
-            NodeRequests.of("FLUSHALL"),
-            NodeRequests.of("SAVE"),
-            NodeRequests.of("INFO", "memory"));
 
     private final NodeWatch node;
     private final NodeCommands unfenced;
@@ -76,28 +68,7 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
      * bring back deleted keys and old values.
      */
     private Future<Outcome> erase() {
-        return unfenced.run(ERASE).map(replies -> {
-            List<String> problems = new ArrayList<>();
-            // Redis 6.2 has no functions and rejects the command.
-            if (replies.get(0).isError()
-                    && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
-                problems.add("its functions were not deleted (FUNCTION FLUSH: "
-                        + replies.get(0).error() + ")");
-            }
-            if (replies.get(1).isError()) {
-                problems.add("its AOF may still hold keys (FLUSHALL: "
-                        + replies.get(1).error() + ")");
-            }
-            if (replies.get(2).isError()) {
-                problems.add("its RDB file may still hold keys (SAVE: "
-                        + replies.get(2).error() + ")");
-            }
-            return problems.isEmpty()
-                    ? Outcome.DONE.markFresh()
-                    : Outcome.failed(String.join(", and ", problems)
-                                    + "; stop the node and delete its data files before it is used again")
-                            .markFresh();
-        });
+        return unfenced.run(Erasure.COMMANDS).map(Erasure::outcome);
     }
 
     private static boolean isAlone(ReportedNodeState nodeState) {

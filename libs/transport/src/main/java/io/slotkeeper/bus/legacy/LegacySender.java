@@ -11,6 +11,8 @@ import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -56,11 +58,18 @@ public final class LegacySender {
      */
     public void send(Heartbeat heartbeat, Optional<Heartbeat> previous) {
         sections.forEach(section -> section.send(heartbeat));
-        AgentReport report = heartbeat.report();
-        previous.flatMap(before -> BriefReport.of(report, before.report()))
+        AgentReport report = legacyReport(heartbeat.report());
+        previous.flatMap(before -> BriefReport.of(report, legacyReport(before.report())))
                 .ifPresentOrElse(
                         brief -> reports.sendDelta(brief.encode(), report::encode),
                         () -> reports.send(report.encode()));
+    }
+
+    /** A 0.2.0 coordinator knows only cluster mode, and cannot decode the problem {@code CLUSTER_ENABLED}. */
+    private static AgentReport legacyReport(AgentReport report) {
+        boolean standalone = report.problem() == NodeProblem.CLUSTER_ENABLED
+                || report.nodeState().filter(ReportedNodeState::isStandalone).isPresent();
+        return standalone ? report.with(NodeProblem.CLUSTER_DISABLED, Optional.empty()) : report;
     }
 
     private final class Section<T> {

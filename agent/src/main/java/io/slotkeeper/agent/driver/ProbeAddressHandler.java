@@ -1,4 +1,4 @@
-package io.slotkeeper.agent.driver.cluster;
+package io.slotkeeper.agent.driver;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
@@ -8,18 +8,20 @@ import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Future;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Checks which server replies at another node's address. */
-final class ProbeAddressHandler implements CommandHandler<AgentCommand.ProbeNode> {
-    private final NodeAddressProbe addressProbe;
+public final class ProbeAddressHandler implements CommandHandler<AgentCommand.ProbeNode> {
+    private final Function<Endpoint, Future<Presence>> identify;
 
-    ProbeAddressHandler(NodeAddressProbe addressProbe) {
-        this.addressProbe = addressProbe;
+    /** Creates the handler. The future that {@code identify} returns must never fail. */
+    public ProbeAddressHandler(Function<Endpoint, Future<Presence>> identify) {
+        this.identify = identify;
     }
 
     @Override
     public Future<Outcome> handle(AgentCommand.ProbeNode command, Permit permit) {
-        return addressProbe.identifyRepeatedly(command.node()).map(found -> outcome(command.node(), found)
+        return identify.apply(command.node()).map(found -> outcome(command.node(), found)
                 .withStats(Map.of(Presence.STAT, found.number()))
                 .markFresh());
     }

@@ -1,0 +1,51 @@
+package io.slotkeeper.agent.command;
+
+import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.node.OrdinaryClients;
+import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.vertx.core.Future;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Closes the ordinary client connections of a former primary. */
+final class DisconnectClientsHandler implements CommandHandler<AgentCommand.DisconnectClients> {
+    private static final Logger LOG = LoggerFactory.getLogger(DisconnectClientsHandler.class);
+
+    private final WatchedNode node;
+    private final OrdinaryClients clients;
+
+    DisconnectClientsHandler(WatchedNode node) {
+        this.node = node;
+        this.clients = new OrdinaryClients(node);
+    }
+
+    @Override
+    public Future<Outcome> handle(AgentCommand.DisconnectClients command, Permit permit) {
+        return node.refresh().compose(read -> clients.closeWhile(this::isDemoted)).map(DisconnectClientsHandler::outcome);
+    }
+
+    /** A standalone primary always reports all slots, so for it the fence shows that it does not serve. */
+    private boolean isDemoted() {
+        return node.state()
+                .nodeState()
+                .filter(nodeState -> nodeState.role() == NodeRole.REPLICA
+                        || nodeState.slots().isEmpty()
+                        || (nodeState.isStandalone() && nodeState.fenced()))
+                .isPresent();
+    }
+
+    /** Gives up after a refusal, because the server would refuse a retry too. */
+    private static Outcome outcome(OrdinaryClients.Result result) {
+        if (!result.refusal().isEmpty()) {
+            LOG.warn(
+                    "Cannot disconnect the clients of this former primary, so Sentinel clients may keep getting errors."
+                            + " Allow the agent's user to run CLIENT LIST and CLIENT KILL. The server replied: {}",
+                    result.refusal());
+        }
+        return result.interrupted() ? Outcome.failed("the node may be serving as a primary") : Outcome.DONE;
+    }
+}

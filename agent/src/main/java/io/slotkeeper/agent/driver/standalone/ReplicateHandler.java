@@ -1,0 +1,105 @@
+package io.slotkeeper.agent.driver.standalone;
+
+import io.slotkeeper.agent.driver.ClientPause;
+import io.slotkeeper.agent.handler.CommandHandler;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the node a replica. The clients of a former primary are disconnected while its writes are still paused, so that
+ * they look up the new primary instead of getting {@code READONLY}. The agent's other connections close too, and reopen
+ * on demand. The pause ends only once the node is a replica.
+ */
+final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
+    static final List<Request> DISCONNECT_CLIENTS = List.of(
+            NodeRequests.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
+            NodeRequests.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"));
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicateHandler.class);
+
+    private final WatchedNode node;
+    private final ClientPause pause;
+
+    ReplicateHandler(WatchedNode node, ClientPause pause) {
+        this.node = node;
+        this.pause = pause;
+    }
+
+    @Override
+    public Future<Outcome> handle(AgentCommand.Replicate command, Permit permit) {
+        return node.refresh().compose(read -> {
+            Optional<Outcome> refusal = permit.refusal()
+                    .map(Outcome::refused)
+                    .or(() -> obstacle(command).map(Outcome::failed));
+            return refusal.isPresent()
+                    ? Future.succeededFuture(refusal.get().markFresh())
+                    : replicate(command.primary(), permit);
+        });
+    }
+
+    private Optional<String> obstacle(AgentCommand.Replicate command) {
+        Optional<ReportedNodeState> nodeState = freshState();
+        if (nodeState.isEmpty()) {
+            return Optional.of("the node is not serving commands: it is busy, loading or unusable");
+        }
+        if (nodeState.get().id().equals(command.primary().id())) {
+            return Optional.of("the node cannot be a replica of itself; choose another primary");
+        }
+        return command.runId().isEmpty() || command.runId().equals(nodeState.get().runId())
+                ? Optional.empty()
+                : Optional.of("the node has restarted since its data was compared");
+    }
+
+    private Future<Outcome> replicate(Endpoint primary, Permit permit) {
+        List<Request> requests = new ArrayList<>();
+        requests.add(NodeRequests.of("REPLICAOF", primary.host(), Integer.toString(primary.port())));
+        if (freshState().orElseThrow().role() == NodeRole.PRIMARY) {
+            requests.addAll(DISCONNECT_CLIENTS);
+        }
+        return node.runAndRefresh(requests).compose(replies -> {
+            if (!follows(primary)) {
+                return Future.succeededFuture(notFollowing(primary, replies.get(0)).markFresh());
+            }
+            replies.stream()
+                    .filter(NodeReply::isError)
+                    .findFirst()
+                    .ifPresent(refusal -> LOG.warn(
+                            "Cannot disconnect the clients of this former primary, so they may keep getting READONLY."
+                                    + " Allow the agent's user to run CLIENT KILL. The server replied: {}",
+                            refusal.error()));
+            return pause.resume(new AgentCommand.ResumeWrites(false), permit);
+        });
+    }
+
+    private static Outcome notFollowing(Endpoint primary, NodeReply reply) {
+        return reply.isError()
+                ? Outcome.failed("the node did not become a replica of " + primary.host() + ":" + primary.port() + ": "
+                        + reply.error())
+                : Outcome.unknown("the node accepted REPLICAOF but did not report its new primary");
+    }
+
+    private boolean follows(Endpoint primary) {
+        return freshState()
+                .flatMap(ReportedNodeState::primary)
+                .equals(Optional.of(NodeId.ofAddress(primary.host(), primary.port())));
+    }
+
+    private Optional<ReportedNodeState> freshState() {
+        return node.state().nodeState().filter(known -> node.isViewFresh());
+    }
+}

@@ -1,0 +1,141 @@
+package io.slotkeeper.agent.driver.standalone;
+
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.driver.ClientPause;
+import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.ProbeAddressHandler;
+import io.slotkeeper.agent.driver.Promotion;
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.Subscription;
+import io.slotkeeper.agent.node.TopologyProbe;
+import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.bus.RedisPing;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.protocol.Presence;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The node driver for a server without cluster mode. */
+public final class StandaloneDriver implements NodeDriver {
+    private final Vertx vertx;
+    private final AgentOptions options;
+    private final NodeSettings settings;
+    private final NodeWatch node;
+    private final NodeId addressId;
+    private final SentinelHellos sentinels = new SentinelHellos();
+    private final Subscription hellos;
+    private final FencedClients fencedClients;
+    private StandaloneProbe probe;
+
+    /** Creates the driver without connecting. */
+    public StandaloneDriver(Vertx vertx, AgentOptions options, NodeSettings settings, NodeWatch node) {
+        this.vertx = vertx;
+        this.options = options;
+        this.settings = settings;
+        this.node = node;
+        this.addressId = NodeId.ofAddress(options.announced().host(), options.announced().port());
+        this.hellos = new Subscription(
+                vertx, options, SentinelHellos.CHANNEL, message -> sentinels.onMessage(message, System.nanoTime()));
+        this.fencedClients = new FencedClients(node, settings);
+        this.probe = new StandaloneProbe(NodeId.ofAgent(options.name()));
+    }
+
+    @Override
+    public NodeWatch node() {
+        return node;
+    }
+
+    @Override
+    public TopologyProbe newProbe() {
+        probe = new StandaloneProbe(NodeId.ofAgent(options.name()));
+        return probe;
+    }
+
+    /** The leader tells every replica to follow the announced address. */
+    @Override
+    public NodeId idKnownToReplicas(ReportedNodeState nodeState) {
+        return addressId;
+    }
+
+    @Override
+    public Optional<GroupReport> groupReport() {
+        long now = System.nanoTime();
+        return Optional.of(new GroupReport(
+                options.group().orElse(""),
+                sentinels.active(now),
+                now - hellos.sinceNanos().orElse(now) >= SentinelHellos.WINDOW_NANOS,
+                replication().connectedReplicas()));
+    }
+
+    @Override
+    public boolean usesSetting(String name) {
+        return !name.startsWith("cluster-");
+    }
+
+    @Override
+    public int busPort() {
+        return 0;
+    }
+
+    @Override
+    public Promotion promotion() {
+        return new StandalonePromotion(node, this::replication);
+    }
+
+    @Override
+    public Promotion warmUpPromotion(WatchedNode dryRunNode) {
+        return new StandalonePromotion(dryRunNode, this::replication);
+    }
+
+    /** A replica ignores {@code min-replicas-to-write}, so it must also be read-only. */
+    @Override
+    public List<Request> fence() {
+        if (probe.allowsReplicaWrites()) {
+            settings.remember(StandaloneProbe.READ_ONLY, "no");
+        }
+        List<Request> requests = new ArrayList<>(settings.fence());
+        requests.add(NodeRequests.configSet(StandaloneProbe.READ_ONLY, "yes"));
+        return requests;
+    }
+
+    @Override
+    public void addHandlers(Registry registry, ClientPause pause, NodeCommands unfenced) {
+        RedisPing ping = new RedisPing(vertx);
+        registry.on(CommandType.REPLICATE, AgentCommand.Replicate.class, new ReplicateHandler(node, pause));
+        registry.on(
+                CommandType.RETIRE, AgentCommand.Retire.class, new DetachHandler(node, this::replication, this::fence));
+        registry.on(CommandType.LOOK, AgentCommand.ProbeNode.class, new ProbeAddressHandler(other -> ping.probeStandalone(
+                        other.host(), other.port())
+                .otherwise(Presence.NOBODY)));
+    }
+
+    @Override
+    public void onState(NodeState state) {
+        if (state.process() == ProcessState.UP && node.isViewFresh()) {
+            hellos.open();
+        }
+        fencedClients.onState();
+    }
+
+    @Override
+    public void stop() {
+        hellos.close();
+    }
+
+    private InfoReply replication() {
+        return probe.replication();
+    }
+}

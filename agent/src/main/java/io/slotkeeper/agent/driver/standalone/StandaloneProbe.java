@@ -1,0 +1,148 @@
+package io.slotkeeper.agent.driver.standalone;
+
+import io.slotkeeper.agent.node.ClusterNodesReply;
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.TopologyProbe;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Derives the position of a server without cluster mode from {@code INFO replication}. A primary reports all slots,
+ * which stand for its whole keyspace. A replica names its primary by address.
+ */
+final class StandaloneProbe implements TopologyProbe {
+    static final String READ_ONLY = "replica-read-only";
+
+    private final NodeId id;
+    private InfoReply replication = InfoReply.parse("");
+    private Optional<Position> position = Optional.empty();
+    private String upstream = "";
+    private String upstreamAtFullProbe = "";
+    private boolean allowsReplicaWrites;
+
+    StandaloneProbe(NodeId id) {
+        this.id = id;
+    }
+
+    @Override
+    public List<Request> lightRequests() {
+        return List.of(NodeRequests.of("INFO", "persistence"));
+    }
+
+    @Override
+    public List<Request> fullRequests() {
+        return List.of();
+    }
+
+    @Override
+    public Request settingsRequest() {
+        return NodeRequests.configGet("cluster-enabled");
+    }
+
+    @Override
+    public Optional<NodeProblem> problemOfError(NodeReply error) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<NodeProblem> problemOfSettings(NodeReply settings) {
+        return "yes".equals(settings.fields().get("cluster-enabled"))
+                ? Optional.of(NodeProblem.CLUSTER_ENABLED)
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<NodeProblem> problemOfData() {
+        return Optional.empty();
+    }
+
+    /** No command is rejected by every loading server and accepted by every stale replica, so this reads a field. */
+    @Override
+    public boolean isLoading(List<NodeReply> replies) {
+        return InfoReply.parse(replies.get(0).text()).number("loading", 0) != 0;
+    }
+
+    @Override
+    public boolean hasRequiredSettings(Map<String, String> settings) {
+        return NodeConfig.areAsRequired(settings)
+                && settings.entrySet().containsAll(NodeConfig.REQUIRED_IF_STANDALONE.entrySet());
+    }
+
+    @Override
+    public boolean isStandalone() {
+        return true;
+    }
+
+    @Override
+    public void readLight(List<NodeReply> replies, InfoReply replication) {
+        this.replication = replication;
+        String current = replication.text("master_host") + " " + replication.text("master_port");
+        if (!current.equals(upstream)) {
+            upstream = current;
+            position = Optional.of(readPosition());
+        }
+    }
+
+    private Position readPosition() {
+        if (replication.isPrimary()) {
+            return new Position(id, Optional.empty(), 0, SlotSet.all(), 0, 0, TopologyAnomalies.NONE);
+        }
+        NodeId primary = NodeId.ofAddress(replication.text("master_host"), (int) replication.number("master_port", 0));
+        return new Position(id, Optional.of(primary), 0, SlotSet.empty(), 0, 0, TopologyAnomalies.NONE);
+    }
+
+    @Override
+    public void readFull(List<NodeReply> replies, InfoReply server, Map<String, String> settings) {
+        upstreamAtFullProbe = upstream;
+        allowsReplicaWrites = "no".equals(settings.get(READ_ONLY));
+    }
+
+    /** The position is always current, but whoever has changed the role may have changed settings too. */
+    @Override
+    public boolean isStale() {
+        return !upstream.equals(upstreamAtFullProbe);
+    }
+
+    @Override
+    public Optional<Position> position() {
+        return position;
+    }
+
+    @Override
+    public boolean isServing() {
+        return true;
+    }
+
+    @Override
+    public boolean ownsKeys() {
+        return replication.isPrimary();
+    }
+
+    @Override
+    public boolean isImporting() {
+        return false;
+    }
+
+    @Override
+    public Optional<ClusterNodesReply> clusterNodes() {
+        return Optional.empty();
+    }
+
+    /** Returns the last reply to {@code INFO replication}. */
+    InfoReply replication() {
+        return replication;
+    }
+
+    boolean allowsReplicaWrites() {
+        return allowsReplicaWrites;
+    }
+}

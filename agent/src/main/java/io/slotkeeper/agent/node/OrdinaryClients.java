@@ -1,0 +1,74 @@
+package io.slotkeeper.agent.node;
+
+import io.vertx.core.Future;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Closes a node's ordinary client connections. The connections that work on a replica stay open: replication,
+ * subscribers, {@code READONLY}, {@code MONITOR} and those of Slotkeeper itself.
+ */
+public final class OrdinaryClients {
+    private static final Request LIST_CLIENTS = NodeRequests.of("CLIENT", "LIST", "TYPE", "normal");
+    /** The server scans all its clients for each {@code CLIENT KILL}, so a longer pipeline would delay heartbeats. */
+    private static final int BATCH_SIZE = 100;
+
+    private final ServingNode node;
+
+    /**
+     * The result of closing the connections.
+     *
+     * @param interrupted whether the condition stopped being true first
+     * @param refusal the server's error; empty if it accepted all commands
+     */
+    public record Result(boolean interrupted, String refusal) {}
+
+    public OrdinaryClients(NodeCommands node) {
+        this.node = new ServingNode(node);
+    }
+
+    /** Closes the connections. Checks the condition before each batch, because the node may serve again at any time. */
+    public Future<Result> closeWhile(BooleanSupplier condition) {
+        return node.run(LIST_CLIENTS)
+                .compose(list -> list.isError() ? refused(list) : close(ordinaryClients(list.text()), condition));
+    }
+
+    /** Returns the IDs of the connections to close, from the reply to {@code CLIENT LIST TYPE normal}. */
+    private static List<String> ordinaryClients(String list) {
+        return list.lines()
+                .filter(line -> !field(line, "name").startsWith(NodeRequests.CONNECTION_NAME_PREFIX))
+                .filter(line -> field(line, "flags").chars().noneMatch(flag -> flag == 'r' || flag == 'O'))
+                .map(line -> field(line, "id"))
+                .toList();
+    }
+
+    private static String field(String line, String name) {
+        return Arrays.stream(line.split(" ", -1))
+                .filter(field -> field.startsWith(name + "="))
+                .map(field -> field.substring(name.length() + 1))
+                .findFirst()
+                .orElse("");
+    }
+
+    private Future<Result> close(List<String> ids, BooleanSupplier condition) {
+        boolean interrupted = !condition.getAsBoolean();
+        if (interrupted || ids.isEmpty()) {
+            return Future.succeededFuture(new Result(interrupted, ""));
+        }
+        int count = Math.min(BATCH_SIZE, ids.size());
+        List<Request> kills = ids.subList(0, count).stream()
+                .map(id -> NodeRequests.of("CLIENT", "KILL", "ID", id, "SKIPME", "yes"))
+                .toList();
+        return node.run(kills).compose(replies -> {
+            Optional<NodeReply> refusal =
+                    replies.stream().filter(NodeReply::isError).findFirst();
+            return refusal.isPresent() ? refused(refusal.get()) : close(ids.subList(count, ids.size()), condition);
+        });
+    }
+
+    private static Future<Result> refused(NodeReply refusal) {
+        return Future.succeededFuture(new Result(false, refusal.error()));
+    }
+}

@@ -1,0 +1,63 @@
+package io.slotkeeper.agent.node;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The requests of a probe, and the positions of their replies. The order is: role and keys, the driver's light requests,
+ * its full requests, the settings, and the process details. Each depth is a prefix of that list. Immutable.
+ */
+final class ProbeRequests {
+    private static final List<Request> LIGHT = List.of(NodeRequests.INFO_REPLICATION, NodeRequests.INFO_KEYSPACE);
+    private static final List<Request> SETTINGS =
+            List.of(NodeRequests.configGet("min-replicas-*"), NodeRequests.configGet("repl*"));
+    private static final List<Request> PROCESS = List.of(
+            NodeRequests.of("INFO", "server"),
+            NodeRequests.of("INFO", "commandstats"),
+            NodeRequests.configGet("logfile"),
+            NodeRequests.configGet("dir"));
+
+    private final List<Request> requests;
+    private final int lightEnd;
+    private final int settingsStart;
+    private final int fullEnd;
+
+    ProbeRequests(TopologyProbe topology) {
+        List<Request> all = new ArrayList<>(LIGHT);
+        all.addAll(topology.lightRequests());
+        lightEnd = all.size();
+        all.addAll(topology.fullRequests());
+        settingsStart = all.size();
+        all.addAll(SETTINGS);
+        all.add(topology.settingsRequest());
+        fullEnd = all.size();
+        all.addAll(PROCESS);
+        requests = List.copyOf(all);
+    }
+
+    List<Request> of(NodeProbe.Depth depth) {
+        return switch (depth) {
+            case LIGHT -> requests.subList(0, lightEnd);
+            case FULL -> requests.subList(0, fullEnd);
+            case CONNECT -> requests;
+        };
+    }
+
+    List<NodeReply> lightTopology(List<NodeReply> replies) {
+        return replies.subList(LIGHT.size(), lightEnd);
+    }
+
+    List<NodeReply> fullTopology(List<NodeReply> replies) {
+        return replies.subList(lightEnd, settingsStart);
+    }
+
+    /** Returns the replies with the settings. The last one answers {@link TopologyProbe#settingsRequest}. */
+    List<NodeReply> settings(List<NodeReply> replies) {
+        return replies.subList(settingsStart, fullEnd);
+    }
+
+    /** Returns the replies about the process; empty unless the probe was the first on its connection. */
+    List<NodeReply> processDetails(List<NodeReply> replies) {
+        return replies.subList(Math.min(fullEnd, replies.size()), replies.size());
+    }
+}
