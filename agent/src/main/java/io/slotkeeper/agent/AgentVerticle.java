@@ -5,6 +5,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.agent.command.CommandExecutor;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.driver.DetectingDriver;
+import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.cluster.ClusterDriver;
 import io.slotkeeper.agent.driver.standalone.StandaloneDriver;
 import io.slotkeeper.agent.gate.ImportGate;
@@ -46,7 +47,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private final Consumer<Dismissal> dismissed;
     private volatile AgentIdentity identity;
     private volatile NodeState lastState;
-    private DetectingDriver driver;
+    private NodeDriver driver;
     private NodeWatch node;
     private ClientConnection client;
     private ReplicationHistoryWatch data;

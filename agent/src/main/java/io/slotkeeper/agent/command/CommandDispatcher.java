@@ -46,6 +46,9 @@ final class CommandDispatcher implements NodeDriver.Registry {
             CommandType.FORGET);
 
     private final Handlers handlers = new Handlers();
+    private final NodeDriver driver;
+    private final NodeSettings settings;
+    private final WritePause pause;
     private final ConfigureHandler configure;
 
     CommandDispatcher(
@@ -57,7 +60,9 @@ final class CommandDispatcher implements NodeDriver.Registry {
         NodeWatch node = driver.node();
         WriteGuard writeGuard = dependencies.writeGuard();
         ReplicationPoller polling = new ReplicationPoller(vertx, node);
-        WritePause pause = new WritePause(node, polling, writeGuard);
+        this.driver = driver;
+        this.settings = settings;
+        pause = new WritePause(node, polling, writeGuard);
         WriteFence fence = new WriteFence(driver, settings, writeGuard);
         configure = new ConfigureHandler(node, settings, options.credentials(), driver::usesSetting);
         on(CommandType.CONFIGURE, AgentCommand.Configure.class, configure);
@@ -84,7 +89,11 @@ final class CommandDispatcher implements NodeDriver.Registry {
         ReleaseHandler release = new ReleaseHandler(node, settings, writeGuard, configure);
         on(CommandType.RELEASE, AgentCommand.Release.class, (command, permit) -> {
             declared.clear();
-            return release.handle(command, permit);
+            // The pause of a standalone server does not expire, and nothing would end it after the release.
+            return driver.isStandalone()
+                    ? pause.resume(new AgentCommand.ResumeWrites(false), permit)
+                            .compose(resumed -> release.handle(command, permit))
+                    : release.handle(command, permit);
         });
         on(CommandType.DECLARE, AgentCommand.Declare.class, (command, permit) -> declared.apply(
                         command.declared(), command.trial())
@@ -98,6 +107,13 @@ final class CommandDispatcher implements NodeDriver.Registry {
                 AgentCommand.Drill.class,
                 new DrillHandler(vertx, options.name(), options.drills(), node));
         driver.addHandlers(this, pause, fence::bypass);
+    }
+
+    /** Called when the node's state may have changed. */
+    void onStateRead() {
+        if (driver.isStandalone() && settings.isManaged() && driver.node().isViewFresh()) {
+            driver.node().state().nodeState().ifPresent(pause::endLingeringPause);
+        }
     }
 
     /** Executes a command. */

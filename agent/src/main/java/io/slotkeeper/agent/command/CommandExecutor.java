@@ -97,6 +97,7 @@ public final class CommandExecutor {
      * the node is seen.
      */
     public void onStateRead() {
+        dispatcher.onStateRead();
         NodeState state = node.state();
         if (state.process() == ProcessState.UP
                 && state.nodeState().isPresent()

@@ -124,7 +124,7 @@ final class WriteFence {
      * setting while it loads its data, and serve without its boot guard afterwards.
      */
     private boolean mayHaveRestarted() {
-        return !node.isViewFresh() && driver.groupReport().isPresent();
+        return !node.isViewFresh() && driver.isStandalone();
     }
 
     private Optional<ReportedNodeState> standaloneState() {

@@ -33,6 +33,9 @@ public interface WriteGuard extends PromotionGuard {
     /** Returns whether the node is fenced or being fenced, by the leader or by this agent. */
     boolean isFenced();
 
+    /** Returns whether the agent enforces leases, and they let the node serve now. Says nothing about the fence. */
+    boolean isLeased();
+
     /** Returns whether a leader's command with this shard epoch may lift the node's fence now. */
     boolean mayUnfence(long epoch);
 

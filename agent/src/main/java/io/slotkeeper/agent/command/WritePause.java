@@ -4,9 +4,13 @@ import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -18,6 +22,8 @@ final class WritePause implements ClientPause {
     /** A reply that takes longer than the pause divided by this number leaves too little of the pause. */
     private static final long LATE_REPLY_DIVISOR = 4;
 
+    private static final List<Request> UNPAUSE = List.of(NodeRequests.of("CLIENT", "UNPAUSE"));
+
     private final NodeWatch node;
     private final ReplicationPoller poller;
     private final WriteGuard writeGuard;
@@ -26,6 +32,8 @@ final class WritePause implements ClientPause {
     private long generation;
     /** Whether a pause has been confirmed to the leader and not yet ended by a command. */
     private boolean confirmed;
+    /** Whether the server may have a pause that nothing tracks: one from an earlier agent, or from a failed command. */
+    private boolean mayLinger = true;
 
     WritePause(NodeWatch node, ReplicationPoller poller, WriteGuard writeGuard) {
         this.node = node;
@@ -42,7 +50,10 @@ final class WritePause implements ClientPause {
     public Future<Outcome> pause(AgentCommand.PauseWrites command, Permit permit) {
         generation++;
         long deadlineNanos = System.nanoTime() + permit.remainingNanos(command.millis() * 1_000_000);
-        return pause(command, generation, deadlineNanos);
+        long pauseGeneration = generation;
+        mayLinger = false;
+        return pause(command, pauseGeneration, deadlineNanos)
+                .andThen(ended -> mayLinger |= pauseGeneration == generation && !confirmed);
     }
 
     private Future<Outcome> pause(AgentCommand.PauseWrites command, long pauseGeneration, long deadlineNanos) {
@@ -87,11 +98,28 @@ final class WritePause implements ClientPause {
         return confirmed ? tooLate : unpause().compose(resumed -> tooLate);
     }
 
-    /** Ends the grace period early. If that fails, the pause expires by itself. */
+    /** Ends the grace period early. */
     private void endGrace(long pauseGeneration) {
         if (pauseGeneration == generation) {
-            node.run(NodeRequests.of("CLIENT", "UNPAUSE"));
+            trackUnpause(node.run(UNPAUSE));
         }
+    }
+
+    /**
+     * Ends an untracked pause of a managed standalone server, which would never expire. A primary stays paused until it
+     * is fenced or has a lease, because a replica may have been promoted.
+     */
+    void endLingeringPause(ReportedNodeState nodeState) {
+        if (mayLinger && (nodeState.role() == NodeRole.REPLICA || nodeState.fenced() || writeGuard.isLeased())) {
+            mayLinger = false;
+            trackUnpause(node.run(UNPAUSE));
+        }
+    }
+
+    private Future<List<NodeReply>> trackUnpause(Future<List<NodeReply>> replies) {
+        long sentGeneration = generation;
+        return replies.andThen(result -> mayLinger |= sentGeneration == generation
+                && (result.failed() || result.result().get(0).isError("BUSY")));
     }
 
     private static Future<Outcome> failed(String reason) {
@@ -124,7 +152,7 @@ final class WritePause implements ClientPause {
         generation++;
         confirmed = false;
         writeGuard.onWritesResumed();
-        return node.runAndRefresh(List.of(NodeRequests.of("CLIENT", "UNPAUSE")))
+        return trackUnpause(node.runAndRefresh(UNPAUSE))
                 .map(replies -> Outcome.ofReplies(replies).markFresh());
     }
 }

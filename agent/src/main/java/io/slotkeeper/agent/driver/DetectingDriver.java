@@ -61,7 +61,7 @@ public final class DetectingDriver implements NodeDriver, ServerMode {
         this.isStandalone = options.group().isPresent();
     }
 
-    /** Returns whether the standalone driver is selected. */
+    @Override
     public boolean isStandalone() {
         return isStandalone;
     }

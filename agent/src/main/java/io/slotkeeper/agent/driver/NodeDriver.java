@@ -34,6 +34,9 @@ public interface NodeDriver {
     /** Returns the node, which is probed and identified by this driver's {@link TopologyProbe}. The caller starts and stops it. */
     NodeWatch node();
 
+    /** Returns whether the server runs without cluster mode. */
+    boolean isStandalone();
+
     /** Creates the probe for this mode. */
     TopologyProbe newProbe();
 

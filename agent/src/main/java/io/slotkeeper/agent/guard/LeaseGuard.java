@@ -35,6 +35,7 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -48,6 +49,7 @@ public final class LeaseGuard implements WriteGuard {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseGuard.class);
     private static final long FENCE_RETRY_MILLIS = 20;
     private static final long UNFENCE_RETRY_MILLIS = 500;
+    private static final long UNLIMITED_PAUSE_NANOS = Duration.ofDays(365).toNanos();
     private static final long KILL_DELAY_MILLIS = 10;
     private static final long LATE_HEARTBEAT_MILLIS = 20;
 
@@ -186,7 +188,8 @@ public final class LeaseGuard implements WriteGuard {
 
     @Override
     public long pauseGraceNanos() {
-        return keeper.pauseGraceNanos();
+        // No gossip demotes a standalone primary after a switchover, so its pause must not end while its agent is down.
+        return driver.isStandalone() ? UNLIMITED_PAUSE_NANOS : keeper.pauseGraceNanos();
     }
 
     @Override
@@ -208,6 +211,11 @@ public final class LeaseGuard implements WriteGuard {
     @Override
     public boolean isFenced() {
         return keeper.isFenced();
+    }
+
+    @Override
+    public boolean isLeased() {
+        return keeper.enforcesLease() && keeper.mayServe(System.nanoTime());
     }
 
     @Override

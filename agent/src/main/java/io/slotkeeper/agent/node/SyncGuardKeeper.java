@@ -25,6 +25,8 @@ final class SyncGuardKeeper {
     private final Supplier<List<Request>> fence;
     private boolean changing;
     private boolean fencing;
+    /** The run ID of the process if it has accepted writes since it became a primary; otherwise empty. */
+    private String servingRunId = "";
 
     SyncGuardKeeper(NodeCommands node, RedisAddress address, Supplier<List<Request>> fence) {
         this.node = node;
@@ -84,9 +86,14 @@ final class SyncGuardKeeper {
      */
     void onView(ReportedNodeState nodeState, boolean syncRequested) {
         SyncGuard guard = nodeState.syncGuard();
+        if (nodeState.role() != NodeRole.PRIMARY) {
+            servingRunId = "";
+        } else if (!nodeState.fenced()) {
+            servingRunId = nodeState.runId();
+        }
         if (guard == SyncGuard.FENCED && !nodeState.fenced()) {
             change(nodeState, SyncGuard.OPEN, (info, fenced) -> !fenced);
-        } else if (guard == SyncGuard.OPEN && nodeState.fenced() && nodeState.role() == NodeRole.PRIMARY) {
+        } else if (guard == SyncGuard.OPEN && nodeState.fenced() && mayHaveSuccessor(nodeState)) {
             // A fenced primary may have been replaced and still win through gossip. Its successor then becomes its
             // replica and must keep its data.
             change(nodeState, SyncGuard.FENCED, (info, fenced) -> fenced);
@@ -95,6 +102,12 @@ final class SyncGuardKeeper {
             // nothing to verify.
             change(nodeState, SyncGuard.OPEN, (info, fenced) -> info.linkUp());
         }
+    }
+
+    /** The primary of a new group keeps its boot fence until its replicas have synced, and has no successor. */
+    private boolean mayHaveSuccessor(ReportedNodeState nodeState) {
+        return nodeState.role() == NodeRole.PRIMARY
+                && (!nodeState.isStandalone() || nodeState.runId().equals(servingRunId));
     }
 
     /**

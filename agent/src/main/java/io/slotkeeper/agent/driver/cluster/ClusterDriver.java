@@ -74,6 +74,11 @@ public final class ClusterDriver implements NodeDriver {
     }
 
     @Override
+    public boolean isStandalone() {
+        return false;
+    }
+
+    @Override
     public TopologyProbe newProbe() {
         return new ClusterProbe();
     }

@@ -59,6 +59,11 @@ public final class StandaloneDriver implements NodeDriver {
     }
 
     @Override
+    public boolean isStandalone() {
+        return true;
+    }
+
+    @Override
     public TopologyProbe newProbe() {
         probe = new StandaloneProbe(NodeId.ofAgent(options.name()));
         return probe;
