@@ -17,6 +17,7 @@ import io.slotkeeper.coordinator.notify.NotifyOptions;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.plan.Grouping;
 import io.slotkeeper.core.protocol.DrillPermission;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.local.RedisBinary;
 import java.net.URI;
 import java.time.Duration;
@@ -204,7 +205,7 @@ public final class QuickstartCluster implements AutoCloseable {
     }
 
     private AgentSettings agent(Topology.Member member) {
-        return new AgentSettings(
+        AgentSettings agent = new AgentSettings(
                 member.agent(),
                 membership(ClusterRole.AGENT, settings.ports().agents()),
                 new AgentSettings.Node(
@@ -218,6 +219,7 @@ public final class QuickstartCluster implements AutoCloseable {
                 AccessOptions.OPEN,
                 AgentSettings.HangTimeouts.DEFAULTS,
                 DrillPermission.SHARED_PROCESS);
+        return settings.topology().standalone() ? agent.withGroup(Optional.of(GroupReport.DEFAULT_NAME)) : agent;
     }
 
     private JoinSettings membership(ClusterRole role, int port) {

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One entry of {@code SENTINEL MASTERS} or {@code SENTINEL SENTINELS}: what a Sentinel knows about an instance. */
+/** What a Sentinel knows about a primary, a replica or another Sentinel: one entry of its lists. */
 record Monitoring(Map<String, String> fields) {
     /** The settings that a Sentinel reveals. It never reveals {@code auth-user} and {@code auth-pass}. */
     private static final List<String> SETTINGS = List.of(
