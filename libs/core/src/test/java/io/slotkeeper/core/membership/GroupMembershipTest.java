@@ -11,6 +11,7 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import java.util.Optional;
@@ -30,6 +31,7 @@ class GroupMembershipTest {
         assertThat(groups.members("jobs")).containsExactly("a1", "a2", "a3", "a4");
         assertThat(groups.server("a4").primary).contains(groups.server("a1"));
         assertThat(groups.state().operations().hasLive()).isFalse();
+        assertThat(groups.state().history()).extracting(HistoryEntry::code).doesNotContain("SPLIT_CLAIM");
         assertThat(groups.server("a4").commands)
                 .extracting(AgentCommand::type)
                 .doesNotContain(CommandType.MEET, CommandType.FOLLOW, CommandType.FORGET);
