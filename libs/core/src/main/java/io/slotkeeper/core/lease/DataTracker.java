@@ -61,8 +61,9 @@ public final class DataTracker {
         boolean known = lastState
                 .filter(before -> before.runId().equals(nodeState.runId()))
                 .isPresent();
-        untouched =
-                nodeState.isUnverified() && (known ? untouched && nodeState.refusesWrites() : !nodeState.clusterOk());
+        // A cluster node rejects writes for 2 s after its start. A standalone server does so only with the boot guard.
+        boolean startsClosed = nodeState.isStandalone() ? nodeState.fenced() : !nodeState.clusterOk();
+        untouched = nodeState.isUnverified() && (known ? untouched && nodeState.refusesWrites() : startsClosed);
         lastWrite.onOffset(nodeState.replicationId(), nodeState.offset());
         if (lastState
                 .filter(before -> !before.runId().equals(nodeState.runId()))

@@ -120,8 +120,12 @@ public record NodeConfig(
                 : this;
     }
 
-    /**
-     * Describes the {@link #REQUIRED} settings that are not in effect, each with its name, required value and current
+    /** Returns a copy with the default sync delay if this one is a guard, which would block full syncs after a release. */
+    public NodeConfig withoutSyncGuard() {
+        return SyncGuard.of(syncDelaySeconds) == SyncGuard.OPEN ? this : withSyncDelay(DEFAULTS.syncDelaySeconds);
+    }
+
+    /** Describes the {@link #REQUIRED} settings that are not in effect, each with its name, required value and current
      * value. Returns an empty string if all are in effect.
      */
     public String describeRequiredChanges() {
@@ -142,13 +146,16 @@ public record NodeConfig(
 
     /** Returns a copy whose sync delay stores that guard state. */
     public NodeConfig withSyncGuard(SyncGuard guard) {
+        return withSyncDelay(guard.delaySeconds());
+    }
+
+    private NodeConfig withSyncDelay(int seconds) {
         return new NodeConfig(
                 noFailover,
                 allowsMigration,
                 needsFullCoverage,
                 nodeTimeoutMillis,
-                disklessSync,
-                guard.delaySeconds(),
+                disklessSync, seconds,
                 minReplicas,
                 maxLagSeconds);
     }
