@@ -54,6 +54,9 @@ final class CompareCommand implements Callable<Integer> {
             description = "Number of clusters that run in parallel. Default: ${DEFAULT-VALUE}.")
     int clusters;
 
+    @Option(names = "--standalone", fallbackValue = "true", description = "Compare servers without cluster mode.")
+    boolean standalone;
+
     @Mixin
     RedisServerOption redis;
 
@@ -61,7 +64,7 @@ final class CompareCommand implements Callable<Integer> {
     public Integer call() {
         Terminal terminal = Terminal.of(spec);
         RedisBinary binary = redis.binary();
-        Comparisons comparisons = new Comparisons(binary);
+        Comparisons comparisons = new Comparisons(binary, standalone);
         Optional<Comparison.Difference> difference = run(terminal, comparisons);
         List<Comparison.Difference> races = comparisons.races();
         races.forEach(race -> terminal.line("race (the servers matched the simulator in another run): " + race));

@@ -70,6 +70,12 @@ final class SimulateCommand implements Callable<Integer> {
                     "Add data faults: restarts with outdated data, broken replication links, stalled full syncs and full disks.")
     boolean dataFaults;
 
+    @Option(
+            names = "--standalone",
+            fallbackValue = "true",
+            description = "Simulate groups of servers without cluster mode instead of clusters.")
+    boolean standalone;
+
     @Mixin
     OutputOption output;
 
@@ -79,7 +85,7 @@ final class SimulateCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--trace needs --seed: name the seed whose run to print.");
         }
         Terminal terminal = Terminal.of(spec);
-        SimulateBench bench = new SimulateBench(Optional.ofNullable(flaw), dataFaults, terminal::message);
+        SimulateBench bench = new SimulateBench(Optional.ofNullable(flaw), dataFaults, standalone, terminal::message);
         if (trace) {
             terminal.line(bench.trace(seed));
         }

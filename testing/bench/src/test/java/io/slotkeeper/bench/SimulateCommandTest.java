@@ -38,6 +38,14 @@ class SimulateCommandTest {
     }
 
     @Test
+    void aMissingBootGuardIsFoundWithoutClusterMode() {
+        assertThat(run("--standalone", "--flaw", "BOOT_GUARD_MISSING", "--seeds", "200", "--threads", "1"))
+                .isZero();
+        assertThat(out.toString())
+                .contains("without cluster mode", "again: slotkeeper bench simulate --standalone --seed", "was found by");
+    }
+
+    @Test
     void jsonIsOneDocument() {
         assertThat(run("--seeds", "5", "-o", "json")).isZero();
         assertThat(out.toString().strip()).startsWith("{").endsWith("}").contains("\"seeds\"");

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /** Runs a range of seeds, and stops at the first seed that violates an invariant. */
 public final class SimulateBench {
     private final Simulator simulator;
-    private final boolean dataFaults;
+    private final String flags;
     private final Consumer<String> progress;
 
     /**
@@ -25,7 +25,7 @@ public final class SimulateBench {
      *
      * @param run the number of seeds that were run
      * @param violating the lowest seed that violated an invariant
-     * @param dataFaults whether data faults were enabled
+     * @param flags the flags that select the same scenarios, each followed by a space
      * @param explanation the smallest scenario that fails in the same way, and its trace; empty if there was no
      *     violation
      */
@@ -36,7 +36,7 @@ public final class SimulateBench {
             Totals totals,
             OptionalLong violating,
             String explanation,
-            boolean dataFaults) {
+            String flags) {
         /** Returns whether no invariant was violated. */
         public boolean clean() {
             return violating.isEmpty();
@@ -64,8 +64,7 @@ public final class SimulateBench {
             terminal.block(exemptionTable().render(terminal.ansi()));
             if (violating.isPresent()) {
                 terminal.line(explanation);
-                terminal.line("again: slotkeeper bench simulate " + (dataFaults ? "--data-faults " : "") + "--seed "
-                        + violating.getAsLong());
+                terminal.line("again: slotkeeper bench simulate " + flags + "--seed " + violating.getAsLong());
             } else {
                 terminal.line("no invariant was violated");
             }
@@ -108,11 +107,12 @@ public final class SimulateBench {
      *
      * @param flaw a deliberate bug to inject
      * @param dataFaults whether to add data faults
+     * @param standalone whether to simulate groups without cluster mode
      * @param progress receives progress messages
      */
-    public SimulateBench(Optional<Flaw> flaw, boolean dataFaults, Consumer<String> progress) {
-        this.dataFaults = dataFaults;
-        this.simulator = new Simulator(flaw.map(EnumSet::of).orElse(EnumSet.noneOf(Flaw.class)), dataFaults);
+    public SimulateBench(Optional<Flaw> flaw, boolean dataFaults, boolean standalone, Consumer<String> progress) {
+        this.flags = (standalone ? "--standalone " : "") + (dataFaults ? "--data-faults " : "");
+        this.simulator = new Simulator(flaw.map(EnumSet::of).orElse(EnumSet.noneOf(Flaw.class)), dataFaults, standalone);
         this.progress = progress;
     }
 
@@ -129,7 +129,7 @@ public final class SimulateBench {
         OptionalLong violating = workers.violating();
         String explanation = violating.isPresent() ? simulator.explain(violating.getAsLong()) : "";
         return new Result(
-                from, workers.totals().seeds(), seconds, workers.totals(), violating, explanation, dataFaults);
+                from, workers.totals().seeds(), seconds, workers.totals(), violating, explanation, flags);
     }
 
     /** Returns the trace of one seed's run. */

@@ -19,6 +19,7 @@ import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.simulation.redis.FakeNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,7 @@ import java.util.Optional;
  * node hangs.
  */
 final class FakeGuard {
+    private static final long UNLIMITED_PAUSE_NANOS = Duration.ofDays(365).toNanos();
     private static final long RETRY_MICROS = 10_000;
     private static final long LONG_AGO_NANOS = 60_000_000_000L;
 
@@ -67,6 +69,9 @@ final class FakeGuard {
             fences.onView(nodeState, agent.clockNanos());
             boolean primary =
                     nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
+            if (node.isStandalone() && !nodeState.fenced()) {
+                node.standalone().hasServed = primary;
+            }
             // Without cluster mode, the replicas know their primary only by its address.
             NodeId id = node.isStandalone() ? node.standalone().address : nodeState.id();
             step(new LeaseEvent.NodeProbed(
@@ -132,7 +137,7 @@ final class FakeGuard {
     void onWritesPaused(long millis) {
         FakeNode node = agent.node();
         // No gossip would demote a standalone primary whose agent dies during a switchover.
-        long grace = node.isStandalone() ? AgentCommand.PauseWrites.GRACE_MILLIS * 1_000_000 : keeper.pauseGraceNanos();
+        long grace = node.isStandalone() ? UNLIMITED_PAUSE_NANOS : keeper.pauseGraceNanos();
         mayHaveInheritedPause = false;
         if (grace > 0 && node.up && node.role == NodeRole.PRIMARY) {
             node.pausedUntilNanos =
@@ -155,6 +160,9 @@ final class FakeGuard {
     }
 
     boolean tryUnfence(long epoch) {
+        if (agent.node().isStandalone() && cluster.redis().nodeState(agent.node()).isUnverified()) {
+            return false;
+        }
         if (!keeper.mayUnfence(epoch, agent.clockNanos()) && !cluster.has(Flaw.UNFENCED_WITHOUT_LEASE)) {
             return false;
         }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /** Runs the schedules of many seeds. Several run in parallel, because they mostly wait for servers. */
@@ -23,12 +24,14 @@ public final class Comparisons {
     private static final long SHRINK_TIMEOUT_NANOS = 120_000_000_000L;
 
     private final Comparison comparison;
+    private final LongFunction<Schedule> schedules;
     private final AtomicReference<Comparison.Difference> found = new AtomicReference<>();
     private final List<Comparison.Difference> races = new CopyOnWriteArrayList<>();
 
-    /** Creates comparisons with servers of this binary. */
-    public Comparisons(RedisBinary binary) {
+    /** Creates comparisons with servers of this binary, in cluster mode or without it. */
+    public Comparisons(RedisBinary binary, boolean standalone) {
         this.comparison = new Comparison(binary);
+        this.schedules = standalone ? Schedule::standalone : Schedule::of;
     }
 
     /**
@@ -51,7 +54,7 @@ public final class Comparisons {
                     for (long seed = next.getAndIncrement();
                             seed < from + count && found.get() == null;
                             seed = next.getAndIncrement()) {
-                        comparison.run(Schedule.of(seed)).ifPresent(this::repeat);
+                        comparison.run(schedules.apply(seed)).ifPresent(this::repeat);
                         progress.accept(finished.incrementAndGet());
                     }
                 }));

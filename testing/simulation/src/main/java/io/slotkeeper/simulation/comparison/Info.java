@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.comparison;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The fields of {@code INFO}, interpreted as an agent interprets them. */
@@ -26,6 +27,15 @@ record Info(Map<String, String> fields) {
 
     private long number(String name, long otherwise) {
         return fields.containsKey(name) ? Long.parseLong(fields.get(name)) : otherwise;
+    }
+
+    /** Returns the port of a replica's primary; empty on a primary. */
+    Optional<String> primaryPort() {
+        return Optional.ofNullable(fields.get("master_port"));
+    }
+
+    boolean isLoading() {
+        return number("loading", 0) != 0;
     }
 
     ServerState.Replicas replicas() {

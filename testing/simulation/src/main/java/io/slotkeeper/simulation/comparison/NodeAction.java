@@ -20,9 +20,9 @@ public enum NodeAction {
     STOP(5, Condition.RUNNING),
     /** SIGCONT. */
     CONTINUE(1, Condition.STOPPED),
-    /** {@code CLUSTER REPLICATE} of the other node. */
+    /** {@code CLUSTER REPLICATE} or {@code REPLICAOF} of the other node. */
     REPLICATE(6, Condition.RUNNING),
-    /** {@code CLUSTER FAILOVER TAKEOVER}. */
+    /** {@code CLUSTER FAILOVER TAKEOVER} or {@code REPLICAOF NO ONE}. */
     TAKE_OVER(14, Condition.RUNNING),
     /** {@code CLUSTER FORGET} of the other node. */
     FORGET(3, Condition.RUNNING),
@@ -32,7 +32,7 @@ public enum NodeAction {
     HOLD_COPIES(3, Condition.RUNNING),
     /** Full syncs from the node start but never complete. */
     STALL_COPIES(5, Condition.RUNNING),
-    /** The node allows full syncs to its replicas. */
+    /** The node allows full syncs to its replicas. Without cluster mode, this also lifts the boot guard's fence. */
     ALLOW_COPIES(14, Condition.RUNNING),
     /** The replica can no longer authenticate to its primary. */
     BREAK_LINK(5, Condition.RUNNING),
@@ -55,8 +55,16 @@ public enum NodeAction {
     }
 
     /** Returns the relative frequency of this action among the applicable ones. */
-    int weight() {
-        return weight;
+    int weight(Layout layout) {
+        if (!layout.isStandalone()) {
+            return weight;
+        }
+        return switch (this) {
+            case FORGET, MEET -> 0;
+            // No gossip redirects a replica.
+            case REPLICATE -> WRITE.weight;
+            default -> weight;
+        };
     }
 
     /** Returns the process state that this action requires. In any other state the action does nothing. */

@@ -4,6 +4,8 @@ import io.slotkeeper.local.HashTags;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** One server of {@link RealNodes}. */
@@ -18,11 +20,11 @@ final class RealNode {
     private final String id;
     private boolean stopped;
 
-    RealNode(RedisServer server) {
+    RealNode(RedisServer server, boolean standalone) {
         this.server = server;
         this.probe = new RedisProbe(server.address());
         this.files = new DataFiles(server.options().directory());
-        this.id = probe.nodeId();
+        this.id = standalone ? Integer.toString(server.port()) : probe.nodeId();
     }
 
     RedisServer server() {
@@ -37,6 +39,7 @@ final class RealNode {
         return files;
     }
 
+    /** Returns the node ID, or the port of a server without cluster mode. */
     String id() {
         return id;
     }
@@ -49,6 +52,15 @@ final class RealNode {
     void write(int number) {
         int slot = Math.max(0, probe.myself().slots().set().nextSetBit(0));
         probe.command("SET", "{" + HashTags.forSlot(slot) + "}" + number, "");
+    }
+
+    /** Returns the numbers of the steps whose writes the node holds. */
+    SortedSet<Integer> writes() {
+        SortedSet<Integer> writes = new TreeSet<>();
+        for (Object key : (List<?>) probe.command("KEYS", "*")) {
+            writes.add(Integer.parseInt(((String) key).substring(((String) key).indexOf('}') + 1)));
+        }
+        return writes;
     }
 
     NodeAction.Condition condition() {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -25,7 +26,19 @@ public record Schedule(long seed, Layout layout, List<Step> steps) {
         Random random = new Random(seed);
         int nodes = MIN_NODES + random.nextInt(MAX_NODES - MIN_NODES + 1);
         int shards = nodes > 2 && random.nextInt(4) == 0 ? 2 : 1;
-        Layout layout = new Layout(nodes, shards, random.nextInt(3) == 0);
+        return of(seed, random, new Layout(nodes, shards, random.nextInt(3) == 0));
+    }
+
+    /** Generates the schedule of a seed for servers without cluster mode. */
+    public static Schedule standalone(long seed) {
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        int nodes = MIN_NODES + random.nextInt(MAX_NODES - MIN_NODES + 1);
+        Layout.Mode mode = random.nextBoolean() ? Layout.Mode.STANDALONE : Layout.Mode.STANDALONE_WITH_REPLICAOF;
+        return of(seed, random, new Layout(nodes, 1, random.nextInt(3) == 0, mode));
+    }
+
+    private static Schedule of(long seed, Random random, Layout layout) {
+        int nodes = layout.nodes();
         int count = MIN_STEPS + random.nextInt(MAX_STEPS - MIN_STEPS + 1);
         NodeAction.Condition[] conditions = new NodeAction.Condition[nodes];
         Arrays.fill(conditions, NodeAction.Condition.RUNNING);
@@ -46,7 +59,7 @@ public record Schedule(long seed, Layout layout, List<Step> steps) {
                 .filter(action -> action.condition() == condition)
                 // The setting that stalls full syncs also stalls AOF rewrites.
                 .filter(action -> action != NodeAction.STALL_COPIES || !layout.appendOnly())
-                .flatMap(action -> Collections.nCopies(action.weight(), action).stream())
+                .flatMap(action -> Collections.nCopies(action.weight(layout), action).stream())
                 .toList();
         return tickets.get(random.nextInt(tickets.size()));
     }

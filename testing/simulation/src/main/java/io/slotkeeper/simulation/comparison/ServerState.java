@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import java.util.SortedSet;
 
 /**
- * The state that a running node reports.
+ * The state that a running node reports. Without cluster mode, it has no epoch, known nodes or slot owners.
  *
  * @param primary the node that it replicates; empty for a primary
  * @param replicas on a primary: how many replicas are online, and how many are still waiting for a full sync or

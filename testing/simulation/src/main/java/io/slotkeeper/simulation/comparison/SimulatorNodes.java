@@ -26,15 +26,20 @@ final class SimulatorNodes implements Nodes {
 
     SimulatorNodes(Layout layout, Release release) {
         this.layout = layout;
-        this.nodes = new SimulatedNodes(
-                layout.nodes(),
-                IntStream.range(0, layout.shards())
-                        .mapToObj(shard ->
-                                SlotSet.of(new SlotRange(layout.firstSlot(shard), layout.firstSlot(shard + 1) - 1)))
-                        .toList(),
-                layout.appendOnly(),
-                release);
+        this.nodes = layout.isStandalone()
+                ? SimulatedNodes.standalone(
+                        layout.nodes(),
+                        layout.mode() == Layout.Mode.STANDALONE_WITH_REPLICAOF,
+                        layout.appendOnly(),
+                        release)
+                : SimulatedNodes.cluster(layout.nodes(), slots(layout), layout.appendOnly(), release);
         nodes.run(SETTLE_MILLIS);
+    }
+
+    private static List<SlotSet> slots(Layout layout) {
+        return IntStream.range(0, layout.shards())
+                .mapToObj(shard -> SlotSet.of(new SlotRange(layout.firstSlot(shard), layout.firstSlot(shard + 1) - 1)))
+                .toList();
     }
 
     /** Sets the order in which messages arrive. */
@@ -93,7 +98,10 @@ final class SimulatorNodes implements Nodes {
             case START_EMPTY -> nodes.start(node, true);
             case HOLD_COPIES -> nodes.configureFullSyncs(node, true, false);
             case STALL_COPIES -> nodes.configureFullSyncs(node, false, true);
-            case ALLOW_COPIES -> nodes.configureFullSyncs(node, false, false);
+            case ALLOW_COPIES -> {
+                nodes.configureFullSyncs(node, false, false);
+                nodes.node(node).fenced = false;
+            }
             case BREAK_LINK -> nodes.setAuthFails(node, true);
             case MEND_LINK -> nodes.setAuthFails(node, false);
         }
@@ -123,8 +131,8 @@ final class SimulatorNodes implements Nodes {
                 new ServerState.History(node.runId(), node.replicationId(), node.formerReplicationId(), node.offset()),
                 nodes.keys(number),
                 epoch,
-                known,
-                IntStream.range(0, layout.shards())
+                layout.isStandalone() ? Map.of() : known,
+                IntStream.range(0, layout.isStandalone() ? 0 : layout.shards())
                         .map(shard -> nodes.ownerOf(layout.firstSlot(shard), number))
                         .boxed()
                         .toList()));

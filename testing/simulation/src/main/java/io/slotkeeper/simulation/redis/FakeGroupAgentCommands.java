@@ -20,8 +20,8 @@ public final class FakeGroupAgentCommands {
             case PROMOTE -> promote((AgentCommand.Promote) command, node, redis);
             case DISCONNECT_CLIENTS -> disconnectClients(node, redis);
             case RETIRE -> retire(node, redis);
+            case RELEASE -> release(command, node, redis, time);
             case CONFIGURE,
-                    RELEASE,
                     PAUSE_WRITES,
                     RESUME_WRITES,
                     FENCE,
@@ -47,15 +47,16 @@ public final class FakeGroupAgentCommands {
         redis.standalone().replicaOf(node, primary);
         if (wasPrimary) {
             redis.standalone().disconnectClients(node);
-            node.pausedUntilNanos = Long.MIN_VALUE;
         }
+        node.pausedUntilNanos = Long.MIN_VALUE;
         return Result.DONE;
     }
 
     private static Result promote(AgentCommand.Promote command, FakeNode node, FakeRedisCluster redis) {
         if (node.isPrimary()) {
             // A replica that has restarted is a primary too.
-            return redis.nodeState(node).isUnverified() ? Result.FAILED : Result.DONE;
+            boolean restarted = redis.nodeState(node).isUnverified() && !node.runId.equals(command.fencedRunId());
+            return restarted || !hadReceived(node, command) ? Result.FAILED : Result.DONE;
         }
         redis.replicate();
         if (!FakeAgentCommands.hasReceived(node, command)) {
@@ -63,6 +64,17 @@ public final class FakeGroupAgentCommands {
         }
         redis.standalone().promote(node, redis.node(node.primary.orElseThrow()));
         return Result.DONE;
+    }
+
+    /** Returns whether a primary had reached the required offset when it was promoted. */
+    private static boolean hadReceived(FakeNode node, AgentCommand.Promote command) {
+        return command.minOffset() <= 0
+                || (node.formerReplicationId.equals(command.expectedData()) && node.formerEnd >= command.minOffset());
+    }
+
+    private static Result release(AgentCommand command, FakeNode node, FakeRedisCluster redis, VirtualTime time) {
+        node.pausedUntilNanos = Long.MIN_VALUE;
+        return FakeAgentCommands.execute(command, node, redis, time);
     }
 
     private static Result disconnectClients(FakeNode node, FakeRedisCluster redis) {

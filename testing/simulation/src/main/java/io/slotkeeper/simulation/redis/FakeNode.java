@@ -278,7 +278,7 @@ public final class FakeNode extends FakeClusterMember {
 
     /** Returns whether the node blocks full syncs. The agent ensures that a fenced node does. */
     boolean blocksFullSyncs() {
-        return syncHeld || fenced;
+        return syncHeld || (fenced && (standalone == null || standalone.hasServed));
     }
 
     /**

@@ -21,6 +21,9 @@ public final class FakeStandalone {
     /** Since when the agent has been subscribed to the hellos without interruption. */
     public long listeningSinceNanos = Long.MIN_VALUE / 2;
 
+    /** Whether an agent has seen this process accept writes. Only then does it block full syncs during a fence. */
+    public boolean hasServed;
+
     /** How often the server has closed all its client connections, by {@code CLIENT KILL} or by exiting. */
     int disconnects;
 

@@ -75,6 +75,7 @@ public final class FakeStandaloneCommands {
         FakeStandalone standalone = node.standalone();
         node.fenced = bootGuard;
         node.syncHeld &= bootGuard;
+        standalone.hasServed = false;
         standalone.disconnects++;
         standalone.listeningSinceNanos = time.nanos();
         standalone.configuredPrimary.ifPresentOrElse(primary -> node.follow(primary.id), () -> makePrimary(node));

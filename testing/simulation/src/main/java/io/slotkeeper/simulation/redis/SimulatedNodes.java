@@ -7,9 +7,12 @@ import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Simulated nodes without agents or coordinators, for comparison with real servers. */
 public final class SimulatedNodes {
@@ -22,35 +25,60 @@ public final class SimulatedNodes {
     private final IdentityHashMap<Write, Integer> writes = new IdentityHashMap<>();
     private final Release release;
 
+    private SimulatedNodes(Stream<FakeNode> created, boolean appendOnly, Release release) {
+        this.release = release;
+        redis.release(release);
+        created.forEach(node -> {
+            node.syncHeld = false;
+            node.disk.appendOnly(appendOnly);
+            nodes.add(node);
+            redis.add(node);
+        });
+        redis.gossipEvery(GOSSIP_MICROS);
+    }
+
     /**
      * Creates nodes that know each other and allow full syncs. The first nodes are primaries, and the others are
      * assigned to them as replicas, round-robin.
      *
      * @param slots the slots of each primary
      */
-    public SimulatedNodes(int count, List<SlotSet> slots, boolean appendOnly, Release release) {
-        this.release = release;
-        redis.release(release);
+    public static SimulatedNodes cluster(int count, List<SlotSet> slots, boolean appendOnly, Release release) {
+        SimulatedNodes cluster = new SimulatedNodes(
+                IntStream.range(0, count).mapToObj(i -> new FakeNode(FakeNode.id(i + 1), FIRST_PORT + i)),
+                appendOnly,
+                release);
         for (int i = 0; i < count; i++) {
-            FakeNode node = new FakeNode(FakeNode.id(i + 1), FIRST_PORT + i);
+            FakeNode node = cluster.node(i);
             node.configEpoch = i + 1L;
             node.currentEpoch = count;
-            node.syncHeld = false;
-            node.disk.appendOnly(appendOnly);
-            nodes.add(node);
-            redis.add(node);
-        }
-        for (FakeNode node : nodes) {
-            nodes.forEach(other -> node.known.add(other.id));
-        }
-        for (int i = 0; i < count; i++) {
+            cluster.nodes.forEach(other -> node.known.add(other.id));
             if (i < slots.size()) {
-                nodes.get(i).own(slots.get(i));
+                node.own(slots.get(i));
             } else {
-                nodes.get(i).follow(nodes.get(i % slots.size()).id);
+                node.follow(cluster.node(i % slots.size()).id);
             }
         }
-        redis.gossipEvery(GOSSIP_MICROS);
+        return cluster;
+    }
+
+    /**
+     * Creates a primary and its replicas without cluster mode, which allow full syncs.
+     *
+     * @param replicaOfLines whether the config files of the replicas name the primary
+     */
+    public static SimulatedNodes standalone(int count, boolean replicaOfLines, boolean appendOnly, Release release) {
+        SimulatedNodes group = new SimulatedNodes(
+                IntStream.range(FIRST_PORT, FIRST_PORT + count)
+                        .mapToObj(port -> FakeNode.withoutClusterMode(
+                                FakeNode.id(port), port, new FakeStandalone("group", "127.0.0.1", port))),
+                appendOnly,
+                release);
+        for (FakeNode replica : group.nodes.subList(1, count)) {
+            replica.follow(group.node(0).id);
+            replica.standalone().configuredPrimary = replicaOfLines ? Optional.of(group.node(0)) : Optional.empty();
+        }
+        return group;
     }
 
     /** Advances the virtual time. */
@@ -122,13 +150,21 @@ public final class SimulatedNodes {
         redis.start(nodes.get(node), empty);
     }
 
-    /** Runs {@code CLUSTER REPLICATE}, and returns whether the node accepts it. */
+    /** Runs {@code CLUSTER REPLICATE} or {@code REPLICAOF}, and returns whether the node accepts it. */
     public boolean replicate(int node, int primary) {
+        if (nodes.get(node).isStandalone()) {
+            redis.standalone().replicaOf(nodes.get(node), nodes.get(primary));
+            return true;
+        }
         return redis.commands().follow(nodes.get(node), nodes.get(primary).id);
     }
 
-    /** Runs {@code CLUSTER FAILOVER TAKEOVER}, and returns whether the node accepts it. */
+    /** Runs {@code CLUSTER FAILOVER TAKEOVER} or {@code REPLICAOF NO ONE}, and returns whether the node accepts it. */
     public boolean takeOver(int node) {
+        if (nodes.get(node).isStandalone()) {
+            redis.standalone().replicaOfNoOne(nodes.get(node));
+            return true;
+        }
         boolean replica = nodes.get(node).listedRole() == NodeRole.REPLICA;
         if (replica) {
             redis.commands().takeOver(nodes.get(node));

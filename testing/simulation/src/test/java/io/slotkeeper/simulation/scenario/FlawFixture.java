@@ -5,6 +5,7 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.cluster.StagedGroups;
 import io.slotkeeper.simulation.redis.Release;
 import java.util.Optional;
 import java.util.Random;
@@ -37,6 +38,11 @@ final class FlawFixture {
     /** Returns one shard with one replica. The leader replaces a primary that only the replica can still reach. */
     StagedCluster stagedWithPartitionFailover() {
         return prepare(StagedCluster.formed(1, 1, true));
+    }
+
+    /** Returns a formed group without cluster mode, of the primary a1 and the replica a2. */
+    StagedCluster group() {
+        return prepare(StagedGroups.formed(1, SHARD));
     }
 
     private StagedCluster prepare(StagedCluster cluster) {

@@ -34,8 +34,23 @@ class SeedRangeTest {
         run(true, QUICK, 2000);
     }
 
+    @Test
+    void firstSeedsWithoutClusterModeViolateNothing() {
+        run(true, true, 0, QUICK);
+    }
+
+    @Test
+    @Tag("full")
+    void moreSeedsWithoutClusterModeViolateNothing() {
+        run(true, true, QUICK, 1000);
+    }
+
     private static void run(boolean dataFaults, long from, long count) {
-        Simulator simulator = new Simulator(EnumSet.noneOf(Flaw.class), dataFaults);
+        run(dataFaults, false, from, count);
+    }
+
+    private static void run(boolean dataFaults, boolean standalone, long from, long count) {
+        Simulator simulator = new Simulator(EnumSet.noneOf(Flaw.class), dataFaults, standalone);
         long promotions = 0;
         Exemptions exemptions = Exemptions.NONE;
         for (long seed = from; seed < from + count; seed++) {
@@ -46,7 +61,8 @@ class SeedRangeTest {
             promotions += outcome.promotions();
             exemptions = exemptions.plus(outcome.exemptions());
         }
-        System.out.println(count + " seeds from " + from + (dataFaults ? " with data faults" : "") + "; exemptions: "
+        System.out.println(count + " seeds from " + from + (dataFaults ? " with data faults" : "")
+                + (standalone ? ", without cluster mode" : "") + "; exemptions: "
                 + exemptions);
         assertThat(promotions).as("promotions of all runs").isGreaterThan(count / 3);
     }
