@@ -14,6 +14,7 @@ import io.slotkeeper.agent.health.AgentMetrics;
 import io.slotkeeper.agent.health.ConditionReporter;
 import io.slotkeeper.agent.health.HealthServer;
 import io.slotkeeper.agent.health.LoadReporter;
+import io.slotkeeper.agent.health.ServingRole;
 import io.slotkeeper.agent.history.ReplicationHistoryWatch;
 import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.InitialSyncAck;
@@ -26,6 +27,7 @@ import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -64,6 +66,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private CommandExecutor executor;
     private LeaseGuard guard;
     private ImportGate gate;
+    private Optional<RoleHookRunner> roleHook = Optional.empty();
     private Optional<HealthServer> health = Optional.empty();
 
     AgentVerticle(
@@ -95,7 +98,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         guard = new LeaseGuard(vertx, options.endpoints(), driver, settings, data.dataTracker());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guardStatus);
-        heartbeats = new HeartbeatSender(vertx, transport, driver, reporter, options, guard, metrics::recordHeartbeat);
+        heartbeats = new HeartbeatSender(vertx, transport, driver, reporter, options, guard, this::onHeartbeatSent);
         // FUNCTION LOAD blocks while writes are paused, so it must not share the driver's connection.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredReconciler(client, new SideConnection(vertx, options), options.credentials());
@@ -111,6 +114,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 new CommandExecutor.Dependencies(reporter, metrics, guard, declared, data::onCommand, dismissed));
         certificateRenewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
         passwordRenewal = options.credentials().map(login -> new PasswordRenewal(vertx, node, settings, login));
+        roleHook = options.roleHook().map(hook -> new RoleHookRunner(vertx, hook, options.name(), this::groupName));
         lastState = node.state();
         return startHealthServer()
                 .compose(served -> guard.start(transport, identity))
@@ -137,7 +141,10 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         client.close();
         executor.stop();
         driver.stop();
-        return guard.stop()
+        // The lease is enforced until the hook has run, because a virtual IP address may still lead clients here.
+        return roleHook.map(RoleHookRunner::stop)
+                .orElse(Future.succeededFuture())
+                .eventually(guard::stop)
                 .eventually(conditions::stop)
                 .eventually(channel::stop)
                 .eventually(gate::stop)
@@ -175,6 +182,20 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         load.onReply(nanos);
     }
 
+    /** Every change of the node's state causes a heartbeat, and the periodic ones reveal an expired lease. */
+    private void onHeartbeatSent() {
+        metrics.recordHeartbeat();
+        roleHook.ifPresent(hook -> hook.onRole(servingRole()));
+    }
+
+    private ServingRole servingRole() {
+        return ServingRole.of(node.state(), guard.isLeased() && !guard.isFenced());
+    }
+
+    private String groupName() {
+        return driver.groupReport().map(GroupReport::name).orElse("");
+    }
+
     private GuardStatus guardStatus() {
         return guard.guardStatus().withImportPort(gate.port());
     }
@@ -194,7 +215,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
             return Future.succeededFuture();
         }
         return Access.open(vertx, options.endpoints().access()).compose(access -> {
-            HealthServer server = new HealthServer(vertx, options.host(), access, this::notReadyReason, this::scrape);
+            HealthServer server = new HealthServer(vertx, options.host(), access, this::notReadyReason, this::servingRole, this::scrape);
             health = Optional.of(server);
             return server.start(options.endpoints().healthPort());
         });

@@ -5,20 +5,28 @@ import io.slotkeeper.bus.access.Role;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
  * Serves {@code /health/live}, {@code /health/ready} and {@code /metrics}. Live means that the event loop runs. Ready
  * means that the node responds and is usable. Metrics require the same read token as the coordinators.
+ *
+ * <p>{@code /primary} and {@code /replica} are health checks for load balancers. They return 200 while the node has that
+ * {@link ServingRole}, and 503 otherwise.
  */
 public final class HealthServer {
+    private static final Set<HttpMethod> CHECK_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
+
     private final String host;
     private final Access access;
     private final Supplier<Optional<String>> notReady;
+    private final Supplier<ServingRole> role;
     private final Supplier<String> scrape;
     private final HttpServer server;
 
@@ -28,13 +36,15 @@ public final class HealthServer {
      * @param host the bind address
      * @param access the access control; closed with the server
      * @param notReady supplies the reason why the agent is not ready; empty if it is ready
+     * @param role supplies the node's current role
      * @param scrape supplies all metrics in the Prometheus text format
      */
     public HealthServer(
-            Vertx vertx, String host, Access access, Supplier<Optional<String>> notReady, Supplier<String> scrape) {
+            Vertx vertx, String host, Access access, Supplier<Optional<String>> notReady, Supplier<ServingRole> role, Supplier<String> scrape) {
         this.host = host;
         this.access = access;
         this.notReady = notReady;
+        this.role = role;
         this.scrape = scrape;
         HttpServerOptions options = new HttpServerOptions().setHost(host);
         access.secure(options);
@@ -63,9 +73,22 @@ public final class HealthServer {
             case "/health/live" -> text(request, 200, "live");
             case "/health/ready" ->
                 notReady.get().ifPresentOrElse(reason -> text(request, 503, reason), () -> text(request, 200, "ready"));
+            case "/primary" -> checkRole(request, ServingRole.PRIMARY);
+            case "/replica" -> checkRole(request, ServingRole.REPLICA);
             case "/metrics" -> metrics(request);
             default ->
-                text(request, 404, "not found; the available paths are /health/live, /health/ready and /metrics");
+                text(request, 404, "not found; the available paths are /health/live, /health/ready, /primary, /replica and /metrics");
+        }
+    }
+
+    private void checkRole(HttpServerRequest request, ServingRole wanted) {
+        if (CHECK_METHODS.contains(request.method())) {
+            ServingRole current = role.get();
+            request.response().putHeader("Cache-Control", "no-store");
+            text(request, current == wanted ? 200 : 503, current.label());
+        } else {
+            request.response().putHeader("Allow", "GET, HEAD, OPTIONS");
+            text(request, 405, "use GET, HEAD or OPTIONS");
         }
     }
 

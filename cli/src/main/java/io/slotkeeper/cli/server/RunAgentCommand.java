@@ -109,7 +109,7 @@ public final class RunAgentCommand extends ServerCommand {
     @Option(
             names = "--on-role-change-timeout",
             paramLabel = "DURATION",
-            defaultValue = "10s",
+            defaultValue = "5s",
             converter = DurationConverter.class,
             description = "Time after which that program is killed. Default: ${DEFAULT-VALUE}.")
     Duration onRoleChangeTimeout;

@@ -1,0 +1,41 @@
+package io.slotkeeper.agent.health;
+
+import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.Locale;
+
+/** The role in which clients may use a node right now. Load balancers and role hooks act on it. */
+public enum ServingRole {
+    /** A primary that has a lease and is not fenced. An observed primary has no lease. */
+    PRIMARY,
+    /** A replica whose link is up and that is not loading its data. */
+    REPLICA,
+    NONE;
+
+    /**
+     * Derives the role. A node that is only slow keeps its role, because closing its connections would not help.
+     *
+     * @param mayWrite whether the agent's lease lets the node accept writes, and the agent is not fencing it
+     */
+    public static ServingRole of(NodeState state, boolean mayWrite) {
+        boolean running = state.process() == ProcessState.UP
+                || state.process() == ProcessState.SILENT
+                || state.process() == ProcessState.BUSY;
+        if (!running || state.problem() != NodeProblem.NONE || state.nodeState().isEmpty()) {
+            return NONE;
+        }
+        ReportedNodeState node = state.nodeState().get();
+        if (node.role() == NodeRole.REPLICA) {
+            return node.linkUp() ? REPLICA : NONE;
+        }
+        return mayWrite && !node.refusesWrites() && !node.slots().isEmpty() ? PRIMARY : NONE;
+    }
+
+    /** Returns the name in lower case. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
