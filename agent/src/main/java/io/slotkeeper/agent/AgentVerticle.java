@@ -133,6 +133,12 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
 
     @Override
     public Future<?> stop() {
+        // The agent keeps working until the hook has run, because a virtual IP address may still lead clients here.
+        return roleHook.map(hook -> hook.stop().compose(done -> stopComponents()))
+                .orElseGet(this::stopComponents);
+    }
+
+    private Future<Void> stopComponents() {
         certificateRenewal.ifPresent(CertificateRenewal::stop);
         passwordRenewal.ifPresent(PasswordRenewal::stop);
         heartbeats.stop();
@@ -141,10 +147,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         client.close();
         executor.stop();
         driver.stop();
-        // The lease is enforced until the hook has run, because a virtual IP address may still lead clients here.
-        return roleHook.map(RoleHookRunner::stop)
-                .orElse(Future.succeededFuture())
-                .eventually(guard::stop)
+        return guard.stop()
                 .eventually(conditions::stop)
                 .eventually(channel::stop)
                 .eventually(gate::stop)

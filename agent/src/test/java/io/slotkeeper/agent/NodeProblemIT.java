@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
@@ -146,11 +147,11 @@ class NodeProblemIT {
     }
 
     @Test
-    void aServerWithoutClusterModeIsReported() {
+    void aServerWithoutClusterModeIsReportedAsStandalone() {
         try (AgentHarness harness =
                 new AgentHarness(RedisBinary.find(), 1, options -> options.withLine("cluster-enabled no"))) {
             harness.startAgent(harness.options(0));
-            harness.await(0, report -> report.problem() == NodeProblem.CLUSTER_DISABLED);
+            harness.awaitState(0, ReportedNodeState::isStandalone);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.bus.line.ConnectionManager;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.Series;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
@@ -16,9 +17,16 @@ import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReplicaRequirement;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.ResumePoint;
+import io.slotkeeper.core.protocol.TopologyAnomalies;
+import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
@@ -81,6 +89,27 @@ class HeartbeatsTest {
         assertThat(received)
                 .filteredOn(heartbeat -> heartbeat.report().sequence() > connected + 1)
                 .allMatch(heartbeat -> heartbeat.equals(heartbeat(FeatureLevel.LATEST, heartbeat.report())));
+    }
+
+    @Test
+    void thePreviousReleaseSeesAStandaloneServerAsUnusable() {
+        List<AgentReport> reports = new CopyOnWriteArrayList<>();
+        coordinator().subscribe(AddressNames.REPORTS, message -> reports.add(AgentReport.decode(message)));
+        Heartbeats sender = new Heartbeats(agent());
+        ReportedNodeState standalone = new ReportedNodeState(
+                NodeId.ofAgent("a1"), "run", "7.0.15", NodeRole.PRIMARY, Optional.empty(), "history", 0, false, false, 0, 0,
+                SlotSet.all(), 0, 0, TopologyAnomalies.NONE, true, false, false, false, NodeConfig.DEFAULTS,
+                new ReplicaRequirement(0, 0), ResumePoint.UNKNOWN);
+
+        repeat(
+                () -> {
+                    sender.send(heartbeat(FeatureLevel.LATEST, next().report().with(NodeProblem.NONE, Optional.of(standalone))));
+                    sender.send(heartbeat(FeatureLevel.LATEST, next().report().with(NodeProblem.CLUSTER_ENABLED, Optional.empty())));
+                },
+                () -> reports.size() >= 2);
+
+        assertThat(reports)
+                .allMatch(report -> report.problem() == NodeProblem.CLUSTER_DISABLED && report.nodeState().isEmpty());
     }
 
     @Test
