@@ -67,13 +67,15 @@ public final class RedisSession implements AutoCloseable {
             return await(connecting.compose(connection -> send(connection, commands)), timeout);
         } catch (ExecutionException | TimeoutException e) {
             Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
-            if (!(cause instanceof Response) || !connecting.succeeded()) {
+            // The client library reports a connection that the server has closed as if it were an error reply.
+            boolean errorReply = cause instanceof Response && !"CONNECTION_CLOSED".equals(cause.getMessage());
+            if (!errorReply || !connecting.succeeded()) {
                 connections.remove(node).onSuccess(RedisConnection::close);
             }
             String message =
                     Objects.requireNonNullElse(cause.getMessage(), "no reply within " + timeout.toMillis() + " ms");
             throw new RedisCallException(
-                    cause instanceof Response ? message.split(" ", 2)[0] : RedisCallException.CONNECTION,
+                    errorReply ? message.split(" ", 2)[0] : RedisCallException.CONNECTION,
                     message,
                     cause);
         }
