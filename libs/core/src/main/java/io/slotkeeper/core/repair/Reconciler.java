@@ -78,12 +78,12 @@ public final class Reconciler {
             return;
         }
         Shard shard = intent.shard();
+        boolean setup = node.isBeingSetUp();
         dispatcher.send(rule, intent, (outcome, attempts) -> {
             if (intent.command() instanceof AgentCommand.BumpEpoch bump) {
                 context.configEpochs().onBumpCompleted(shard, node.observed(), bump.above(), outcome.done());
             }
-            if (!node.isForming()) {
-                recordInHistory(shard, node.observed(), rule, attempts, outcome);
+            if (!setup) { recordInHistory(shard, node.observed(), rule, attempts, outcome);
             }
             if (outcome.done()) {
                 context.state().map().shard(shard.id()).ifPresent(this::reconcile);

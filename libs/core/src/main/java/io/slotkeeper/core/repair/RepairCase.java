@@ -1,5 +1,6 @@
 package io.slotkeeper.core.repair;
 
+import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClaimTable;
@@ -44,6 +45,16 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
 
     boolean isForming() {
         return shard.shard().state() == ShardState.FORMING;
+    }
+
+    /** Returns whether commands to the node are a part of its setup, and not repairs that the history should report. */
+    boolean isBeingSetUp() {
+        return isForming()
+                || (reported.isStandalone()
+                        && context.state().operations().current()
+                                .filter(operation -> operation.plan().kind() == OperationKind.ADD_REPLICA
+                                        && operation.plan().nodes().contains(observed.node()))
+                                .isPresent());
     }
 
     /**
