@@ -79,6 +79,12 @@ public interface ShardDriver {
 
     // --- identity of the primary ---------------------------------------------------------------------------------
 
+    /**
+     * Returns whether a server restarts in the role that it had. If not, the role of a restarted server says nothing
+     * about the outcome of an election.
+     */
+    boolean keepsRoleOnRestart();
+
     /** Returns whether the candidate's report proves that it was promoted. */
     boolean isPromoted(Shard shard, ReportedNodeState candidate);
 

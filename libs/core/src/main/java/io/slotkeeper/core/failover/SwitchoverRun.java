@@ -230,11 +230,17 @@ final class SwitchoverRun extends PromotionRun {
      * have accepted writes.
      */
     private void onNotPromoted(String reason) {
-        if (context.observed(candidate).isDown()) {
+        if (context.observed(candidate).isDown() || mayHaveLostPromotion()) {
             returnToOldPrimary();
         } else {
             rollBack(AbortCode.SWITCHOVER_TIMED_OUT, reason);
         }
+    }
+
+    /** Returns whether a restart may have undone the promotion. A new leader does not know which process was elected. */
+    private boolean mayHaveLostPromotion() {
+        ObservedNode successor = context.observed(candidate);
+        return !driver.keepsRoleOnRestart() && successor.isUpWithState() && !successor.runId().equals(times.candidateRunId());
     }
 
     private void resumeWrites() {
@@ -286,7 +292,7 @@ final class SwitchoverRun extends PromotionRun {
         ObservedNode successor = context.observed(candidate);
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
             resumeWrites();
-        } else if (outcome.done() && (successor.isUpAs(NodeRole.REPLICA) || successor.isDown())) {
+        } else if (outcome.done() && (successor.isUpAs(NodeRole.REPLICA) || successor.isDown() || mayHaveLostPromotion())) {
             onNotPromoted("the replica was not promoted");
         } else if (isDemoted(context.observed(oldPrimary))) {
             resumeWrites();
@@ -318,6 +324,7 @@ final class SwitchoverRun extends PromotionRun {
 
     private boolean isDemoted(ObservedNode old) {
         return old.isUpAs(NodeRole.REPLICA)
+                && (driver.keepsRoleOnRestart() || !context.view(shard).isPrimaryUnverified())
                 && old.reportedState()
                         .filter(v -> v.primary().equals(Optional.of(candidate.id())))
                         .isPresent();

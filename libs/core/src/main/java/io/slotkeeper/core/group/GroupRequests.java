@@ -1,10 +1,10 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
@@ -152,7 +152,8 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
                     RefusalCode.OPERATION_IN_PROGRESS, "an operation on group " + group.id() + " is running; wait for it to finish, or abort it");
         }
         ShardView view = context.view(group);
-        if (view.nodes().allMatch(ObservedNode::agentLost)) {
+        // A leader that was stalled reads the waiting heartbeats before its probe of the primary ends.
+        if (view.nodes().allMatch(ObservedNode::agentLost) && view.primary().reachable().isPresent()) {
             String text = " removed from the map, because none of its agents is running. Its servers are not changed.";
             answerOrPropose(id, dryRun, "Group " + group.id() + " would be" + text, records.removal(group, "Group " + group.id() + " is" + text));
             return;

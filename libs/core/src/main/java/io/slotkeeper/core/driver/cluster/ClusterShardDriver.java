@@ -111,6 +111,11 @@ public final class ClusterShardDriver implements ShardDriver {
     }
 
     @Override
+    public boolean keepsRoleOnRestart() {
+        return true;
+    }
+
+    @Override
     public boolean isServing(ReportedNodeState primary) {
         return primary.clusterOk();
     }

@@ -1,19 +1,20 @@
 package io.slotkeeper.core.driver.standalone;
 
-import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.analysis.ObservedNode;
-import java.util.List;
-import io.slotkeeper.core.driver.ShardDriver;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.map.Node;
-import java.util.Optional;
 import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.driver.ShardDriver;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * The {@link ShardDriver} for servers without cluster mode. Such servers know nothing but the address of their own primary.
  * There are no claims that could win by gossip, and every node must be told whom to follow.
@@ -73,6 +74,11 @@ public final class StandaloneShardDriver implements ShardDriver {
     }
 
     @Override
+    public boolean keepsRoleOnRestart() {
+        return false;
+    }
+
+    @Override
     public boolean isServing(ReportedNodeState primary) {
         return true;
     }
@@ -88,10 +94,10 @@ public final class StandaloneShardDriver implements ShardDriver {
                         || context.state().election(shard.id()).filter(open -> open.cause().equals("PRIMARY_REPLACED")).isPresent());
     }
 
-    /** Before the activation, only the old primary is told to follow the candidate. */
+    /** Before the activation, only the old primary is told to follow the candidate. After a restart, its redis.conf decides. */
     @Override
     public boolean followsNewerPrimary(ShardView view, ObservedNode follower) {
-        return follower.id().equals(view.primary().id());
+        return follower.id().equals(view.primary().id()) && !view.isPrimaryUnverified();
     }
 
     /**
