@@ -141,8 +141,7 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
                 .shardOf(node.id)
                 .filter(group -> !group.state().isManaged())
                 .ifPresent(group -> unmanagedStartNanos.put(group.id(), cluster.nanos()));
-        // The boot guard keeps a node of a group from serving unverified data, whatever else has failed.
-        checker.onStart(node, lostWrites, duringOtherFault && !node.isStandalone());
+        checker.onStart(node, lostWrites, duringOtherFault);
     }
 
     @Override

@@ -58,7 +58,12 @@ public final class FakeBus {
                         grant.peers())
                 : grant;
         cluster.leaseholderAt(effect.address()).ifPresent(agent -> cluster.network()
-                .send(sender.name(), agent.name(), () -> agent.guard().onLeaseGranted(given)));
+                .send(sender.name(), agent.name(), () -> {
+                    // A grant in flight does not reach the next process of the agent.
+                    if (agent.ownsAddress(effect.address())) {
+                        agent.guard().onLeaseGranted(given);
+                    }
+                }));
     }
 
     /** Delays the next command of this type. */

@@ -19,6 +19,7 @@ import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.simulation.redis.FakeNode;
+import io.slotkeeper.simulation.redis.FakeStandalone;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,8 +70,8 @@ final class FakeGuard {
             fences.onView(nodeState, agent.clockNanos());
             boolean primary =
                     nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
-            if (node.isStandalone() && !nodeState.fenced()) {
-                node.standalone().hasServed = primary;
+            if (node.isStandalone()) {
+                updateSyncGuard(node);
             }
             // Without cluster mode, the replicas know their primary only by its address.
             NodeId id = node.isStandalone() ? node.standalone().address : nodeState.id();
@@ -78,6 +79,18 @@ final class FakeGuard {
                     id, nodeState.runId(), primary, nodeState.fenced(), agent.lacksData(nodeState)));
         }
         step(new LeaseEvent.Tick());
+    }
+
+    /** A standalone node that may have been replaced serves no full sync until its data is current again. */
+    private void updateSyncGuard(FakeNode node) {
+        FakeStandalone standalone = node.standalone();
+        if (node.fenced) {
+            standalone.maybeReplaced |= standalone.hasServed;
+            return;
+        }
+        standalone.hasServed = node.isPrimary();
+        boolean serves = keeper.enforcesLease() && keeper.mayServe(agent.clockNanos()) && !node.isPaused(cluster.nanos());
+        standalone.maybeReplaced &= !(node.isPrimary() ? serves : node.link.up);
     }
 
     void onLeaseGranted(LeaseGrant grant) {
@@ -139,6 +152,9 @@ final class FakeGuard {
         // No gossip would demote a standalone primary whose agent dies during a switchover.
         long grace = node.isStandalone() ? UNLIMITED_PAUSE_NANOS : keeper.pauseGraceNanos();
         mayHaveInheritedPause = false;
+        if (node.isStandalone()) {
+            node.standalone().maybeReplaced = true;
+        }
         if (grace > 0 && node.up && node.role == NodeRole.PRIMARY) {
             node.pausedUntilNanos =
                     cluster.nanos() + grace + (millis + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS) * 1_000_000;

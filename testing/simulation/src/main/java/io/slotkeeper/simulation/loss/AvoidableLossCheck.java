@@ -93,14 +93,21 @@ final class AvoidableLossCheck {
                 .filter(write -> isProtected(rollback.shard(), write) && isHeldByAnother(write, node))
                 .findFirst()
                 .ifPresent(write -> require(
-                        isExempt(rollback.shard(), write, exemptionForServing(node)),
+                        isExempt(rollback.shard(), write, exemptionForServing(node, write)),
                         () -> cluster.nameOf(node) + " has restarted and serves " + rollback.shard() + " without "
                                 + write + ", which another node holds"));
     }
 
-    private Optional<Exemption> exemptionForServing(FakeNode node) {
+    private Optional<Exemption> exemptionForServing(FakeNode node, Write write) {
         if (!cluster.storesHistory()) {
             return Optional.of(Exemption.NO_LINEAGE);
+        }
+        if (node.isStandalone()) {
+            // The boot guard keeps the node from serving until its data is compared, whatever else has failed.
+            boolean incomparable = cluster.nodes().stream()
+                    .filter(other -> other != node && holds(other, write))
+                    .allMatch(other -> exemptionForSync(node, other).isPresent());
+            return incomparable ? Optional.of(Exemption.SAME_LINEAGE_NOTE) : Optional.empty();
         }
         return restarts.get(node).duringOtherFault
                 ? Optional.of(Exemption.RESTART_DURING_OTHER_FAULT)
@@ -136,9 +143,11 @@ final class AvoidableLossCheck {
 
     /** Returns whether any other node holds the write, in memory or on disk. */
     private boolean isHeldByAnother(Write write, FakeNode except) {
-        return cluster.nodes().stream()
-                .filter(node -> node != except)
-                .anyMatch(node -> (node.up && Write.holds(node.data, write))
-                        || Write.holds(node.disk.read(node).data(), write));
+        return cluster.nodes().stream().anyMatch(node -> node != except && holds(node, write));
+    }
+
+    private static boolean holds(FakeNode node, Write write) {
+        return (node.up && Write.holds(node.data, write))
+                || Write.holds(node.disk.read(node).data(), write);
     }
 }

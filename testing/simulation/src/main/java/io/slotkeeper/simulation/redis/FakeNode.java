@@ -278,7 +278,8 @@ public final class FakeNode extends FakeClusterMember {
 
     /** Returns whether the node blocks full syncs. The agent ensures that a fenced node does. */
     boolean blocksFullSyncs() {
-        return syncHeld || (fenced && (standalone == null || standalone.hasServed));
+        return syncHeld
+                || (standalone == null ? fenced : standalone.maybeReplaced || (fenced && standalone.hasServed));
     }
 
     /**

@@ -24,6 +24,9 @@ public final class FakeStandalone {
     /** Whether an agent has seen this process accept writes. Only then does it block full syncs during a fence. */
     public boolean hasServed;
 
+    /** Whether the agent blocks full syncs because another node may have replaced this one as the primary. */
+    public boolean maybeReplaced;
+
     /** How often the server has closed all its client connections, by {@code CLIENT KILL} or by exiting. */
     int disconnects;
 

@@ -76,6 +76,7 @@ public final class FakeStandaloneCommands {
         node.fenced = bootGuard;
         node.syncHeld &= bootGuard;
         standalone.hasServed = false;
+        standalone.maybeReplaced = false;
         standalone.disconnects++;
         standalone.listeningSinceNanos = time.nanos();
         standalone.configuredPrimary.ifPresentOrElse(primary -> node.follow(primary.id), () -> makePrimary(node));

@@ -4,6 +4,7 @@ import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
+import io.slotkeeper.simulation.cluster.FakeCoordinator;
 import io.slotkeeper.simulation.cluster.FaultTriggers;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
@@ -19,14 +20,21 @@ final class GroupFaults {
 
     /** Releases a group, and adopts it again after the fault's duration. {@link GroupOperator} retries a refusal. */
     static String release(Storm storm, Fault fault) {
-        if (!storm.tryAdmitRelease()) {
+        String group = storm.shard(fault.first());
+        if (!hasLiveAgent(storm.cluster().leader(), group) || !storm.tryAdmitRelease()) {
             return "";
         }
-        String group = storm.shard(fault.first());
         storm.cluster().request(new ManagementRequest(ManagementAction.RELEASE, false, Optional.of(group)));
         storm.scheduleEnd(fault.durationMillis(), "the operator adopts " + group, () -> storm.cluster()
                 .request(new ManagementRequest(ManagementAction.ADOPT, false, Optional.of(group))));
         return "the operator releases " + group;
+    }
+
+    /** Without a live agent, a release would only remove the group from the map. */
+    private static boolean hasLiveAgent(FakeCoordinator leader, String group) {
+        return !leader.process().isPaused()
+                && leader.loop().overview(leader.now()).nodes().stream()
+                        .anyMatch(node -> node.agentAlive() && node.shard().equals(Optional.of(group)));
     }
 
     /** Stops all servers and agents of a group at the same moment. Each of them returns at its own time. */

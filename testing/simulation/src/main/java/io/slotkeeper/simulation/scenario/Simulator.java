@@ -4,6 +4,7 @@ import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.loss.Exemptions;
 import io.slotkeeper.simulation.machine.InvariantViolation;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -144,7 +145,13 @@ public final class Simulator {
     }
 
     private static String text(RuntimeException e) {
-        return e instanceof InvariantViolation ? e.getMessage() : e + " at " + e.getStackTrace()[0];
+        return e instanceof InvariantViolation
+                ? e.getMessage()
+                : e + " at "
+                        + Arrays.stream(e.getStackTrace())
+                                .filter(frame -> !frame.getClassName().startsWith("java."))
+                                .findFirst()
+                                .orElseThrow();
     }
 
     /**

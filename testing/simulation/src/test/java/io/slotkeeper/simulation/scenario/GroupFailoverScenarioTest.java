@@ -3,9 +3,12 @@ package io.slotkeeper.simulation.scenario;
 import static io.slotkeeper.simulation.scenario.FlawFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.cluster.StagedGroups;
 import java.util.List;
@@ -106,8 +109,7 @@ class GroupFailoverScenarioTest {
     /** In a cluster, gossip would demote the old primary. */
     @Test
     void anOldPrimaryWhoseAgentDiesDuringASwitchoverAcceptsNoWrites() {
-        cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, GROUP, Optional.of("a2"), 1000));
-        await(cluster, "writes are paused", () -> first.node().isPaused(cluster.nanos()));
+        beginSwitchover();
         first.stop();
 
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(first), 10_000)).isFalse();
@@ -118,11 +120,47 @@ class GroupFailoverScenarioTest {
     }
 
     @Test
+    void anOldPrimaryThatMissedItsDemotionDoesNotOverwriteItsRestartedSuccessor() {
+        second.node().standalone().configuredPrimary = Optional.of(first.node());
+        third.node().link.frozen = true;
+        beginSwitchover();
+        first.stop();
+        await(cluster, "the successor serves", () -> cluster.allActive() && cluster.acceptsWrites(second));
+        assertThat(cluster.write(second, 1)).isTrue();
+        cluster.run(1000);
+
+        cluster.restartUnnoticed(second, false);
+        third.node().link.frozen = false;
+        first.restart();
+
+        awaitAllHold(101);
+    }
+
+    /** The candidate is a primary then, and the old primary follows it, although nothing was promoted. */
+    @Test
+    void aSwitchoverIsAbortedIfBothNodesRestartInSwappedRoles() {
+        first.node().standalone().configuredPrimary = Optional.of(second.node());
+        second.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
+        beginSwitchover();
+
+        cluster.restartUnnoticed(second, true);
+        cluster.restartUnnoticed(first, false);
+
+        awaitAllHold(100);
+        assertThat(cluster.consensus().records()).anyMatch(ElectionAborted.class::isInstance);
+    }
+
+    @Test
     void aChainedReplicaIsAttachedToThePrimaryAgain() {
         cluster.redis().standalone().replicaOf(third.node(), second.node());
 
         await(cluster, "the replica follows the primary", () -> third.node().follows(first.node()));
         assertThat(cluster.shard(GROUP).epoch()).isEqualTo(1);
+    }
+
+    private void beginSwitchover() {
+        cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, GROUP, Optional.of("a2"), 1000));
+        await(cluster, "writes are paused", () -> first.node().isPaused(cluster.nanos()));
     }
 
     /** Waits until the group serves, all nodes are in sync with this many keys, and no write is lost. */

@@ -47,7 +47,7 @@ class GroupManagementScenarioTest {
     }
 
     @Test
-    void aGroupInUseIsPublishedAndFollowedWithoutAnyCommand() {
+    void aGroupInUseIsPublishedAndFollowedWithoutAnyChange() {
         StagedCluster cluster = observed();
         assertThat(cluster.shard(GROUP).primary().agent()).isEqualTo("a1");
 
@@ -57,7 +57,7 @@ class GroupManagementScenarioTest {
         await(cluster, "the new primary is published", () -> cluster.primaryOf(GROUP).name().equals("a2"));
         assertThat(cluster.shard(GROUP).state()).isEqualTo(ShardState.OBSERVED);
         assertThat(cluster.shard(GROUP).epoch()).isEqualTo(2);
-        assertThat(cluster.sent(AgentCommand.class)).isEmpty();
+        assertNodesUntouched(cluster);
     }
 
     @Test
@@ -94,7 +94,7 @@ class GroupManagementScenarioTest {
 
         assertRefused(request(cluster, ManagementAction.ADOPT), RefusalCode.ADOPTION_REFUSED, "both primaries");
         assertThat(cluster.acceptsWrites(other)).isTrue();
-        assertThat(cluster.sent(AgentCommand.class)).isEmpty();
+        assertNodesUntouched(cluster);
     }
 
     @Test
@@ -104,7 +104,7 @@ class GroupManagementScenarioTest {
         cluster.run(LISTEN_MILLIS);
 
         assertRefused(request(cluster, ManagementAction.ADOPT), RefusalCode.ADOPTION_REFUSED, "chained replicas");
-        assertThat(cluster.sent(AgentCommand.class)).isEmpty();
+        assertNodesUntouched(cluster);
     }
 
     @Test
@@ -172,5 +172,9 @@ class GroupManagementScenarioTest {
             assertThat(refused.code()).isEqualTo(code);
             assertThat(refused.text()).contains(text);
         });
+    }
+
+    private static void assertNodesUntouched(StagedCluster cluster) {
+        assertThat(cluster.sent(AgentCommand.class)).isEqualTo(cluster.sent(AgentCommand.Report.class));
     }
 }
