@@ -69,6 +69,7 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
         '405': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
   /v1/slots/{slot}/content:
     get:
       operationId: getSlotContent
@@ -108,6 +109,7 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
         '405': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
   /v1/shards:
     get:
       operationId: getShards
@@ -292,7 +294,7 @@ paths:
     post:
       operationId: adopt
       tags: [cluster]
-      summary: Adopt a running Redis Cluster
+      summary: Adopt a running Redis Cluster, or an observed group
       description: >-
         Checks the cluster, disables its built-in failover with CONFIG SET, and saves the previous settings in the Raft
         log. The response is sent when the change is committed. /v1/status shows the phase taking-over until all nodes
@@ -1026,13 +1028,18 @@ components:
         maxItems: 2
         items: {type: integer, minimum: 0, maximum: 16383}
       example: [[0, 5460]]
-    ShardState: {type: string, enum: [forming, active, failing-over, switching-over, lost]}
+    ShardState: {type: string, enum: [forming, active, failing-over, switching-over, lost, observed, releasing]}
+    ShardMode:
+      type: string
+      enum: [standalone]
+      description: Present only for a group of servers without cluster mode. Its ID is the group's name, and it has no slots
     Shard:
       type: object
       required: [id, epoch, slots, state, primary, replicas]
       properties:
         id: {type: string}
         epoch: {type: integer, format: int64, minimum: 0}
+        mode: {$ref: '#/components/schemas/ShardMode'}
         slots: {$ref: '#/components/schemas/SlotRanges'}
         state: {$ref: '#/components/schemas/ShardState'}
         primary: {$ref: '#/components/schemas/NodeRef'}
@@ -1084,6 +1091,7 @@ components:
       properties:
         id: {type: string}
         epoch: {type: integer, format: int64, minimum: 0}
+        mode: {$ref: '#/components/schemas/ShardMode'}
         slots: {$ref: '#/components/schemas/SlotRanges'}
         state: {$ref: '#/components/schemas/ShardState'}
         primary: {$ref: '#/components/schemas/NodeRef'}
@@ -1129,6 +1137,11 @@ components:
           description: The agent's membership as this coordinator sees it; unknown if it has not been a member since the coordinator started
         reportAgeMillis: {type: integer, format: int64, minimum: -1, description: Age of the latest heartbeat; -1 if none has arrived}
         lagBytes: {type: integer, format: int64, minimum: -1, description: Replication lag; -1 if unknown}
+        group: {type: string, description: Name of the node's group; omitted in cluster mode}
+        sentinels:
+          type: array
+          description: The host:port of each Sentinel that watches the node; omitted in cluster mode
+          items: {type: string}
         drained: {type: boolean, description: 'The node is drained for a restart, and is not promoted until then'}
         serverVersion: {type: [string, 'null']}
         offset: {type: [integer, 'null'], format: int64}
@@ -1379,7 +1392,7 @@ components:
       example: {id: c4, text: 'c4 is now a voter. The group has 5 members: c1, c2, c3, c4, c5.'}
     Status:
       type: object
-      required: [id, leader, clusterId, version, ready, phase, text, pauses, warnings, nodes, shards, access, coordinators]
+      required: [id, leader, clusterId, version, mode, ready, phase, text, pauses, warnings, nodes, shards, access, coordinators]
       properties:
         access: {type: string, enum: [read, admin], description: Access level of the caller}
         coordinators: {$ref: '#/components/schemas/Coordinators'}
@@ -1388,6 +1401,7 @@ components:
         clusterId: {type: string}
         clusterName: {type: string, description: Display name of the cluster; omitted if no name is configured}
         version: {$ref: '#/components/schemas/Version'}
+        mode: {type: string, enum: [cluster, standalone], description: Whether the coordinators manage a cluster or groups}
         ready: {type: boolean}
         phase: {type: string, enum: [electing, gathering, forming, active, degraded, waiting, observing, taking-over, handing-back]}
         text: {type: string}
@@ -1579,6 +1593,10 @@ components:
       additionalProperties: false
       properties:
         dryRun: {type: boolean, default: false, description: Only report what would be done}
+        group:
+          type: string
+          pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$'
+          description: The group to adopt or release. Optional if the request applies to only one group
     CustodyTold:
       type: object
       required: [wish, dryRun, text]
@@ -1702,6 +1720,8 @@ components:
         - NOT_IN_CHARGE
         - ALREADY_IN_CHARGE
         - ADOPTION_REFUSED
+        - SENTINELS_ACTIVE
+        - NO_SLOTS
         - CLUSTER_NOT_HEALTHY
         - DECLARATION_REFUSED
         - AGENT_USER

@@ -50,6 +50,9 @@ final class ServerTracker {
         }
         InSync last = lastInSync.get(id);
         boolean current = last != null && last.runId().equals(state.runId()) && nowNanos - last.nanos() < GRACE_NANOS;
+        if (!current) {
+            lastInSync.remove(id);
+        }
         boolean replica = state.role() == NodeRole.REPLICA;
         Data data = current ? Data.CURRENT : replica && state.synced() ? Data.STALE : Data.UNUSABLE;
         return new Server(state.runId(), state.role(), replica && state.linkUp(), state.offset(), data);

@@ -63,6 +63,8 @@ import java.util.stream.IntStream;
 
 /** A fake coordinator without a log. It applies real records immediately and publishes the resulting changes. */
 public class FakeOperations implements CoordinatorOperations {
+    public final FakeServers servers = new FakeServers(this);
+    final List<ManagementRequest> managementRequests = new CopyOnWriteArrayList<>();
     final List<MaintenanceRequest> maintenanceRequests = new CopyOnWriteArrayList<>();
     private final List<ClusterOverview.Pause> pauses = new CopyOnWriteArrayList<>();
     private static final long AT = 1_790_000_000_000L;
@@ -166,7 +168,7 @@ public class FakeOperations implements CoordinatorOperations {
         if (failure.isPresent()) {
             return Future.failedFuture(failure.get());
         }
-        return Future.succeededFuture(new FakeOverview(state).with(pauses, progress("")));
+        return Future.succeededFuture(new FakeOverview(state, servers).with(pauses, progress("")));
     }
 
     private Optional<LiveProgress> progress(String waitingFor) {
@@ -333,6 +335,7 @@ public class FakeOperations implements CoordinatorOperations {
 
     /** Accepts a release and refuses the other management requests, without changing any state. */
     private Future<ManagementResult> manage(ManagementRequest request) {
+        managementRequests.add(request);
         return Future.succeededFuture(
                 request.wish() == ManagementAction.RELEASE
                         ? new ManagementResult.Accepted("10.0.0.1:6379 gets back its settings.")

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Builds the overview that a leader would report for this state if all nodes were up. */
-record FakeOverview(ClusterState state) {
+record FakeOverview(ClusterState state, FakeServers servers) {
     ClusterOverview with(List<ClusterOverview.Pause> pauses, Optional<LiveProgress> progress) {
         boolean ready = state.map().coversAllSlots();
         return new ClusterOverview(
@@ -44,6 +44,9 @@ record FakeOverview(ClusterState state) {
 
     private NodeStatus statusOf(Node node) {
         Optional<Shard> shard = state.map().shardOf(node.id());
+        if (node.isStandalone()) {
+            return servers.statusOf(node, shard);
+        }
         boolean primary = shard.filter(s -> s.primary().equals(node)).isPresent();
         return new NodeStatus(
                 node.agent(),

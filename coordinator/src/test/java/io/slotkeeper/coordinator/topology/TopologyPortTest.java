@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.bus.access.AccessOptions;
-import io.slotkeeper.bus.line.MessageTransport;
-import io.slotkeeper.bus.line.Series;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.record.DownNodesChanged;
 import io.slotkeeper.core.record.ExternalAddressChanged;
 import io.slotkeeper.local.FreePorts;
-import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,9 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -285,43 +279,5 @@ class TopologyPortTest {
                     .hasMessageContaining("in use");
         }
         assertThat(start(TopologyOptions.OFF)).isFalse();
-    }
-
-    /** The transport of a coordinator without peers. */
-    private static final class NoPeers implements MessageTransport {
-        @Override
-        public Registration subscribe(String address, Consumer<byte[]> listener) {
-            return () -> {};
-        }
-
-        @Override
-        public void subscribeSeries(String address, Supplier<Consumer<byte[]>> listeners) {
-            // No peer sends a series.
-        }
-
-        @Override
-        public Series series(String address) {
-            throw new AssertionError("a topology port sends no series");
-        }
-
-        @Override
-        public Registration handleRequests(String address, Function<byte[], Future<byte[]>> answers) {
-            return () -> {};
-        }
-
-        @Override
-        public void send(String address, byte[] message) {
-            // No peer receives the message.
-        }
-
-        @Override
-        public Future<byte[]> request(String address, byte[] request, long timeoutMillis) {
-            return Future.failedFuture("no peers");
-        }
-
-        @Override
-        public void onReachable(String address, Runnable arrived) {
-            // No peer ever connects.
-        }
     }
 }

@@ -273,7 +273,7 @@ public final class ClientSession {
     }
 
     private static Reply plainText(String text, TopologyView topology) {
-        return topology.map().isStandalone() ? new Reply.VerbatimText(text) : Reply.text(text);
+        return topology.map().isStandalone() && !text.isEmpty() ? new Reply.VerbatimText(text) : Reply.text(text);
     }
 
     private Reply role(TopologyView topology) {

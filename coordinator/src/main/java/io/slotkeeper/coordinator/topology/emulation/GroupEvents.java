@@ -119,8 +119,7 @@ final class GroupEvents {
         if (hasRestarted(replica)) {
             add("+reboot", text);
         }
-        if (before.groups().of(replica).role() == NodeRole.PRIMARY
-                && after.groups().of(replica).role() == NodeRole.REPLICA) {
+        if (isPrimaryIn(before, replica) && !isPrimaryIn(after, replica)) {
             add("+convert-to-slave", text);
         }
         boolean wasReadable =
@@ -128,6 +127,14 @@ final class GroupEvents {
         if (wasReadable != after.isReadable(replica, group)) {
             add(wasReadable ? "+sdown" : "-sdown", text);
         }
+    }
+
+    /** The map and the server's own report can change in either order. */
+    private boolean isPrimaryIn(TopologyView view, Node node) {
+        return view.groups().of(node).role() == NodeRole.PRIMARY
+                || view.master(group.id())
+                        .filter(known -> known.primary().id().equals(node.id()))
+                        .isPresent();
     }
 
     private boolean hasRestarted(Node node) {
