@@ -4,14 +4,17 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.agent.command.CommandExecutor;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
+import io.slotkeeper.agent.driver.DetectingDriver;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.cluster.ClusterDriver;
+import io.slotkeeper.agent.driver.standalone.StandaloneDriver;
 import io.slotkeeper.agent.gate.ImportGate;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.health.AgentMetrics;
 import io.slotkeeper.agent.health.ConditionReporter;
 import io.slotkeeper.agent.health.HealthServer;
 import io.slotkeeper.agent.health.LoadReporter;
+import io.slotkeeper.agent.health.ServingRole;
 import io.slotkeeper.agent.history.ReplicationHistoryWatch;
 import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.InitialSyncAck;
@@ -24,6 +27,7 @@ import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -62,6 +66,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private CommandExecutor executor;
     private LeaseGuard guard;
     private ImportGate gate;
+    private Optional<RoleHookRunner> roleHook = Optional.empty();
     private Optional<HealthServer> health = Optional.empty();
 
     AgentVerticle(
@@ -70,7 +75,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         this.options = options;
         this.registry = registry;
         this.dismissed = dismissed;
-        this.identity = identity(UUID.randomUUID().toString(), guessedBusPort());
+        this.identity = identity(UUID.randomUUID().toString(), options.group().isPresent() ? 0 : guessedBusPort());
     }
 
     @Override
@@ -79,7 +84,13 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         metrics = new AgentMetrics(registry, () -> notReadyReason().isEmpty());
         BuildInfo.current().bindTo(registry);
         options.endpoints().identity().ifPresent(own -> own.registerMetrics(registry));
-        driver = new ClusterDriver(vertx, options, settings, this);
+        driver = new DetectingDriver(
+                vertx,
+                options,
+                settings,
+                this,
+                watch -> new ClusterDriver(vertx, options, settings, watch),
+                watch -> new StandaloneDriver(vertx, options, settings, watch));
         node = driver.node();
         data = new ReplicationHistoryWatch(vertx, options, report -> heartbeats.onData(report));
         acks = new ReplicaAckRequester(new SideConnection(vertx, options), settings);
@@ -87,7 +98,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         guard = new LeaseGuard(vertx, options.endpoints(), driver, settings, data.dataTracker());
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guardStatus);
-        heartbeats = new HeartbeatSender(vertx, transport, node, reporter, options, guard, metrics::recordHeartbeat);
+        heartbeats = new HeartbeatSender(vertx, transport, driver, reporter, options, guard, this::onHeartbeatSent);
         // FUNCTION LOAD blocks while writes are paused, so it must not share the driver's connection.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredReconciler(client, new SideConnection(vertx, options), options.credentials());
@@ -103,10 +114,11 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 new CommandExecutor.Dependencies(reporter, metrics, guard, declared, data::onCommand, dismissed));
         certificateRenewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
         passwordRenewal = options.credentials().map(login -> new PasswordRenewal(vertx, node, settings, login));
+        roleHook = options.roleHook().map(hook -> new RoleHookRunner(vertx, hook, options.name(), this::groupName));
         lastState = node.state();
         return startHealthServer()
                 .compose(served -> guard.start(transport, identity))
-                .compose(guarding -> gate.start())
+                .compose(guarding -> options.group().isPresent() ? Future.<Void>succeededFuture() : gate.start())
                 .onSuccess(listening -> {
                     executor.start(transport, identity.commandAddress());
                     node.start();
@@ -121,6 +133,12 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
 
     @Override
     public Future<?> stop() {
+        // The agent keeps working until the hook has run, because a virtual IP address may still lead clients here.
+        return roleHook.map(hook -> hook.stop().compose(done -> stopComponents()))
+                .orElseGet(this::stopComponents);
+    }
+
+    private Future<Void> stopComponents() {
         certificateRenewal.ifPresent(CertificateRenewal::stop);
         passwordRenewal.ifPresent(PasswordRenewal::stop);
         heartbeats.stop();
@@ -128,6 +146,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         load.stop();
         client.close();
         executor.stop();
+        driver.stop();
         return guard.stop()
                 .eventually(conditions::stop)
                 .eventually(channel::stop)
@@ -141,8 +160,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     @Override
     public void onStateRead() {
         lastState = node.state();
-        int busPort = driver.busPort();
-        if (busPort > 0 && options.announced().busPort() == 0 && busPort != identity.busPort()) {
+        int busPort = busPort();
+        if (busPort != identity.busPort()) {
             identity = identity(identity.instance(), busPort);
         }
         declared.onStateRead(lastState);
@@ -166,6 +185,20 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         load.onReply(nanos);
     }
 
+    /** Every change of the node's state causes a heartbeat, and the periodic ones reveal an expired lease. */
+    private void onHeartbeatSent() {
+        metrics.recordHeartbeat();
+        roleHook.ifPresent(hook -> hook.onRole(servingRole()));
+    }
+
+    private ServingRole servingRole() {
+        return ServingRole.of(node.state(), guard.isLeased() && !guard.isFenced());
+    }
+
+    private String groupName() {
+        return driver.groupReport().map(GroupReport::name).orElse("");
+    }
+
     private GuardStatus guardStatus() {
         return guard.guardStatus().withImportPort(gate.port());
     }
@@ -185,7 +218,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
             return Future.succeededFuture();
         }
         return Access.open(vertx, options.endpoints().access()).compose(access -> {
-            HealthServer server = new HealthServer(vertx, options.host(), access, this::notReadyReason, this::scrape);
+            HealthServer server = new HealthServer(vertx, options.host(), access, this::notReadyReason, this::servingRole, this::scrape);
             health = Optional.of(server);
             return server.start(options.endpoints().healthPort());
         });
@@ -210,6 +243,14 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private AgentIdentity identity(String instance, int busPort) {
         AgentOptions.Announce announce = options.announced();
         return new AgentIdentity(options.name(), instance, options.zone(), announce.host(), announce.port(), busPort);
+    }
+
+    /** Returns the bus port to report. The coordinators take 0 to mean a server without cluster mode. */
+    private int busPort() {
+        if (driver.isStandalone()) {
+            return 0;
+        }
+        return driver.busPort() > 0 && options.announced().busPort() == 0 ? driver.busPort() : guessedBusPort();
     }
 
     private int guessedBusPort() {

@@ -5,7 +5,9 @@ import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.cluster.StagedCluster;
+import io.slotkeeper.simulation.cluster.StagedGroups;
 import io.slotkeeper.simulation.redis.Release;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -38,6 +40,11 @@ final class FlawFixture {
         return prepare(StagedCluster.formed(1, 1, true));
     }
 
+    /** Returns a formed group without cluster mode, of the primary a1 and the replica a2. */
+    StagedCluster group() {
+        return prepare(StagedGroups.formed(1, SHARD));
+    }
+
     private StagedCluster prepare(StagedCluster cluster) {
         flaws.forEach(cluster::add);
         cluster.dataInvariants().begin();
@@ -51,7 +58,7 @@ final class FlawFixture {
     FakeCluster withRaft() {
         long stepDownMicros = 10 * TIMEOUT_MILLIS * 1000;
         Setup setup = new Setup(1, 1, 3, 1, false, Impairments.NONE, stepDownMicros, false, false, Release.REDIS_7_0);
-        FakeCluster cluster = ReadyCluster.of(setup, new Random(0), flaws, true);
+        FakeCluster cluster = ReadyCluster.of(setup, Optional.empty(), new Random(0), flaws, true);
         await(cluster, "the cluster is ready", cluster::isReady);
         settle(cluster);
         return cluster;
