@@ -227,3 +227,55 @@ tests:
               summary: Coordinator c1:8080 in cluster cache could not deliver a notification.
               description: "The coordinator's log has the error. Run `slotkeeper history` to see the events that you missed."
               runbook_url: docs/troubleshooting.md#slotkeepernotificationlost
+  - name: each group has its own alerts, and none mentions slots
+    interval: 15s
+    input_series:
+      - series: slotkeeper_leader{instance="c1:8080", job="slotkeeper"}
+        values: 1x30
+      - series: slotkeeper_ready{instance="c1:8080", job="slotkeeper"}
+        values: 0x30
+      - series: slotkeeper_group_ready{instance="c1:8080", job="slotkeeper", shard="Jobs.eu"}
+        values: 0x30
+      - series: slotkeeper_group_managed{instance="c1:8080", job="slotkeeper", shard="Jobs.eu"}
+        values: 1x30
+      - series: slotkeeper_group_sentinels{instance="c1:8080", job="slotkeeper", shard="Jobs.eu"}
+        values: 0x30
+      - series: slotkeeper_group_ready{instance="c1:8080", job="slotkeeper", shard="cache"}
+        values: 1x30
+      - series: slotkeeper_group_managed{instance="c1:8080", job="slotkeeper", shard="cache"}
+        values: 0x30
+      - series: slotkeeper_group_sentinels{instance="c1:8080", job="slotkeeper", shard="cache"}
+        values: 0x30
+      - series: slotkeeper_group_ready{instance="c1:8080", job="slotkeeper", shard="mymaster"}
+        values: 1x30
+      - series: slotkeeper_group_managed{instance="c1:8080", job="slotkeeper", shard="mymaster"}
+        values: 0x30
+      - series: slotkeeper_group_sentinels{instance="c1:8080", job="slotkeeper", shard="mymaster"}
+        values: 3x30
+      - series: slotkeeper_finding{instance="c1:8080", job="slotkeeper", shard="Jobs.eu", code="REPLICA_DOWN"}
+        values: 1x30
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SlotkeeperWritesRefused
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: "c1:8080", job: "slotkeeper", shard: "Jobs.eu"}
+            exp_annotations:
+              summary: Group Jobs.eu does not accept writes.
+              description: "Run `slotkeeper status` to see the cause and the next step."
+              runbook_url: docs/troubleshooting.md#slotkeeperwritesrefused
+      - eval_time: 2m
+        alertname: SlotkeeperFinding
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: "c1:8080", job: "slotkeeper", shard: "Jobs.eu", code: "REPLICA_DOWN"}
+            exp_annotations:
+              summary: Slotkeeper reports REPLICA_DOWN for group Jobs.eu.
+              description: "Run `slotkeeper status` to see the details and the next step."
+              runbook_url: docs/troubleshooting.md#replica_down
+      - eval_time: 6m
+        alertname: SlotkeeperGroupUnprotected
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: "c1:8080", job: "slotkeeper", shard: "cache"}
+            exp_annotations:
+              summary: Neither Slotkeeper nor a Sentinel would fail over group cache.
+              description: "Slotkeeper only observes the group. Run `slotkeeper adopt --group cache`."
+              runbook_url: docs/troubleshooting.md#slotkeepergroupunprotected

@@ -83,6 +83,7 @@ final class FrameReader {
             long epoch;
             SlotSet slots = SlotSet.empty();
             String state = "";
+            String mode = Shard.CLUSTER;
             Optional<Node> primary = Optional.empty();
             List<Node> replicas = List.of();
         };
@@ -92,6 +93,7 @@ final class FrameReader {
                 case "id" -> shard.id = text();
                 case "epoch" -> shard.epoch = scalar().getValueAsLong();
                 case "slots" -> shard.slots = SlotSet.of(list(this::range));
+                case "mode" -> shard.mode = text();
                 case "state" -> shard.state = text();
                 case "primary" ->
                     shard.primary =
@@ -100,7 +102,7 @@ final class FrameReader {
                 default -> json.skipChildren();
             }
         });
-        return new Shard(shard.id, shard.epoch, shard.slots, shard.state, shard.primary, shard.replicas, down);
+        return new Shard(shard.id, shard.epoch, shard.slots, shard.state, shard.primary, shard.replicas, down, shard.mode);
     }
 
     /** Parses a node, and adds its ID to the set if it is down. */

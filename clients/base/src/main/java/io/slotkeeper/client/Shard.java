@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 /**
  * A primary, its replicas, and the hash slots that they own. Immutable.
  *
+ * <p>A <em>group</em> of servers without cluster mode is a shard too. Its ID is the group's name, and it has no slots.
+ *
  * @param id the shard ID, such as {@code s1}
  * @param epoch the shard epoch, which increases by one each time a primary is elected for the shard
  * @param slots the hash slots that the shard owns
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
  *     primary; empty if the shard has none
  * @param replicas the other nodes of the shard, including those that are down
  * @param downNodes the IDs of the nodes that are down, hung or unreachable; coordinators before 0.3 report none
+ * @param mode {@code cluster}, or {@code standalone} for a group
  */
 public record Shard(
         String id,
@@ -27,7 +30,11 @@ public record Shard(
         String state,
         Optional<Node> primary,
         List<Node> replicas,
-        Set<String> downNodes) {
+        Set<String> downNodes,
+        String mode) {
+    static final String CLUSTER = "cluster";
+
+    private static final String STANDALONE = "standalone";
     private static final String FAILING_OVER = "failing-over";
     private static final String SWITCHING_OVER = "switching-over";
 
@@ -36,8 +43,21 @@ public record Shard(
         Objects.requireNonNull(slots);
         Objects.requireNonNull(state);
         Objects.requireNonNull(primary);
+        Objects.requireNonNull(mode);
         replicas = List.copyOf(replicas);
         downNodes = Set.copyOf(downNodes);
+    }
+
+    /** Creates a shard of a cluster. */
+    public Shard(
+            String id,
+            long epoch,
+            SlotSet slots,
+            String state,
+            Optional<Node> primary,
+            List<Node> replicas,
+            Set<String> downNodes) {
+        this(id, epoch, slots, state, primary, replicas, downNodes, CLUSTER);
     }
 
     /** Creates a shard in which no node is down. */
@@ -51,6 +71,11 @@ public record Shard(
      */
     public boolean isDown(Node node) {
         return downNodes.contains(node.id());
+    }
+
+    /** Returns whether this is a group of servers without cluster mode. */
+    public boolean isStandalone() {
+        return mode.equals(STANDALONE);
     }
 
     /** Returns the replicas that are not down. */

@@ -74,7 +74,12 @@ public final class SlotMap {
         return List.copyOf(shards.values());
     }
 
-    /** Returns the shard with an ID such as {@code s1}, or empty if this map has no such shard. */
+    /** Returns whether the shards are groups of servers without cluster mode. No slot or key has a shard then. */
+    public boolean isStandalone() {
+        return !shards.isEmpty() && shards.values().iterator().next().isStandalone();
+    }
+
+    /** Returns the shard with an ID such as {@code s1} or the group with that name, or empty if there is none. */
     public Optional<Shard> shard(String id) {
         return Optional.ofNullable(shards.get(id));
     }

@@ -7,6 +7,7 @@ import io.lettuce.core.api.StatefulConnection;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.codec.RedisCodec;
+import io.slotkeeper.client.ClusterModeCheck;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.lettuce.FollowingClusterClient;
@@ -22,6 +23,9 @@ import org.springframework.util.StringUtils;
 
 /** A connection factory in cluster mode whose client is a {@link FollowingClusterClient}. */
 final class FollowingConnectionFactory extends LettuceConnectionFactory {
+    private static final ClusterModeCheck MODE = new ClusterModeCheck(
+            "Spring Boot's Sentinel client: remove slotkeeper.coordinators, and set spring.data.redis.sentinel.*");
+
     private final SlotMapSubscription slots;
     private final SlotkeeperProperties properties;
     private volatile FollowingClusterClient followingClient;
@@ -37,7 +41,9 @@ final class FollowingConnectionFactory extends LettuceConnectionFactory {
     private static RedisClusterConfiguration clusterConfigurationOf(LettuceConnectionFactory original) {
         if (original.isRedisSentinelAware()) {
             throw new IllegalStateException(
-                    "The Slotkeeper starter connects in cluster mode, so spring.data.redis.sentinel.* must not be set.");
+                    "The Slotkeeper starter connects in cluster mode, so spring.data.redis.sentinel.* must not be set."
+                            + " For servers without cluster mode, keep those properties and remove"
+                            + " slotkeeper.coordinators.");
         }
         if (original.isClusterAware()) {
             return original.getClusterConfiguration();
@@ -56,6 +62,7 @@ final class FollowingConnectionFactory extends LettuceConnectionFactory {
     @Override
     protected AbstractRedisClient createClient() {
         List<RedisURI> seeds = seedNodes();
+        MODE.requireCluster(slots.map());
         FollowingClusterClient client = getClientConfiguration()
                 .getClientResources()
                 .map(resources -> FollowingClusterClient.create(slots, resources, seeds, properties.retryPolicy()))

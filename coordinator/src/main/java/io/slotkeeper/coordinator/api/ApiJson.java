@@ -163,7 +163,7 @@ public final class ApiJson {
     }
 
     /** Returns whether these coordinators manage groups. While the map is empty, the registered nodes decide. */
-    static boolean hasGroups(ClusterState state) {
+    public static boolean hasGroups(ClusterState state) {
         return state.map().shards().isEmpty()
                 ? !state.nodes().isEmpty() && state.nodes().values().stream().allMatch(Node::isStandalone)
                 : state.map().isStandalone();

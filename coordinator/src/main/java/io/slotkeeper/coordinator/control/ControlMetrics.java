@@ -41,6 +41,7 @@ final class ControlMetrics {
     private final AtomicLong leader = new AtomicLong();
     private final AtomicLong ready = new AtomicLong();
     private final ShardLoadMetrics shardLoad;
+    private final GroupMetrics groups;
     private final GaugeSeries findings;
     private final GaugeSeries heartbeatAges;
     private final GaugeSeries replicationLags;
@@ -62,9 +63,10 @@ final class ControlMetrics {
                 .description("1 if this coordinator is the leader")
                 .register(registry);
         Gauge.builder("slotkeeper.ready", ready, AtomicLong::get)
-                .description("1 while every slot has a primary that accepts writes")
+                .description("1 while every slot or group has a primary that accepts writes")
                 .register(registry);
         shardLoad = new ShardLoadMetrics(registry);
+        groups = new GroupMetrics(registry);
         findings = gauge("slotkeeper.finding", "1 while the finding with this reason code is active");
         heartbeatAges = gauge("slotkeeper.heartbeat.age.seconds", "age of the latest heartbeat of an agent");
         replicationLags = gauge(
@@ -149,6 +151,7 @@ final class ControlMetrics {
     /** Updates the gauges from a cluster overview. */
     void observe(ClusterOverview overview, ClusterLoad load) {
         shardLoad.observe(overview.shards().stream().map(ShardStatus::shard).toList(), load::of);
+        groups.observe(overview);
         ready.set(overview.ready() ? 1 : 0);
         findings.set(findings(overview), labels -> labels, labels -> 1);
         heartbeatAges.set(

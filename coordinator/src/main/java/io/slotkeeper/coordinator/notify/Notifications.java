@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.notify;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.slotkeeper.coordinator.api.ApiJson;
@@ -117,12 +118,17 @@ public final class Notifications implements AutoCloseable {
         for (HistoryEntry entry : now.history()) {
             boolean isNew = lastSequence.isEmpty() ? entry.atMillis() >= since : entry.sequence() > newest;
             if (isNew && options.codes().contains(entry.code())) {
-                byte[] json = JsonText.write(ApiJson.historyEntry(entry).put("cluster", now.clusterId()));
+                byte[] json = JsonText.write(describe(entry, now));
                 deliver(delivery, entry, new String(json, StandardCharsets.UTF_8));
             }
             newest = Math.max(newest, entry.sequence());
         }
         return newest;
+    }
+
+    private static ObjectNode describe(HistoryEntry entry, ClusterState state) {
+        ObjectNode json = ApiJson.historyEntry(entry).put("cluster", state.clusterId());
+        return ApiJson.hasGroups(state) && !entry.shard().isEmpty() ? json.put("group", entry.shard()) : json;
     }
 
     private void deliver(Delivery delivery, HistoryEntry entry, String json) throws InterruptedException {

@@ -38,6 +38,7 @@ public record NotifyOptions(Optional<Path> webhook, Optional<Path> command, Set<
                             "SHARD_LOST",
                             "SHARD_WITHOUT_REPLICA",
                             "AGENT_LOST",
+                            "FOREIGN_SENTINEL",
                             "RECOVERED"),
                     Stream.of(MoveProblem.values()).map(MoveProblem::name))
             .collect(Collectors.toUnmodifiableSet());

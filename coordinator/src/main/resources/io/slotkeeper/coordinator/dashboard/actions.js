@@ -3,7 +3,7 @@
 import { post } from './api.js';
 import { ask } from './dialog.js';
 import { clock, duration } from './format.js';
-import { model, refresh, tell } from './model.js';
+import { model, refresh, standalone, tell, unit } from './model.js';
 
 const MINUTE = 60_000;
 const segment = encodeURIComponent;
@@ -48,7 +48,7 @@ function promote(shard, kind, wanted, words) {
 export const switchover = (shard, to = '') =>
   promote(shard, 'switchover', to, {
     title: `Switch over ${shard.id}`, confirm: 'Switch over',
-    text: 'Promotes a replica. Writes to this shard are paused for a few milliseconds. No acknowledged write is lost.',
+    text: `Promotes a replica. Writes to this ${unit()} are paused for a few milliseconds. No acknowledged write is lost.`,
   });
 
 /** To the present primary where it and a replica each hold what the other lacks. */
@@ -62,7 +62,7 @@ export function drain(node) {
   const path = `/v1/nodes/${segment(node.agent)}/drain`;
   ask({
     title: `Drain ${node.agent}`, confirm: 'Drain', eager: true,
-    text: 'Makes the node safe to stop. If the node is a primary, its shard switches over first. The node is not promoted until it has restarted.',
+    text: `Makes the node safe to stop. If the node is a primary, its ${unit()} switches over first. The node is not promoted until it has restarted.`,
     plan: async () => (await post(path, { dryRun: true })).text,
     act: () => post(path),
   });
@@ -84,12 +84,12 @@ export function reassign(shard) {
 export function pause(shard) {
   const minutes = (values) => Number(values.minutes);
   ask({
-    title: `Pause failovers of ${shard ? shard.id : 'all shards'}`, confirm: 'Pause', eager: true,
+    title: `Pause failovers of ${shard ? shard.id : `all ${unit()}s`}`, confirm: 'Pause', eager: true,
     text: 'Pauses automatic failovers and repairs for maintenance. Manual failovers remain possible.',
     fields: [
       { name: 'minutes', label: 'Minutes', type: 'number', min: 1, max: 1440, value: 10, required: true },
       { name: 'reason', label: 'Reason', maxlength: 200, hint: 'Shown on the dashboard and in the history.' }],
-    plan: async (values) => `Until ${clock(Date.now() + minutes(values) * MINUTE)}, a failed primary of ${shard ? shard.id : 'any shard'} is not replaced automatically, and no repairs run.`,
+    plan: async (values) => `Until ${clock(Date.now() + minutes(values) * MINUTE)}, a failed primary of ${shard ? shard.id : `any ${unit()}`} is not replaced automatically, and no repairs run.`,
     act: (values) => post('/v1/pause', { forMillis: minutes(values) * MINUTE, ...(shard && { shard: shard.id }), ...(values.reason && { reason: values.reason }) }),
   });
 }
@@ -102,14 +102,19 @@ const CUSTODY = {
   release: ['Release this cluster', 'Release', 'Slotkeeper restores the previous settings of the nodes and stops managing them. Redis Cluster then handles failovers itself.', 'Slotkeeper is releasing the cluster.'],
 };
 
-/** Who acts on the nodes. */
-export function custody(wish) {
-  const [title, confirm, text, begun] = CUSTODY[wish];
+const GROUP_CUSTODY = {
+  adopt: (name) => [`Adopt ${name}`, 'Adopt', 'Slotkeeper configures the running servers and handles all failovers from then on. No server is restarted. Remove the group from its Sentinels first, or run slotkeeper adopt --sentinel, which does both.'],
+  release: (name) => [`Release ${name}`, 'Release', 'Slotkeeper restores the previous settings of the servers and no longer fails the group over. Sentinel clients can still look up its primary.'],
+};
+
+/** Who acts on the nodes of the cluster, or of one group. */
+export function custody(wish, group) {
+  const [title, confirm, text, begun = ''] = standalone() ? GROUP_CUSTODY[wish](group ?? 'the group') : CUSTODY[wish];
   ask({
     title, confirm, text, eager: true,
-    plan: async () => (await post(`/v1/${wish}`, { dryRun: true })).text,
-    act: () => post(`/v1/${wish}`),
-    done: (answer) => `${begun} ${answer.text}`,
+    plan: async () => (await post(`/v1/${wish}`, { group, dryRun: true })).text,
+    act: () => post(`/v1/${wish}`, group && { group }),
+    done: (answer) => `${begun} ${answer.text}`.trim(),
   });
 }
 

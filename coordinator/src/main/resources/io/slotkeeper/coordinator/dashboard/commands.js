@@ -8,9 +8,12 @@ import { addReplica, addShard, forget, rebalance, removeReplica, removeShards } 
 const shard = (wanted) => model.shards.find(({ id }) => id === wanted);
 const node = (wanted) => model.status.nodes.find(({ agent }) => agent === wanted);
 
-offer('adopt', () => custody('adopt'));
+/** The page cannot talk to Sentinels, so it offers these commands only with no option, or with the group. */
+const atMostGroup = (option, name, ...more) => option === undefined || (option === '--group' && more.length === 0);
+
+offer('adopt', (option, group) => custody('adopt', group), atMostGroup);
 offer('observe', () => custody('observe'));
-offer('release', () => custody('release'));
+offer('release', (option, group) => custody('release', group), atMostGroup);
 offer('resume', (option, id) => resume(id));
 offer('rebalance', rebalance);
 offer('failover', (id, option, agent) => failover(shard(id), agent && node(agent).id));

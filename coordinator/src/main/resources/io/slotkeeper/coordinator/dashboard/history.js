@@ -2,7 +2,7 @@
 
 import { Component, h } from './preact.js';
 import { bytes, clock, counted, date, duration, naturally, prose, sum } from './format.js';
-import { model } from './model.js';
+import { model, unit } from './model.js';
 import { ReasonCode } from './troubleshooting.js';
 
 const SHOWN = 20;
@@ -112,7 +112,7 @@ export class History extends Component {
     const dayOf = (row) => date(row.entries[0].atMillis);
     return h('section', { 'aria-labelledby': 'history' },
       h('div', { class: 'line' }, h('h2', { id: 'history' }, 'History'),
-        pick('shard', 'All shards', (entry) => entry.shard, shard), pick('code', 'All reasons', (entry) => entry.code, code),
+        pick('shard', `All ${unit()}s`, (entry) => entry.shard, shard), pick('code', 'All reasons', (entry) => entry.code, code),
         pick('severity', 'All severities', (entry) => entry.severity, severity)),
       h('ol', { class: 'history card' }, shown.flatMap((row, index) => {
         // The oldest event is the key, so that a row stays expanded when newer events join it.

@@ -3,7 +3,7 @@
 import { Component, h, render } from './preact.js';
 import { token } from './api.js';
 import { advice, Button, Menu } from './menu.js';
-import { model, onChange, start, tell } from './model.js';
+import { managed, model, onChange, standalone, start, tell, unit, unitTitle } from './model.js';
 import { custody, pause, resume } from './actions.js';
 import './commands.js';
 import { addReplica, addShard, moveSlots, rebalance, removeShards } from './reshape.js';
@@ -49,7 +49,22 @@ function Coordinators({ status }) {
       !present ? ' (unreachable)' : id === status.leader ? ' (leader)' : '')));
 }
 
-const newcomer = (status) => ['waiting', 'observing'].includes(status.phase);
+const newcomer = (status) => !standalone() && ['waiting', 'observing'].includes(status.phase);
+
+function actions(status, paused) {
+  const pauseOrResume = paused ? ['Resume failovers', () => resume()] : ['Pause failovers …', () => pause()];
+  if (standalone()) return [pauseOrResume];
+  if (newcomer(status)) return [['Adopt …', () => custody('adopt')], status.phase === 'waiting' && ['Observe only …', () => custody('observe')]];
+  return [
+    ['Rebalance …', rebalance],
+    ['Move slots …', () => moveSlots()],
+    ['Add a shard …', addShard],
+    ['Remove shards …', () => removeShards()],
+    ['Add a replica …', () => addReplica()],
+    pauseOrResume,
+    ['Release the cluster …', () => custody('release')],
+  ];
+}
 
 function Header({ status }) {
   const leave = () => {
@@ -63,23 +78,12 @@ function Header({ status }) {
     h('span', { class: well ? 'badge good' : 'badge bad' }, PHASES[status.phase] ?? status.phase),
     paused && h('span', { class: 'badge busy' }, 'failovers paused'),
     !model.streaming && h('span', { class: 'badge busy' }, 'connecting …'),
-    h('nav', { 'aria-label': 'Page sections' }, h('a', { href: '#shards' }, 'Shards'), h('a', { href: '#history' }, 'History')),
+    h('nav', { 'aria-label': 'Page sections' }, h('a', { href: '#shards' }, `${unitTitle()}s`), h('a', { href: '#history' }, 'History')),
     h('span', { class: 'push' }),
     h(Coordinators, { status }),
     status.access === 'read' && h('span', { class: 'badge', title: 'This token has read-only access' }, 'read only'),
     newcomer(status) && h(Button, { class: 'primary', label: 'Adopt …', act: () => custody('adopt') }),
-    h(Menu, { label: 'Actions', name: 'Cluster actions', items: () => newcomer(status) ? [
-      ['Adopt …', () => custody('adopt')],
-      status.phase === 'waiting' && ['Observe only …', () => custody('observe')],
-    ] : [
-      ['Rebalance …', rebalance],
-      ['Move slots …', () => moveSlots()],
-      ['Add a shard …', addShard],
-      ['Remove shards …', () => removeShards()],
-      ['Add a replica …', () => addReplica()],
-      paused ? ['Resume failovers', () => resume()] : ['Pause failovers …', () => pause()],
-      ['Release the cluster …', () => custody('release')],
-    ] }),
+    (!standalone() || model.shards.some(managed)) && h(Menu, { label: 'Actions', name: standalone() ? 'Actions for all groups' : 'Cluster actions', items: () => actions(status, paused) }),
     token.get() && h('button', { onClick: leave }, 'Log out'));
 }
 
@@ -90,10 +94,10 @@ function State({ status }) {
   const lines = sentences(status.text);
   return h('div', { class: status.phase === 'active' && status.ready ? 'state' : 'state ill', role: 'status' },
     lines.slice(0, 8).map((line) => h('p', null, advice(line))),
-    lines.length > 8 && h('p', null, `… and ${lines.length - 8} more. See the shards below for details.`),
+    lines.length > 8 && h('p', null, `… and ${lines.length - 8} more. See the ${unit()}s below for details.`),
     status.warnings.length > 0 && h('p', { class: 'codes' }, [...new Set(status.warnings.map(({ code }) => code))].map((code) => h(ReasonCode, { key: code, code }))),
     status.pauses.map(({ shard, leftMillis, reason }) => h('p', null,
-      `Failovers of ${shard ?? 'all shards'} are paused for another ${Math.ceil(leftMillis / MINUTE)} min${reason ? `: ${reason}` : ''}. `, h(Button, { class: 'small', label: 'Resume', act: () => resume(shard) }))));
+      `Failovers of ${shard ?? `all ${unit()}s`} are paused for another ${Math.ceil(leftMillis / MINUTE)} min${reason ? `: ${reason}` : ''}. `, h(Button, { class: 'small', label: 'Resume', act: () => resume(shard) }))));
 }
 
 class Page extends Component {
@@ -107,7 +111,7 @@ class Page extends Component {
       problem && h('p', { class: 'notice', role: 'alert' }, problem),
       h('div', { role: 'status' }, notice && h('p', { class: 'notice' }, notice, ' ', h('button', { class: 'small', onClick: () => tell('') }, 'Close'))),
       h('main', null,
-        h(State, { status }), h(LiveOperations), h(Slots), h(Trends),
+        h(State, { status }), h(LiveOperations), !standalone() && h(Slots), h(Trends),
         h('div', { class: 'columns' },
           h('div', null, h(Shards, { wanted, want }), h(Zones, { want })),
           h('div', null, h(History), h(EndedOperations)))));

@@ -15,11 +15,12 @@ export function Button({ label, act, ...more }) {
 /** What the commands that sentences of the coordinators name do on this page: by name, with the words behind it. */
 const commands = new Map();
 
-export const offer = (name, act) => commands.set(name, act);
+export const offer = (name, act, accepts = () => true) => commands.set(name, { act, accepts });
 
 function Command({ line }) {
   const [program, name, ...words] = line.split(' ');
-  const act = program === 'slotkeeper' && commands.get(name);
+  const offered = program === 'slotkeeper' && commands.get(name);
+  const act = offered && offered.accepts(...words) && offered.act;
   return act ? h(Button, { class: 'command', label: line, title: 'Run this command from the dashboard', act: () => act(...words) }) : h('code', null, line);
 }
 

@@ -30,6 +30,18 @@ export const model = {
   notice: '',
 };
 
+/** Whether the shards are groups of servers without cluster mode. */
+export const standalone = () => model.status?.mode === 'standalone';
+
+/** Returns the word for a shard in the current mode. */
+export const unit = () => (standalone() ? 'group' : 'shard');
+
+/** Returns that word for the start of a sentence. */
+export const unitTitle = () => (standalone() ? 'Group' : 'Shard');
+
+/** Whether Slotkeeper may act on the nodes of a shard. Groups are adopted and released one by one. */
+export const managed = (shard) => !['observed', 'releasing'].includes(shard.state);
+
 const listeners = new Set();
 let rendering = false;
 

@@ -4,7 +4,7 @@ import { h } from './preact.js';
 import { bytes, counted, duration, number } from './format.js';
 import { show } from './dialog.js';
 import { Menu } from './menu.js';
-import { model } from './model.js';
+import { managed, model, standalone } from './model.js';
 import { drain, drill, switchover, undrain } from './actions.js';
 import { forget, removeReplica } from './reshape.js';
 
@@ -32,15 +32,16 @@ function Details({ agent }) {
     ['Role', shard ? `${role} of ${shard}` : role],
     ['State', node.note || 'healthy'],
     ['Address', `${node.host}:${node.port}${node.zone ? `, zone ${node.zone}` : ''}`],
-    ['Connect', h('code', null, `redis-cli -c -h ${node.host} -p ${node.port}`)],
+    ['Connect', h('code', null, `redis-cli${standalone() ? '' : ' -c'} -h ${node.host} -p ${node.port}`)],
     ['Server version', node.serverVersion ?? 'unknown'],
     load && ['Memory', fullness(load)],
     load && ['Commands', `${number(load.operationsPerSecond)} per second, from ${counted(load.clients, 'client')}`],
     load && ['Slowest response', `${duration(load.slowestAnswerMicros / 1000)} in the last two seconds, measured by the agent`],
     load && ['Evictions', `${number(load.evictionsPerSecond)} per second`],
     ['Keys', number(node.keys)],
+    node.sentinels?.length > 0 && ['Sentinels', node.sentinels.join(', ')],
     role === 'replica' && ['Replication', lag(node)],
-    role === 'primary' && state?.leaseMillis > 0 && ['Lease', `The primary accepts writes for ${duration(state.leaseMillis)} without a lease renewal. If its host becomes unreachable, it is replaced after ${duration(state.silenceMillis)}.`],
+    role === 'primary' && state?.leaseMillis > 0 && model.shards.some((each) => each.id === shard && managed(each)) && ['Lease', `The primary accepts writes for ${duration(state.leaseMillis)} without a lease renewal. If its host becomes unreachable, it is replaced after ${duration(state.silenceMillis)}.`],
     ['Node ID', h('code', null, node.id)]];
   return h('dl', null, rows.filter(Boolean).map(([name, value]) => [h('dt', null, name), h('dd', null, value)]));
 }
@@ -77,7 +78,7 @@ export function Node({ shard, node }) {
     h('span', { class: 'who' }, known ? h(Name, { agent: known.agent }) : h('b', { class: 'name' }, node.id.slice(0, 8)), ' ', h('span', { class: 'quiet' }, `${node.host}:${node.port}`)),
     h('span', { class: 'quiet zone' }, node.zone && `zone ${node.zone}`),
     speaks && h(Figures, { node: known, primary }),
-    known && h(Menu, { label: '⋯', name: `Actions for ${known.agent}`, items: () => choices(shard, node, known) }),
+    known && managed(shard) && h(Menu, { label: '⋯', name: `Actions for ${known.agent}`, items: () => choices(shard, node, known) }),
     note && h('span', { class: 'finding note' }, note));
 }
 

@@ -4,7 +4,7 @@ import { h } from './preact.js';
 import { post } from './api.js';
 import { ask } from './dialog.js';
 import { bytes, counted, number, sentence, size, sum } from './format.js';
-import { model } from './model.js';
+import { model, standalone, unit, unitTitle } from './model.js';
 
 const GENTLE = 'The cluster stays available: the source shard serves the keys while they are copied, and the cutover is atomic.';
 /** More shards than that are named in a line. */
@@ -119,8 +119,8 @@ export const removeShards = (shard = '') => operation('Remove shards', 'remove-s
 });
 
 export const addReplica = (shard, node) => operation('Add a replica', 'add-replica', {
-  text: 'A spare node joins the shard and performs a full sync. The primary keeps serving.',
-  fields: [shards('Shard', shard), spares('If you select none, Slotkeeper chooses the node.', node && [node])], body: (values) => chosen(values, 'shard', 'nodes'),
+  text: `A spare node joins the ${unit()} and performs a full sync. The primary keeps serving.`,
+  fields: [shards(unitTitle(), shard), spares('If you select none, Slotkeeper chooses the node.', node && [node])], body: (values) => chosen(values, 'shard', 'nodes'),
 });
 
 function left(shard) {
@@ -129,9 +129,9 @@ function left(shard) {
 }
 
 export const removeReplica = (node) => operation(`Remove ${node.agent}`, 'remove-replica', {
-  text: `The node is emptied and removed from the cluster. Shard ${node.shard} will have ${left(node.shard)}.`, eager: true, body: () => ({ nodes: [node.agent] }),
+  text: `The node is emptied and removed from the ${standalone() ? 'group' : 'cluster'}. ${unitTitle()} ${node.shard} will have ${left(node.shard)}.`, eager: true, body: () => ({ nodes: [node.agent] }),
 });
 
 export const forget = (node) => operation(`Forget ${node.agent}`, 'forget-node', {
-  text: 'Removes a permanently lost node from the cluster. The other nodes stop trying to reach it.', eager: true, body: () => ({ nodes: [node.agent] }),
+  text: standalone() ? 'Removes a permanently lost node from its group.' : 'Removes a permanently lost node from the cluster. The other nodes stop trying to reach it.', eager: true, body: () => ({ nodes: [node.agent] }),
 });

@@ -4,11 +4,11 @@ import { Component, h } from './preact.js';
 import { counted, duration, size, sum } from './format.js';
 import { show } from './dialog.js';
 import { advice, Button, Menu } from './menu.js';
-import { model } from './model.js';
+import { managed, model, standalone, unit, unitTitle } from './model.js';
 import { Node, Spare } from './nodes.js';
 import { colour } from './slots.js';
 import { ReasonCode } from './troubleshooting.js';
-import { failover, pause, reassign, resume, switchover } from './actions.js';
+import { custody, failover, pause, reassign, resume, switchover } from './actions.js';
 import { addReplica, removeShards } from './reshape.js';
 
 /** So many are drawn whole, for screen readers and searches in the page. Of more only those that are seen, or nearly. */
@@ -29,38 +29,54 @@ const ORDERS = {
 
 /** What a client would meet, and whether anybody has to look after it. */
 function verdict(shard, state) {
+  if (!managed(shard)) return state?.refusal ? ['bad', `${shard.state}, not serving`] : ['busy', shard.state];
   if (shard.state !== 'active') return ['bad', shard.state.replace('-', ' ')];
   if (state?.refusal) return ['bad', 'not serving'];
   if (state?.findings.length) return ['busy', 'needs attention'];
-  return shard.slots.length ? ['good', 'serving'] : ['busy', 'no slots'];
+  return shard.slots.length || standalone() ? ['good', 'serving'] : ['busy', 'no slots'];
 }
 
 const URGENCY = ['bad', 'busy', 'good'];
 
 const urgency = (shard) => URGENCY.indexOf(verdict(shard, model.states.get(shard.id))[0]);
 
+function choices(shard, paused) {
+  const release = ['Release the group …', () => custody('release', shard.id)];
+  if (!managed(shard)) return [release];
+  return [
+    shard.replicas.length > 0 && ['Fail over …', () => failover(shard)],
+    paused ? ['Resume failovers', () => resume(shard.id)] : ['Pause failovers …', () => pause(shard)],
+    ...(standalone() ? [release] : [
+      ['Add a replica …', () => addReplica(shard.id)],
+      ['Reassign slots …', () => reassign(shard)],
+      ['Remove the shard …', () => removeShards(shard.id)]])];
+}
+
+/** Says who fails a group over, unless that is only Slotkeeper. */
+function Sentinels({ shard }) {
+  const addresses = [...new Set([shard.primary, ...shard.replicas].flatMap(({ id }) => model.nodes.get(id)?.sentinels ?? []))].sort();
+  if (addresses.length > 0) return h('p', { class: managed(shard) ? 'finding' : 'quiet' }, `Watched by ${counted(addresses.length, 'Sentinel')}: ${addresses.join(', ')}`);
+  return shard.state === 'observed' && h('p', { class: 'finding' }, 'No Sentinel watches this group, and Slotkeeper does not fail it over until it is adopted.');
+}
+
 function Card({ shard, index }) {
   const state = model.states.get(shard.id);
   const findings = state?.findings.length ? state.findings : state?.refusal ? [{ text: state.refusal }] : [];
   const [mood, word] = verdict(shard, state);
   const paused = model.status.pauses.some((each) => each.shard === shard.id);
-  return h('article', { class: mood === 'good' ? 'shard' : 'shard ill', 'aria-label': `Shard ${shard.id}` },
+  return h('article', { class: mood === 'good' || (mood === 'busy' && !managed(shard)) ? 'shard' : 'shard ill', 'aria-label': `${unitTitle()} ${shard.id}` },
     h('header', null,
-      h('span', { class: 'swatch', style: { background: colour(index) } }),
+      !standalone() && h('span', { class: 'swatch', style: { background: colour(index) } }),
       h('h3', null, shard.id),
       h('span', { class: `badge ${mood}` }, word),
-      h('span', { class: 'quiet' }, counted(size(shard.slots), 'slot')),
-      state?.leaseMillis > 0 && model.status.phase !== 'observing' && h('span', { class: 'quiet', title: `The primary accepts writes for ${duration(state.leaseMillis)} without a lease renewal. If its host becomes unreachable, it is replaced after ${duration(state.silenceMillis)}.` }, `lease ${duration(state.leaseMillis)}`),
+      !standalone() && h('span', { class: 'quiet' }, counted(size(shard.slots), 'slot')),
+      state?.leaseMillis > 0 && managed(shard) && model.status.phase !== 'observing' && h('span', { class: 'quiet', title: `The primary accepts writes for ${duration(state.leaseMillis)} without a lease renewal. If its host becomes unreachable, it is replaced after ${duration(state.silenceMillis)}.` }, `lease ${duration(state.leaseMillis)}`),
       paused && h('span', { class: 'badge busy' }, 'failovers paused'),
       h('span', { class: 'push' }),
-      shard.replicas.length > 0 && h(Button, { label: 'Switch over …', act: () => switchover(shard) }),
-      h(Menu, { label: 'More', name: `More actions for ${shard.id}`, items: () => [
-        shard.replicas.length > 0 && ['Fail over …', () => failover(shard)],
-        paused ? ['Resume failovers', () => resume(shard.id)] : ['Pause failovers …', () => pause(shard)],
-        ['Add a replica …', () => addReplica(shard.id)],
-        ['Reassign slots …', () => reassign(shard)],
-        ['Remove the shard …', () => removeShards(shard.id)],
-      ] })),
+      shard.state === 'observed' && h(Button, { class: 'primary', label: 'Adopt …', act: () => custody('adopt', shard.id) }),
+      managed(shard) && shard.replicas.length > 0 && h(Button, { label: 'Switch over …', act: () => switchover(shard) }),
+      h(Menu, { label: 'More', name: `More actions for ${shard.id}`, items: () => choices(shard, paused) })),
+    standalone() && h(Sentinels, { shard }),
     findings.map(({ code, text }) => h('p', { class: 'finding' }, advice(text), code && [' ', h(ReasonCode, { code })])),
     h('ul', { class: 'nodes' }, [shard.primary, ...shard.replicas].map((node) => h(Node, { key: node.id, shard, node }))));
 }
@@ -103,7 +119,8 @@ const groups = (shown) =>
 
 function Spares() {
   const spares = model.status.nodes.filter((node) => !node.shard);
-  const use = model.status.phase === 'waiting' ? 'These nodes belong to the cluster that you can adopt.' : 'Spare nodes are available for new shards and replicas.';
+  const use = standalone() ? 'A node joins the group that its agent names.'
+    : model.status.phase === 'waiting' ? 'These nodes belong to the cluster that you can adopt.' : 'Spare nodes are available for new shards and replicas.';
   return spares.length > 0 && h('article', { class: 'shard', 'aria-label': 'Unassigned nodes' },
     h('header', null, h('h3', null, 'Unassigned nodes'), h('span', { class: 'quiet' }, use)),
     h('ul', { class: 'nodes' }, spares.map((node) => h(Spare, { key: node.agent, node }))));
@@ -114,8 +131,19 @@ function fits(shard, wanted) {
   return words.some((text) => text.toLowerCase().includes(wanted));
 }
 
+/** Where applications find a group. */
+function SentinelAddresses() {
+  const hosts = model.status.coordinators.filter(({ url }) => url).map(({ url }) => new URL(url).hostname);
+  return [
+    h('p', null, "Use any Sentinel client. Its Sentinels are the coordinators' topology ports, and its master name is the name of the group."),
+    h('p', null, 'With the default port, this command returns the address of the primary:'),
+    h('p', null, h('code', null, `redis-cli -h ${hosts[0] ?? location.hostname} -p 26379 sentinel get-master-addr-by-name ${model.shards[0].id}`)),
+    h('p', null, 'Other clients need a load balancer that checks ', h('code', null, '/primary'), " on each agent's HTTP port.")];
+}
+
 /** Where applications find the cluster. */
 function Addresses() {
+  if (standalone()) return SentinelAddresses();
   const primaries = model.shards.slice(0, SOME).map(({ primary }) => primary);
   return [
     h('p', null, 'Use any Redis Cluster client. The client discovers all nodes from one seed address. Configure several, in case a node is down:'),
@@ -145,12 +173,12 @@ export class Shards extends Component {
       .sort((a, b) => place(a) - place(b));
     return h('section', { 'aria-labelledby': 'shards' },
       h('div', { class: 'line' },
-        h('h2', { id: 'shards' }, `Shards (${model.shards.length})`),
-        h('input', { type: 'search', placeholder: 'Shard, node or zone', 'aria-label': 'Filter by shard, node or zone', value: wanted, onInput: (event) => want(event.target.value) }),
+        h('h2', { id: 'shards' }, `${unitTitle()}s (${model.shards.length})`),
+        h('input', { type: 'search', placeholder: `${unitTitle()}, node or zone`, 'aria-label': `Filter by ${unit()}, node or zone`, value: wanted, onInput: (event) => want(event.target.value) }),
         h('select', { 'aria-label': 'Sort order', value: order, onChange: (event) => this.setState({ order: event.target.value }) }, Object.entries(ORDERS).map(([value, [text]]) => h('option', { value }, text))),
         model.shards.length > 0 && h('button', { onClick: () => show('Connect an application', Addresses) }, 'Connect …')),
       model.shards.length <= FEW ? cards(shown) : groups(shown),
-      shown.length === 0 && h('p', { class: 'quiet' }, model.shards.length ? 'No shard matches the filter.' : 'The cluster has no shards yet.'),
+      shown.length === 0 && h('p', { class: 'quiet' }, model.shards.length ? `No ${unit()} matches the filter.` : standalone() ? 'There are no groups yet.' : 'The cluster has no shards yet.'),
       !wanted && h(Spares));
   }
 }

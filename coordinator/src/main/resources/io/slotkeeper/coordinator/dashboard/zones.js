@@ -2,7 +2,7 @@
 
 import { h } from './preact.js';
 import { bytes, counted, naturally, number } from './format.js';
-import { model } from './model.js';
+import { model, unit } from './model.js';
 
 const HEADS = [['Zone'], ['Nodes'], ['Primaries'], ['Commands', 'rare'], ['Memory', 'rare'], ['If the zone fails']];
 
@@ -11,7 +11,7 @@ function outcome(zone) {
   if (!loss) return '';
   const of = (effect) => loss.shards.filter((shard) => shard.effect === effect);
   if (of('lost').length) return h('span', { class: 'finding' }, `${of('lost').map(({ shard }) => shard).slice(0, 5).join(', ')} would have no usable node left`);
-  return of('fails-over').length ? `${counted(of('fails-over').length, 'shard')} would fail over` : 'No failover needed';
+  return of('fails-over').length ? `${counted(of('fails-over').length, unit())} would fail over` : 'No failover needed';
 }
 
 /** In one go: there may be thousands of nodes. */
@@ -35,7 +35,7 @@ export function Zones({ want }) {
   const row = (name) => {
     const zone = zones.get(name);
     return h('tr', { key: name },
-      h('th', { scope: 'row' }, h('button', { class: 'link', title: 'Show only the shards with a node in this zone', onClick: () => want(`zone ${name}`) }, name)),
+      h('th', { scope: 'row' }, h('button', { class: 'link', title: `Show only the ${unit()}s with a node in this zone`, onClick: () => want(`zone ${name}`) }, name)),
       h('td', null, number(zone.nodes)), h('td', null, number(zone.primaries)),
       h('td', { class: 'rare' }, `${number(zone.operations)}/s`), h('td', { class: 'rare' }, bytes(zone.memory)),
       h('td', { class: 'wordy' }, outcome(name)));

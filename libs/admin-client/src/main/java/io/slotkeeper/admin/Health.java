@@ -19,8 +19,8 @@ public final class Health {
             return Optional.of("the coordinators have no leader");
         }
         if (!status.path("ready").asBoolean()) {
-            return Optional.of(
-                    "the cluster is " + Json.text(status.path("phase")) + ": " + Json.text(status.path("text")));
+            boolean groups = Json.text(status.path("mode")).equals("standalone");
+            return Optional.of((groups ? "the groups are " : "the cluster is ") + Json.text(status.path("phase")) + ": " + Json.text(status.path("text")));
         }
         if (!status.path("pauses").isEmpty()) {
             return Optional.of("automatic failovers are paused for maintenance");
@@ -48,7 +48,8 @@ public final class Health {
     }
 
     private static Optional<String> shardProblem(JsonNode shard) {
-        String name = "shard " + Json.text(shard.path("id"));
+        String name = (Json.text(shard.path("mode")).equals("standalone") ? "group " : "shard ")
+                + Json.text(shard.path("id"));
         if (!Json.text(shard.path("state")).equals("active")) {
             return Optional.of(name + " is " + Json.text(shard.path("state")));
         }

@@ -1,5 +1,6 @@
 package io.slotkeeper.client.jedis;
 
+import io.slotkeeper.client.ClusterModeCheck;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
@@ -8,6 +9,7 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.builders.ClusterClientBuilder;
+import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Creates Jedis's clients and their default settings. This code is outside {@link JedisAdapter}, because the JVM must
@@ -15,7 +17,19 @@ import redis.clients.jedis.builders.ClusterClientBuilder;
  */
 @SuppressWarnings("deprecation") // JedisCluster is the only cluster client before Jedis 7.2.
 final class ClusterClients {
+    private static final ClusterModeCheck MODE =
+            new ClusterModeCheck("Jedis's Sentinel client (RedisSentinelClient or JedisSentinelPool)");
+
     private ClusterClients() {}
+
+    private static SlotMapConnectionProvider connect(JedisAdapter adapter) {
+        MODE.requireCluster(adapter.slots().map());
+        try {
+            return new SlotMapConnectionProvider(adapter);
+        } catch (JedisException e) {
+            throw MODE.explain(adapter.slots().map(), e).orElseThrow(() -> e);
+        }
+    }
 
     static JedisClientConfig defaultConfig() {
         return DefaultJedisClientConfig.builder().build();
@@ -29,7 +43,7 @@ final class ClusterClients {
         if (JedisVersion.HAS_CLUSTER_BUILDER) {
             return SinceJedis70.jedisCluster(adapter);
         }
-        SlotMapConnectionProvider provider = new SlotMapConnectionProvider(adapter);
+        SlotMapConnectionProvider provider = connect(adapter);
         JedisCluster cluster = new JedisCluster(
                 provider, RetryingExecutor.ATTEMPTS, adapter.policy().patience());
         JedisInternals.setExecutor(cluster, new RetryingExecutor(provider, adapter.policy()));
@@ -45,7 +59,7 @@ final class ClusterClients {
         }
 
         private static <B extends ClusterClientBuilder<?>> B configure(B builder, JedisAdapter adapter) {
-            SlotMapConnectionProvider provider = new SlotMapConnectionProvider(adapter);
+            SlotMapConnectionProvider provider = connect(adapter);
             builder.nodes(adapter.nodes())
                     .clientConfig(adapter.config())
                     .connectionProvider(provider)

@@ -93,7 +93,8 @@ public record JedisAdapter(
      * <p>The builder's other options can still be set, but not its nodes, connection settings or number of attempts.
      *
      * @throws redis.clients.jedis.exceptions.JedisClusterOperationException if no seed node responds
-     * @throws IllegalStateException if Jedis is older than 7.2; use {@link #cluster} then
+     * @throws IllegalStateException if the servers run without cluster mode, or if Jedis is older than 7.2; use
+     *     {@link #cluster} with such a Jedis
      */
     public RedisClusterClient.Builder builder() {
         JedisVersion.requireClusterClient();
@@ -105,6 +106,7 @@ public record JedisAdapter(
      * caller must close the client.
      *
      * @throws redis.clients.jedis.exceptions.JedisClusterOperationException if no seed node responds
+     * @throws IllegalStateException if the servers run without cluster mode
      */
     @SuppressWarnings("deprecation") // JedisCluster is the only cluster client before Jedis 7.2.
     public JedisCluster cluster() {

@@ -14,6 +14,7 @@ import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.json.JsonParser;
 import io.lettuce.core.protocol.PushHandler;
 import io.lettuce.core.resource.ClientResources;
+import io.slotkeeper.client.ClusterModeCheck;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
@@ -66,6 +67,8 @@ import org.slf4j.LoggerFactory;
 public final class FollowingClusterClient extends RedisClusterClient {
     private static final Logger LOG = LoggerFactory.getLogger(FollowingClusterClient.class);
 
+    private static final ClusterModeCheck MODE =
+            new ClusterModeCheck("Lettuce's RedisClient with RedisURI.Builder.sentinel");
     private static final long PRECONNECT_INTERVAL_MILLIS = 2000;
     private static final long DISCOVERY_TIMEOUT_MILLIS = 1000;
 
@@ -115,10 +118,11 @@ public final class FollowingClusterClient extends RedisClusterClient {
      * @param nodes one or more seed nodes, which identify the cluster and are used for discovery while no coordinator
      *     is reachable; the credentials, TLS settings and timeout of the first URI apply to all nodes
      * @param policy the retry policy
-     * @throws IllegalStateException if Lettuce is older than 6.6
+     * @throws IllegalStateException if Lettuce is older than 6.6, or the slot map shows servers without cluster mode
      */
     public static FollowingClusterClient create(SlotMapSubscription slots, List<RedisURI> nodes, RetryPolicy policy) {
         LettuceVersion.check();
+        MODE.requireCluster(slots.map());
         ClientResources own = ClientResources.create();
         return create(slots, own, Optional.of(own), nodes, policy);
     }
@@ -131,11 +135,12 @@ public final class FollowingClusterClient extends RedisClusterClient {
      * @param nodes one or more seed nodes, which identify the cluster and are used for discovery while no coordinator
      *     is reachable; the credentials, TLS settings and timeout of the first URI apply to all nodes
      * @param policy the retry policy
-     * @throws IllegalStateException if Lettuce is older than 6.6
+     * @throws IllegalStateException if Lettuce is older than 6.6, or the slot map shows servers without cluster mode
      */
     public static FollowingClusterClient create(
             SlotMapSubscription slots, ClientResources resources, List<RedisURI> nodes, RetryPolicy policy) {
         LettuceVersion.check();
+        MODE.requireCluster(slots.map());
         return create(slots, resources, Optional.empty(), nodes, policy);
     }
 
@@ -239,12 +244,14 @@ public final class FollowingClusterClient extends RedisClusterClient {
             pending = pending.copy().completeOnTimeout(null, DISCOVERY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         }
         return pending.handle((found, failure) -> {
+            MODE.requireCluster(slots.map());
             if (slots.live()) {
                 return feed.partitions();
             } else if (found != null) {
                 return found.clone();
             }
-            throw new CompletionException(failure == null ? new TimeoutException("no node has answered yet") : failure);
+            Throwable cause = failure == null ? new TimeoutException("no node has answered yet") : failure;
+            throw MODE.explain(slots.map(), cause).orElseThrow(() -> new CompletionException(cause));
         });
     }
 

@@ -1,5 +1,6 @@
 package io.slotkeeper.client.vertx;
 
+import io.slotkeeper.client.ClusterModeCheck;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.core.slot.KeySlot;
@@ -15,6 +16,7 @@ import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +54,7 @@ import java.util.function.Supplier;
  * that.
  */
 public final class FollowingRedis implements Redis {
+    private static final ClusterModeCheck MODE = new ClusterModeCheck("Vert.x's client with RedisClientType.SENTINEL");
     private static final long DISCOVERY_TIMEOUT_MILLIS = 1000;
 
     private final VertxInternal vertx;
@@ -65,6 +68,7 @@ public final class FollowingRedis implements Redis {
 
     private FollowingRedis(
             Vertx vertx, SlotMapSubscription slots, RedisOptions options, RetryPolicy policy, String zone) {
+        MODE.requireCluster(slots.map());
         this.vertx = (VertxInternal) vertx;
         this.slots = slots;
         this.policy = policy;
@@ -164,7 +168,7 @@ public final class FollowingRedis implements Redis {
     /** Runs an operation once the map can be trusted: until then, it may be that of another cluster. */
     private <T> Future<T> afterIdentification(Supplier<Future<T>> operation) {
         Future<Void> identification = identifyCluster();
-        if (identification.isComplete()) {
+        if (identification.succeeded()) {
             return operation.get();
         }
         Promise<Void> onCallersContext = vertx.promise();
@@ -174,7 +178,7 @@ public final class FollowingRedis implements Redis {
 
     /**
      * Asks the seed nodes, once, which cluster they belong to. The future completes when they have replied or the query
-     * has failed.
+     * has failed. It fails only if the servers run without cluster mode.
      */
     private Future<Void> identifyCluster() {
         Future<Void> before = identified.get();
@@ -191,7 +195,9 @@ public final class FollowingRedis implements Redis {
                         node.send(Request.cmd(Command.CLUSTER).arg("SLOTS")).eventually(node::close))
                 .timeout(DISCOVERY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .onSuccess(ranges -> slots.expect(idsOfNodes(ranges)))
-                .onComplete(answered -> done.complete());
+                .onComplete(answered -> Optional.ofNullable(answered.cause())
+                        .flatMap(failure -> MODE.explain(slots.map(), failure))
+                        .ifPresentOrElse(done::fail, done::complete));
         return done.future();
     }
 
