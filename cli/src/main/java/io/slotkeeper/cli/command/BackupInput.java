@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,11 +39,12 @@ final class BackupInput {
         void run(BackupSource source) throws IOException, InterruptedException;
     }
 
-    void read(Map<String, String> environment, Action action) {
+    /** Opens the backup. {@code group} chooses the series if the location holds the backups of several groups. */
+    void read(Map<String, String> environment, Supplier<Optional<String>> group, Action action) {
         Path directory = Objects.requireNonNullElse(buffer, Path.of(System.getProperty("java.io.tmpdir")));
         try (Storage storage = storageFlags.open(environment);
                 BackupOpener opener = new BackupOpener(storage, System.in, directory)) {
-            action.run(opener.open(locations));
+            action.run(opener.open(locations, group));
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "The backup is not usable: " + StorageFlags.describe(e) + ".", e);
         } catch (InterruptedException e) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,6 +34,9 @@ public final class BackupVerifyCommand implements Callable<Integer> {
     OutputOptions output;
 
     @Mixin
+    DataSetOption dataSet;
+
+    @Mixin
     BackupInput input;
 
     private final Map<String, String> environment;
@@ -46,11 +50,16 @@ public final class BackupVerifyCommand implements Callable<Integer> {
         Terminal terminal = Terminal.of(spec);
         input.read(
                 environment,
+                dataSet::name,
                 source -> report(terminal, source, source.verify(() -> terminal.message("Checking the backup."))));
         return 0;
     }
 
     private void report(Terminal terminal, BackupSource source, BackupContents contents) {
+        Optional<String> group = source.manifest().groupName();
+        if (dataSet.name().isPresent() && !dataSet.name().equals(group)) {
+            throw new CommandFailure(ExitCode.FAILED, source + " is not a backup of group " + dataSet.group + ".");
+        }
         List<String> aofBases = source.aofBaseWarnings(contents);
         if (!aofBases.isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, aofBases.get(0) + ".");
@@ -61,12 +70,14 @@ public final class BackupVerifyCommand implements Callable<Integer> {
         if (output.json()) {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("location", source.toString());
+            group.ifPresent(name -> json.put("group", name));
             json.put("begun", manifest.begun());
             json.put("rdbs", manifest.dumps().size());
             json.put("bytes", manifest.bytes());
             json.put("keys", contents.keys());
             json.put("expired", contents.expired());
             json.put("otherDatabases", contents.otherDatabases());
+            group.ifPresent(name -> json.put("databases", contents.databases()));
             json.put("libraries", contents.libraryCount());
             json.put("users", declared.users().size());
             json.put("settings", declared.settings().size());
@@ -74,11 +85,12 @@ public final class BackupVerifyCommand implements Callable<Integer> {
             return;
         }
         terminal.line(source + " is intact: " + Units.count(contents.keys(), "key") + " in "
-                + Units.count(manifest.dumps().size(), "RDB") + ", " + Units.bytes(manifest.bytes())
+                + group.map(name -> Units.count(contents.databases().size(), "database") + " of group " + name)
+                        .orElse(Units.count(manifest.dumps().size(), "RDB"))
+                + ", " + Units.bytes(manifest.bytes())
                 + (Objects.toString(manifest.begun(), "").isEmpty() ? "." : ", taken at " + manifest.begun() + "."));
         terminal.line("It also holds " + Units.count(contents.expired(), "expired key") + ", "
-                + Units.count(contents.otherDatabases(), "key")
-                + " in databases other than 0, "
+                + (group.isPresent() ? "" : Units.count(contents.otherDatabases(), "key") + " in databases other than 0, ")
                 + Units.count(contents.libraryCount(), "function library", "function libraries") + ", "
                 + Units.count(declared.users().size(), "user") + " and "
                 + Units.count(declared.settings().size(), "setting") + ".");

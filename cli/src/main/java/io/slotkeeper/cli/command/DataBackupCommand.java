@@ -13,6 +13,8 @@ import io.slotkeeper.transfer.backup.BackupSeries;
 import io.slotkeeper.transfer.backup.BackupTarget;
 import io.slotkeeper.transfer.backup.FolderTarget;
 import io.slotkeeper.transfer.backup.Manifest;
+import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.storage.Folder;
 import io.slotkeeper.transfer.storage.Storage;
 import java.io.FileDescriptor;
@@ -22,6 +24,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NotDirectoryException;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,7 +34,7 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "backup",
         description = "Backs up all keys and functions, and the managed users and settings. Takes one RDB per"
-                + " shard, from an in-sync replica if there is one.")
+                + " shard, or one of a group with all its databases, from an in-sync replica if there is one.")
 public final class DataBackupCommand extends ClientCommand {
     private static final String PIPE = "-";
 
@@ -47,7 +50,7 @@ public final class DataBackupCommand extends ClientCommand {
             paramLabel = "NUMBER",
             converter = CountConverter.Backups.class,
             description = "Stores the backup in a timestamped subfolder, and keeps only this many of the newest"
-                    + " backups there, 1 to 10000.")
+                    + " backups of this cluster or group there, 1 to 10000.")
     Integer keep;
 
     @Option(
@@ -57,6 +60,9 @@ public final class DataBackupCommand extends ClientCommand {
             converter = ByteSizeConverter.class,
             description = "Total bytes per second, such as 50M; 0 for no limit. Default: ${DEFAULT-VALUE}.")
     long throttle;
+
+    @Mixin
+    DataSetOption dataSet;
 
     @Mixin
     StorageFlags storageFlags;
@@ -82,15 +88,20 @@ public final class DataBackupCommand extends ClientCommand {
             throw new ParameterException(
                     spec.commandLine(), "--keep needs a directory or a bucket, so it cannot be used with --to -.");
         }
-        Backup backup = new Backup(client, tls.access(login), throttle, terminal::message);
+        NodeAccess access = tls.access(login);
         try (Storage storage = storageFlags.open(environment)) {
-            if (to.equals(PIPE)) {
+            Optional<Folder> folder = to.equals(PIPE) ? Optional.empty() : Optional.of(storage.folder(to));
+            if (folder.isPresent() && keep == null) {
+                FolderTarget.requireUsable(folder.get());
+            }
+            DataSet data = output.call(terminal, () -> dataSet.select(client));
+            Backup backup = new Backup(data, access, throttle, terminal::message);
+            if (folder.isEmpty()) {
                 save(backup, new ArchiveTarget(new FileOutputStream(FileDescriptor.out)), "standard output", terminal);
             } else if (keep == null) {
-                Folder folder = storage.folder(to);
-                save(backup, FolderTarget.open(folder), folder.toString(), terminal);
+                save(backup, FolderTarget.open(folder.get()), folder.get().toString(), terminal);
             } else {
-                saveAndPrune(backup, new BackupSeries(storage.folder(to)), terminal);
+                saveAndPrune(backup, new BackupSeries(folder.get(), data.group()), terminal);
             }
         } catch (NotDirectoryException | FileAlreadyExistsException e) {
             throw new CommandFailure(ExitCode.USAGE, e.getFile() + " is a file, not a directory.", e);
@@ -110,7 +121,7 @@ public final class DataBackupCommand extends ClientCommand {
             return;
         }
         try {
-            terminal.message("Backups in " + series.folder() + ": " + series.prune(start, keep) + ".");
+            terminal.message("Backups" + series.group().map(name -> " of group " + name).orElse("") + " in " + series.folder() + ": " + series.prune(start, keep) + ".");
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
@@ -131,13 +142,15 @@ public final class DataBackupCommand extends ClientCommand {
             terminal.line(manifest.withoutPasswordHashes().json());
         }
         contents.incompleteDataWarnings().forEach(terminal::message);
-        if (contents.otherDatabases() > 0) {
+        if (contents.otherDatabases() > 0 && manifest.groupName().isEmpty()) {
             terminal.message("Warning: " + contents.otherDatabases()
-                    + " keys are in databases other than 0. They are saved, but `restore` cannot restore them.");
+                    + " keys are in databases other than 0. They are saved, but `restore` cannot restore them into a cluster.");
         }
-        terminal.message("Saved " + Units.count(manifest.dumps().size(), "shard") + " with "
-                + Units.count(contents.keys(), "key") + ", " + Units.bytes(manifest.bytes()) + ", to " + location
-                + ".");
+        String keys = " with " + Units.count(contents.keys(), "key");
+        String saved = manifest.groupName()
+                .map(name -> "group " + name + keys + " in " + Units.count(contents.databases().size(), "database"))
+                .orElse(Units.count(manifest.dumps().size(), "shard") + keys);
+        terminal.message("Saved " + saved + ", " + Units.bytes(manifest.bytes()) + ", to " + location + ".");
         return contents;
     }
 }

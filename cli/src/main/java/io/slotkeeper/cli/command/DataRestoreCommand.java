@@ -12,6 +12,7 @@ import io.slotkeeper.transfer.backup.Restore;
 import io.slotkeeper.transfer.backup.RestoreOptions;
 import io.slotkeeper.transfer.backup.RestoreOptions.Flag;
 import io.slotkeeper.transfer.backup.RestoreResult;
+import io.slotkeeper.transfer.node.DataSet;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.util.ArrayList;
@@ -31,9 +32,12 @@ import picocli.CommandLine.ParameterException;
 /** {@code slotkeeper restore}. */
 @Command(
         name = "restore",
-        description = "Restores a backup into an empty cluster with any number of shards, or selected keys"
-                + " into a cluster in use. Verifies the whole backup first.")
+        description = "Restores a backup into an empty group, or an empty cluster with any number of shards, or"
+                + " selected keys into one that is in use. Verifies the whole backup first.")
 public final class DataRestoreCommand extends ClientCommand {
+    @Mixin
+    DataSetOption dataSet;
+
     @Mixin
     BackupInput input;
 
@@ -84,6 +88,18 @@ public final class DataRestoreCommand extends ClientCommand {
     List<String> skippedSettings = new ArrayList<>();
 
     @Option(
+            names = "--skip-managed",
+            fallbackValue = "true",
+            description = "Leaves the managed users, settings and functions as they are.")
+    boolean skipManaged;
+
+    @Option(
+            names = "--change-other-groups",
+            fallbackValue = "true",
+            description = "Applies the backup's managed users, settings and functions although other groups share them.")
+    boolean changeOtherGroups;
+
+    @Option(
             names = "--force",
             fallbackValue = "true",
             description = "Restores even if a check fails, for example for unsupported values or a maxmemory that"
@@ -100,6 +116,7 @@ public final class DataRestoreCommand extends ClientCommand {
     RedisTlsOptions tls;
 
     private final Map<String, String> environment;
+    private DataSet selected;
 
     public DataRestoreCommand(Map<String, String> environment) {
         this.environment = environment;
@@ -111,18 +128,37 @@ public final class DataRestoreCommand extends ClientCommand {
         Set<String> skipped = skippedSettings.stream()
                 .map(name -> name.strip().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
+        if (skipManaged && changeOtherGroups) {
+            throw new ParameterException(spec.commandLine(), "Use either --skip-managed or --change-other-groups.");
+        }
         NodeAccess access = tls.access(login);
         input.read(
                 environment,
+                () -> output.call(terminal, () -> select(client)).group(),
                 source -> report(terminal, source, output.call(terminal, () -> {
+                    DataSet data = select(client);
                     Optional<SlotSet> chosenSlots = Stream.concat(
                                     listedSlots.stream(),
-                                    shards.stream().map(id -> slotsOf(id.strip(), client, source, terminal)))
+                                    shards.stream().map(id -> slotsOf(id.strip(), data, source, terminal)))
                             .reduce(SlotSet::union);
                     RestoreOptions options =
                             new RestoreOptions(Optional.ofNullable(match), chosenSlots, flags(), skipped);
-                    return new Restore(client, access, options, terminal::message).run(source);
+                    return new Restore(data, access, options, terminal::message).run(source);
                 })));
+    }
+
+    /** Chooses the target once, so that the backup that is opened for a group is restored into that group. */
+    private DataSet select(CoordinatorClient client) {
+        if (selected == null) {
+            selected = dataSet.select(client);
+        }
+        if (selected.isGroup() && (slots != null || !shards.isEmpty())) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "Nothing was restored: " + selected + " has no shards or slots, so --shard and --slots do not apply."
+                            + " Name a group with --group, and choose keys with --match.");
+        }
+        return selected;
     }
 
     private Set<Flag> flags() {
@@ -135,6 +171,10 @@ public final class DataRestoreCommand extends ClientCommand {
                 force,
                 Flag.SKIP_OTHER_DATABASES,
                 skipOtherDatabases,
+                Flag.SKIP_MANAGED,
+                skipManaged,
+                Flag.CHANGE_OTHER_GROUPS,
+                changeOtherGroups,
                 Flag.DRY_RUN,
                 dryRun);
         return Stream.of(Flag.values()).filter(given::get).collect(Collectors.toSet());
@@ -144,15 +184,15 @@ public final class DataRestoreCommand extends ClientCommand {
      * Returns the slots of a shard. After {@code reassign}, a lost shard owns no slots, and only the backup records
      * which ones it had.
      */
-    private SlotSet slotsOf(String id, CoordinatorClient client, BackupSource source, Terminal terminal) {
-        for (ShardMap.Shard shard : ShardMap.of(client).shards()) {
+    private SlotSet slotsOf(String id, DataSet cluster, BackupSource source, Terminal terminal) {
+        for (ShardMap.Shard shard : cluster.map().shards()) {
             if (shard.id().equals(id)) {
                 terminal.message("Shard " + id + " owns the slots " + shard.slots() + ".");
                 return shard.slots();
             }
         }
         for (Manifest.Dump dump : source.manifest().dumps()) {
-            if (dump.shard().equals(id)) {
+            if (dump.shard().equals(id) && source.manifest().groupName().isEmpty()) {
                 terminal.message("Shard " + id + " owns no slots now. In the backup it owned " + dump.slots() + ".");
                 return SlotSet.parse(dump.slots());
             }

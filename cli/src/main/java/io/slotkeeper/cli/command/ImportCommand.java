@@ -11,6 +11,8 @@ import io.slotkeeper.transfer.importer.Import;
 import io.slotkeeper.transfer.importer.ImportOptions;
 import io.slotkeeper.transfer.importer.ImportPlan;
 import io.slotkeeper.transfer.importer.SourceAddress;
+import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.NodeAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -29,7 +32,7 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code slotkeeper import}. */
 @Command(
         name = "import",
-        description = "Copies a running server, Sentinel group or cluster into this empty cluster, and"
+        description = "Copies a running server, Sentinel group or cluster into this empty cluster or group, and"
                 + " replicates its changes. On confirmation it cuts over: the source rejects writes, and"
                 + " the command exits after the last write has arrived.")
 public final class ImportCommand extends ClientCommand {
@@ -76,7 +79,7 @@ public final class ImportCommand extends ClientCommand {
             names = "--database",
             paramLabel = "NUMBER[=PREFIX]",
             description = "Source database to import, with an optional prefix for its key names; repeatable."
-                    + " Default: 0, and all others must be empty.")
+                    + " Default: 0, and all others must be empty. A group takes no prefix, and by default all databases.")
     List<String> databases = List.of();
 
     @Option(
@@ -85,6 +88,9 @@ public final class ImportCommand extends ClientCommand {
             description = "Directory that buffers the source's RDB and the writes during the copy. Default: the"
                     + " system's temporary directory.")
     Path buffer;
+
+    @Mixin
+    DataSetOption dataSet;
 
     @Mixin
     SourceOptions sourceOptions;
@@ -105,15 +111,21 @@ public final class ImportCommand extends ClientCommand {
         if (acceptDataLoss && !resume) {
             throw new ParameterException(spec.commandLine(), "--accept-data-loss needs --resume.");
         }
+        NodeAccess sourceAccess = sourceOptions.access(source.tls());
+        NodeAccess targetAccess = tls.access(login);
+        // Report a mistyped number even if no coordinator responds.
+        parseDatabases(rules -> rules.stream().map(Databases::number).toList());
+        DataSet data = dataSet.select(client);
+        Databases selected = parseDatabases(data.isGroup() ? Databases::forGroup : Databases::parse);
         ImportOptions options = new ImportOptions(
                 source,
-                sourceOptions.access(source.tls()),
-                match == null ? selectedDatabases() : selectedDatabases().matching(match),
+                sourceAccess,
+                match == null ? selected : selected.matching(match),
                 Optional.ofNullable(sourceOptions.sentinelName),
                 sourceOptions.managed(),
                 directory,
                 terminal::message);
-        Import running = new Import(options, target(client));
+        Import running = new Import(options, target(data, targetAccess));
         Optional<String> compared =
                 verify && !cutOver && !resume ? output.call(terminal, running::compareOnly) : Optional.empty();
         if (compared.isPresent()) {
@@ -125,10 +137,10 @@ public final class ImportCommand extends ClientCommand {
         } else {
             CutOverPrompt.onStandardInput(terminal::message).start(running::cutOver);
         }
-        print(terminal, output.call(terminal, () -> running.run(new ImportPlan(resume, acceptDataLoss, verify))));
+        print(terminal, data, output.call(terminal, () -> running.run(new ImportPlan(resume, acceptDataLoss, verify))));
     }
 
-    private void print(Terminal terminal, Import.Result result) {
+    private void print(Terminal terminal, DataSet data, Import.Result result) {
         if (output.json()) {
             terminal.line(Json.write(Map.of(
                     "copied", result.keys(),
@@ -147,20 +159,20 @@ public final class ImportCommand extends ClientCommand {
                         source,
                         String.join(", ", result.fenced()));
         terminal.line("Cut over: " + (match == null ? "all keys are imported" : "all matching keys are imported") + " ("
-                + result.present() + " keys in the cluster). " + fence);
+                + result.present() + " keys in " + data + "). " + fence);
     }
 
-    private RestoreTarget target(CoordinatorClient client) {
+    private static RestoreTarget target(DataSet data, NodeAccess access) {
         try {
-            return new RestoreTarget(client, tls.access(login));
+            return new RestoreTarget(data, access);
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "Nothing was imported: " + e.getMessage() + ".", e);
         }
     }
 
-    private Databases selectedDatabases() {
+    private <T> T parseDatabases(Function<List<String>, T> parser) {
         try {
-            return Databases.parse(
+            return parser.apply(
                     databases.isEmpty()
                             ? source.database()
                                     .map(number -> List.of(number.toString()))

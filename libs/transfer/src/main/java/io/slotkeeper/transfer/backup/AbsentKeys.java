@@ -46,7 +46,7 @@ final class AbsentKeys {
         @Override
         public void write(RdbKey key) throws IOException {
             if (relevant.test(key)) {
-                pipeline.send(key.slot(), key, key.size(), EXISTS, key.name());
+                pipeline.send(key.database(), key.slot(), key, key.size(), EXISTS, key.name());
             }
         }
 

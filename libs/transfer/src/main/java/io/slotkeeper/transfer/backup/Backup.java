@@ -3,6 +3,7 @@ package io.slotkeeper.transfer.backup;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.transfer.node.DataSet;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
 import io.slotkeeper.transfer.node.ShardMap;
@@ -22,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Takes one backup of a cluster.
+ * Takes one backup of a cluster or a group.
  *
  * <pre>
  * prepare   choose a node of each shard and connect to it
@@ -42,7 +43,7 @@ public final class Backup {
     private static final long RETRY_DELAY_MILLIS = 1000;
     private static final long MEBIBYTE = 1 << 20;
 
-    private final CoordinatorClient client;
+    private final DataSet data;
     private final NodeAccess access;
     private final Throttle throttle;
     private final Consumer<String> listener;
@@ -59,14 +60,19 @@ public final class Backup {
         private static final long serialVersionUID = 1L;
     }
 
+    /** Creates a backup of the cluster, or of the only group. */
+    public Backup(CoordinatorClient client, NodeAccess access, long bytesPerSecond, Consumer<String> listener) {
+        this(DataSet.select(client, Optional.empty()), access, bytesPerSecond, listener);
+    }
+
     /**
      * Creates a backup that starts with {@link #run}.
      *
      * @param bytesPerSecond the rate limit for all nodes together; 0 for no limit
      * @param listener receives progress messages, on any thread
      */
-    public Backup(CoordinatorClient client, NodeAccess access, long bytesPerSecond, Consumer<String> listener) {
-        this.client = client;
+    public Backup(DataSet data, NodeAccess access, long bytesPerSecond, Consumer<String> listener) {
+        this.data = data;
         this.access = access;
         this.throttle = new Throttle(bytesPerSecond);
         this.listener = listener;
@@ -101,14 +107,14 @@ public final class Backup {
     }
 
     private void reportProgress() {
-        listener.accept(
-                "Received " + receivedBytes.get() / MEBIBYTE + " MiB; " + completedShards + " shards are complete.");
+        listener.accept("Received " + receivedBytes.get() / MEBIBYTE + " MiB"
+                + (data.isGroup() ? "." : "; " + completedShards + " shards are complete."));
     }
 
     private Result attempt(BackupTarget target, ShardWorkers workers) throws IOException, InterruptedException {
         receivedBytes.set(0);
         completedShards.set(0);
-        ShardMap map = ShardMap.of(client);
+        ShardMap map = data.map();
         Queue<ShardSnapshot> openSnapshots = new ConcurrentLinkedQueue<>();
         try {
             List<ShardSnapshot> prepared = workers.runAll(map.shards().stream()
@@ -119,14 +125,18 @@ public final class Backup {
                     .<Callable<ShardSnapshot>>map(snapshot -> () -> start(snapshot, openSnapshots))
                     .toList());
             requireSameOwners(map);
-            listener.accept("All " + started.size() + " shards have started their snapshots, at slot map version "
-                    + map.version() + ".");
+            listener.accept(
+                    data.isGroup()
+                            ? "The snapshot of " + data + " has started on " + started.get(0) + "."
+                            : "All " + started.size() + " shards have started their snapshots, at slot map version "
+                                    + map.version() + ".");
             List<SavedRdb> saved = workers.runAll(started.stream()
                     .<Callable<SavedRdb>>map(snapshot -> () -> copy(snapshot, map, openSnapshots, target))
                     .toList());
-            Declarations declared = Declarations.of(client, map.shards().get(0).primary(), access, listener);
+            Declarations declared = data.isManaged() ? declarations(map) : Declarations.NONE;
             Manifest manifest = new Manifest(
-                    Manifest.FORMAT,
+                    data.isGroup() ? Manifest.GROUP_FORMAT : Manifest.FORMAT,
+                    data.group().orElse(null),
                     map.version(),
                     text(startTime),
                     text(Instant.now()),
@@ -141,12 +151,18 @@ public final class Backup {
         }
     }
 
+    private Declarations declarations(ShardMap atStart) throws IOException {
+        // The primary of a group may have failed while a replica sent the RDB.
+        ShardMap map = data.isGroup() ? data.map() : atStart;
+        return Declarations.of(data.client(), map.shards().get(0).primary(), access, listener);
+    }
+
     private static String text(Instant time) {
         return time.truncatedTo(ChronoUnit.MILLIS).toString();
     }
 
     private void requireSameOwners(ShardMap map) throws SlotsMovedException {
-        if (!ShardMap.of(client).hasSameOwners(map)) {
+        if (!data.map().hasSameOwners(map)) {
             throw new SlotsMovedException();
         }
     }
@@ -157,12 +173,15 @@ public final class Backup {
         ShardMap.Shard current = shard;
         for (int attempt = 1; ; attempt++) {
             try {
+                if (data.isGroup()) {
+                    data.requireOwnPrimary(current.primary());
+                }
                 ShardSnapshot snapshot = ShardSnapshot.prepare(current, access);
                 openSnapshots.add(snapshot);
                 return snapshot;
             } catch (IOException e) {
-                backOffOrThrow(e, attempt, shard.id());
-                current = ShardMap.of(client).shard(shard.id());
+                backOffOrThrow(e, attempt, shard);
+                current = data.map().shard(shard.id());
             }
         }
     }
@@ -176,21 +195,21 @@ public final class Backup {
                 return snapshot;
             } catch (IOException e) {
                 snapshot.close();
-                backOffOrThrow(e, attempt, snapshot.shard().id());
-                snapshot = prepare(ShardMap.of(client).shard(snapshot.shard().id()), openSnapshots);
+                backOffOrThrow(e, attempt, snapshot.shard());
+                snapshot = prepare(data.map().shard(snapshot.shard().id()), openSnapshots);
             }
         }
     }
 
     /** Waits before the next attempt. Throws the failure if it is permanent or no attempts are left. */
-    private void backOffOrThrow(IOException failure, int attempt, String shard)
+    private void backOffOrThrow(IOException failure, int attempt, ShardMap.Shard shard)
             throws IOException, InterruptedException {
         boolean permanent = failure instanceof RefusedByNodeException refused && refused.isAuthError();
         if (permanent || attempt == MAX_ATTEMPTS) {
             throw failure;
         }
         if (attempt == 1) {
-            listener.accept("Waiting for shard " + shard + ": " + failure.getMessage() + ".");
+            listener.accept("Waiting for " + data.describe(shard) + ": " + failure.getMessage() + ".");
         }
         // Give the cluster time to settle.
         TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
@@ -207,11 +226,11 @@ public final class Backup {
                     throw e;
                 }
                 listener.accept(
-                        "Restarting the backup of shard " + snapshot.shard().id() + ": " + e.getMessage() + ".");
+                        "Restarting the backup of " + data.describe(snapshot.shard()) + ": " + e.getMessage() + ".");
                 // Give the cluster time to settle.
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
                 snapshot =
-                        start(prepare(ShardMap.of(client).shard(snapshot.shard().id()), openSnapshots), openSnapshots);
+                        start(prepare(data.map().shard(snapshot.shard().id()), openSnapshots), openSnapshots);
                 // The other snapshots are older, so a key that has since migrated between two shards could be in
                 // neither RDB.
                 requireSameOwners(map);
@@ -227,7 +246,7 @@ public final class Backup {
                 receivedBytes.addAndGet(count);
                 throttle.acquire(count);
             });
-            Selection owned = new Selection(snapshot.shard().slots(), Optional.empty());
+            Selection owned = new Selection(snapshot.shard().slots(), Optional.empty(), data.isGroup());
             RdbSummary contents =
                     RdbSummary.of(rdb, file, owned, System.currentTimeMillis(), RdbSummary.KeyVisitor.NONE);
             List<String> files = file.commit();
@@ -235,7 +254,7 @@ public final class Backup {
             return new SavedRdb(snapshot.describe(files, contents.bytes(), contents.sha256()), contents);
         } catch (RdbFormatException e) {
             throw new IOException(
-                    "the RDB of shard " + shard + " from " + snapshot
+                    "the RDB of " + data.describe(snapshot.shard()) + " from " + snapshot
                             + " cannot be parsed, so it could not be restored: " + e.getMessage(),
                     e);
         }

@@ -33,6 +33,11 @@ public final class BackupContents {
         return rdbs.stream().mapToLong(RdbSummary::otherDatabases).sum();
     }
 
+    /** Returns the databases of the selected keys that have not expired, in ascending order. */
+    public List<Integer> databases() {
+        return rdbs.stream().flatMap(rdb -> rdb.databases().stream()).distinct().sorted().toList();
+    }
+
     /** Returns the number of function libraries. */
     public int libraryCount() {
         return LibraryLoader.byName(libraries()).size();

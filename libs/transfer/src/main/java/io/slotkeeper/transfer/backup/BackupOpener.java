@@ -21,6 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.zip.ZipException;
 
@@ -44,12 +46,18 @@ public final class BackupOpener implements Closeable {
         this.bufferDirectory = bufferDirectory;
     }
 
+    /** Like {@link #open(List, Supplier)}, for a cluster. */
+    public BackupSource open(List<String> locations) throws IOException {
+        return open(locations, Optional::empty);
+    }
+
     /**
      * Opens one backup, or any number of RDB files.
      *
+     * @param group chooses the group, or the cluster, if a folder holds the series of several; not called otherwise
      * @throws CommandFailure if a location does not exist or holds something else
      */
-    public BackupSource open(List<String> locations) throws IOException {
+    public BackupSource open(List<String> locations, Supplier<Optional<String>> group) throws IOException {
         Map<Manifest.Dump, Folder> rdbs = new LinkedHashMap<>();
         for (String location : locations) {
             String label = location.equals(STANDARD_INPUT) ? "standard input" : location;
@@ -61,7 +69,7 @@ public final class BackupOpener implements Closeable {
                         file.get().folder());
                 continue;
             }
-            BackupSource backup = file.isPresent() ? openArchive(file.get(), label) : openFolder(location);
+            BackupSource backup = file.isPresent() ? openArchive(file.get(), label) : openFolder(location, group);
             if (locations.size() > 1) {
                 throw new CommandFailure(
                         ExitCode.USAGE, label + " is a backup. Name one backup, or any number of RDB files.");
@@ -136,7 +144,7 @@ public final class BackupOpener implements Closeable {
         }
     }
 
-    private BackupSource openFolder(String location) throws IOException {
+    private BackupSource openFolder(String location, Supplier<Optional<String>> group) throws IOException {
         Folder folder = storage.folder(location);
         Folder.Listing listing = folder.list();
         if (listing.isEmpty()) {
@@ -145,13 +153,35 @@ public final class BackupOpener implements Closeable {
         if (listing.files().containsKey(Manifest.NAME)) {
             return openBackup(folder, location);
         }
-        Optional<Folder> newest = new BackupSeries(folder).newest();
+        Optional<Folder> newest = newest(folder, group);
         if (newest.isEmpty()
                 && (listing.folders().contains("appendonlydir")
                         || listing.files().keySet().stream().anyMatch(name -> name.endsWith(".aof")))) {
             throw aof(location);
         }
         return openBackup(newest.orElse(folder), newest.map(Folder::toString).orElse(location));
+    }
+
+    private static Optional<Folder> newest(Folder folder, Supplier<Optional<String>> group) throws IOException {
+        List<BackupSeries> all = BackupSeries.allIn(folder);
+        if (all.size() < 2) {
+            return all.isEmpty() ? Optional.empty() : all.get(0).newest();
+        }
+        Optional<String> wanted = group.get();
+        for (BackupSeries series : all) {
+            if (series.group().equals(wanted)) {
+                return series.newest();
+            }
+        }
+        String owners = all.stream()
+                .map(series -> series.group().map(name -> "group " + name).orElse("a cluster"))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        throw new CommandFailure(
+                ExitCode.USAGE,
+                folder + " holds backups of " + owners
+                        + wanted.map(name -> ", but none of group " + name).orElse("")
+                        + ". Name the subfolder of one backup.");
     }
 
     private static BackupSource openBackup(Folder folder, String label) throws IOException {
@@ -167,9 +197,9 @@ public final class BackupOpener implements Closeable {
         }
         try {
             Manifest manifest = Manifest.parse(json);
-            if (manifest.format() != Manifest.FORMAT || manifest.dumps() == null) {
+            if (!Set.of(Manifest.FORMAT, Manifest.GROUP_FORMAT).contains(manifest.format()) || manifest.dumps() == null) {
                 throw failure(label + " is a backup of format " + manifest.format() + ", and this release reads format "
-                        + Manifest.FORMAT + ". Restore it with the release that wrote it, or a later one.");
+                        + Manifest.FORMAT + " and " + Manifest.GROUP_FORMAT + ". Restore it with the release that wrote it, or a later one.");
             }
             manifest.requireConsistent();
             return new BackupSource(label, manifest, dump -> folder);

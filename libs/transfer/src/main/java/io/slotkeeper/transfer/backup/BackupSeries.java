@@ -1,21 +1,31 @@
 package io.slotkeeper.transfer.backup;
 
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.transfer.storage.Folder;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A folder with a series of backups, each in a subfolder that is named after its start time. Other contents are left alone. */
-public record BackupSeries(Folder folder) {
+/**
+ * The backups of a cluster or of one group in a folder. Each is in a subfolder that is named after its start time and
+ * its group. Other contents, including the series of other groups, are left alone.
+ *
+ * @param group empty for a cluster
+ */
+public record BackupSeries(Folder folder, Optional<String> group) {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
-    private static final Pattern NAME_FORMAT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ");
+    private static final Pattern NAME_FORMAT = Pattern.compile(
+            "\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ(?:-(" + GroupReport.NAME.pattern() + "))?");
 
     private enum State {
         COMPLETE,
@@ -28,9 +38,33 @@ public record BackupSeries(Folder folder) {
         REMAINS
     }
 
+    /** Returns the series in a folder that have a complete backup. */
+    static List<BackupSeries> allIn(Folder folder) throws IOException {
+        Set<BackupSeries> named = new LinkedHashSet<>();
+        folder.list().folders().forEach(name -> seriesOf(folder, name).ifPresent(named::add));
+        List<BackupSeries> usable = new ArrayList<>();
+        for (BackupSeries series : named) {
+            if (series.newest().isPresent()) {
+                usable.add(series);
+            }
+        }
+        return usable;
+    }
+
+    private static Optional<BackupSeries> seriesOf(Folder folder, String subfolder) {
+        Matcher name = NAME_FORMAT.matcher(subfolder);
+        return name.matches()
+                ? Optional.of(new BackupSeries(folder, Optional.ofNullable(name.group(1))))
+                : Optional.empty();
+    }
+
     /** Returns the folder for a backup that starts at this time. */
     public Folder folderFor(Instant start) {
-        return folder.child(NAME.format(start));
+        return folder.child(nameFor(start));
+    }
+
+    private String nameFor(Instant start) {
+        return NAME.format(start) + group.map(name -> "-" + name).orElse("");
     }
 
     /** Returns the newest complete backup. */
@@ -65,7 +99,7 @@ public record BackupSeries(Folder folder) {
         int kept = 0;
         for (String name : namesNewestFirst()) {
             State state = state(name);
-            if (name.compareTo(NAME.format(start)) > 0) {
+            if (name.compareTo(nameFor(start)) > 0) {
                 later += state == State.COMPLETE ? 1 : 0;
             } else if (state == State.COMPLETE && kept < keep) {
                 kept++;
@@ -78,7 +112,7 @@ public record BackupSeries(Folder folder) {
 
     private List<String> namesNewestFirst() throws IOException {
         return folder.list().folders().stream()
-                .filter(NAME_FORMAT.asMatchPredicate())
+                .filter(name -> seriesOf(folder, name).filter(series -> series.group.equals(group)).isPresent())
                 .sorted(Comparator.reverseOrder())
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.slotkeeper.transfer.backup;
 
+import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.transfer.rdb.AofException;
 import io.slotkeeper.transfer.storage.Folder;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
@@ -70,7 +72,8 @@ public final class BackupSource {
      */
     public BackupContents verify(Runnable progress) throws IOException, InterruptedException {
         try (ShardWorkers workers = new ShardWorkers(Runtime.getRuntime().availableProcessors(), progress)) {
-            return inspect(workers, Selection.ALL, System.currentTimeMillis(), RdbSummary.KeyVisitor.NONE);
+            Selection all = new Selection(SlotSet.all(), Optional.empty(), manifest.groupName().isPresent());
+            return inspect(workers, all, System.currentTimeMillis(), RdbSummary.KeyVisitor.NONE);
         }
     }
 

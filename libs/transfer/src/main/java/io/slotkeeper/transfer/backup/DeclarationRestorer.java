@@ -1,10 +1,10 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.core.declare.AclRules;
+import io.slotkeeper.transfer.node.DataSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Restores the managed users, settings and functions of a backup into a cluster. */
-record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) {
+/** Restores the managed users, settings and functions of a backup into a cluster or a group. */
+record DeclarationRestorer(DataSet data, Consumer<String> listener) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final int MAX_ATTEMPTS = 10;
     /** The error codes of a cluster whose coordinators or agents run release 0.2, which has no check endpoint. */
@@ -43,10 +43,10 @@ record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) 
         if (saved.equals(Declarations.NONE)) {
             return saved;
         }
-        Declarations missing = saved.minus(Declarations.parse(client.get(Declarations.PATH)));
+        Declarations missing = saved.minus(Declarations.parse(data.client().get(Declarations.PATH)));
         List<Item> kept = items(saved.minus(missing));
         if (!kept.isEmpty()) {
-            listener.accept("Already managed by the cluster, and kept unless you add --replace: " + names(kept) + ".");
+            listener.accept("Already managed" + (data.isGroup() ? "" : " by the cluster") + ", and kept unless you add --replace: " + names(kept) + ".");
         }
         return missing;
     }
@@ -62,7 +62,7 @@ record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) 
                     listener.accept("Warning: users and settings cannot be checked in advance: " + e.getMessage());
                     break;
                 }
-                refused.add("The cluster refuses the " + item + ": " + e.getMessage() + ".");
+                refused.add("The " + data.kind() + " refuses the " + item + ": " + e.getMessage() + ".");
             }
         }
         return refused;
@@ -71,23 +71,28 @@ record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) 
     /**
      * Applies all entries, and returns one sentence for each that was refused.
      *
-     * @param force whether to apply settings even if they cause evictions
+     * @param force whether to apply settings even if they cause evictions; other groups are never made to evict
      */
     List<String> declare(Declarations wanted, boolean force) throws InterruptedException {
         List<String> problems = new ArrayList<>();
         List<Item> declared = new ArrayList<>();
         for (Item item : items(wanted)) {
             try {
-                post(Declarations.PATH, item.request(force));
+                post(Declarations.PATH, item.request(force && data.otherGroups().isEmpty()));
                 declared.add(item);
             } catch (CommandFailure e) {
                 problems.add("The " + item + " was not restored: " + e.getMessage() + ".");
             }
         }
         if (!declared.isEmpty()) {
-            listener.accept("Restored " + names(declared) + ".");
+            listener.accept("Restored " + names(declared) + (data.otherGroups().isEmpty() ? "." : " for all groups."));
         }
         return problems;
+    }
+
+    /** Returns, for example, {@code setting 'maxclients', user 'app'}. */
+    static String names(Declarations declarations) {
+        return names(items(declarations));
     }
 
     private static String names(List<Item> items) {
@@ -115,7 +120,7 @@ record DeclarationRestorer(CoordinatorClient client, Consumer<String> listener) 
     private void post(String path, String request) throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
-                client.post(path, request, TIMEOUT);
+                data.client().post(path, request, TIMEOUT);
                 return;
             } catch (ProblemException e) {
                 if (!e.code().equals("WRONG_STATE") || attempt == MAX_ATTEMPTS) {

@@ -102,6 +102,18 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
                 minus(functions, other.functions.keySet()));
     }
 
+    /** Returns a copy without the entries that {@code other} has with the same value. */
+    Declarations differingFrom(Declarations other) {
+        return new Declarations(
+                differing(users, other.users), differing(settings, other.settings), differing(functions, other.functions));
+    }
+
+    private static Map<String, String> differing(Map<String, String> values, Map<String, String> others) {
+        Map<String, String> rest = new TreeMap<>(values);
+        rest.entrySet().removeAll(others.entrySet());
+        return rest;
+    }
+
     private static Map<String, String> minus(Map<String, String> values, Set<String> names) {
         Map<String, String> rest = new TreeMap<>(values);
         rest.keySet().removeAll(names);

@@ -23,7 +23,7 @@ final class DuplicateKeys {
         for (int round = 0; round < rounds; round++) {
             int remainder = round;
             SlotSet slots = SlotSet.ofSlots(shared.stream().filter(slot -> slot % rounds == remainder));
-            duplicates += count(input, new Selection(slots, input.selection().pattern()), nowMillis);
+            duplicates += count(input, input.selection().withSlots(slots), nowMillis);
         }
         return duplicates;
     }
@@ -44,6 +44,7 @@ final class DuplicateKeys {
         MessageDigest digest = MeasuredInput.sha256Digest();
         input.source().inspect(input.workers(), selection, nowMillis, key -> {
             synchronized (hashes) {
+                digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(key.database()).array());
                 hashes.add(ByteBuffer.wrap(digest.digest(key.name())).getLong());
             }
         });

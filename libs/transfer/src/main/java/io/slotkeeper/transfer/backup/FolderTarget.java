@@ -28,21 +28,31 @@ public final class FolderTarget implements BackupTarget {
     }
 
     /**
+     * Throws a {@link CommandFailure} if the folder holds a backup or unrelated files. Changes nothing.
+     */
+    public static void requireUsable(Folder folder) throws IOException {
+        requireUsable(folder, folder.list());
+    }
+
+    private static void requireUsable(Folder folder, Folder.Listing listing) {
+        if (listing.files().containsKey(Manifest.NAME)) {
+            throw refused(folder, "a backup already");
+        }
+        if (!listing.files().containsKey(UNFINISHED) && !listing.isEmpty()) {
+            throw refused(folder, "other files");
+        }
+    }
+
+    /**
      * Claims the folder.
      *
      * @throws CommandFailure if it holds a backup or unrelated files
      */
     public static FolderTarget open(Folder folder) throws IOException {
         Folder.Listing listing = folder.list();
-        if (listing.files().containsKey(Manifest.NAME)) {
-            throw refused(folder, "a backup already");
-        }
-        boolean leftovers = listing.files().containsKey(UNFINISHED);
-        if (!leftovers && !listing.isEmpty()) {
-            throw refused(folder, "other files");
-        }
+        requireUsable(folder, listing);
         FolderTarget target = new FolderTarget(folder, folder.claim(UNFINISHED));
-        if (leftovers) {
+        if (listing.files().containsKey(UNFINISHED)) {
             target.deleteRdbs();
         }
         return target;

@@ -90,12 +90,13 @@ public final class KeyLossDetector implements Closeable {
         ShardNode node = shard.primary();
         NodeLink link = links.get(node);
         if (link == null) {
-            link = NodeLink.open(node, target.access());
+            link = target.connect(node, 0);
             links.put(node, link);
         }
         if (!link.require("INFO", "replication").infoField("role").equals("master")) {
             throw new IOException(node + " is no longer a primary, but the slot map names no successor");
         }
+        target.requireServing(link);
         String runId = link.require("INFO", "server").infoField("run_id");
         ServerReply stats = link.require("INFO", "stats");
         PrimaryState current = new PrimaryState(shard, runId, stats.infoNumber("evicted_keys"));
@@ -112,9 +113,12 @@ public final class KeyLossDetector implements Closeable {
      * replicas' data.
      */
     private static boolean mayBeReplaced(ShardMap.Shard shard, NodeLink primary) throws IOException {
-        return shard.nodes().size() > 1
-                && UNVERIFIED_STATES.contains(SyncGuard.parse(
-                        primary.ask("CONFIG", "GET", SyncGuard.SETTING).configValue()));
+        return shard.nodes().size() > 1 && isFencedOrUnverified(primary);
+    }
+
+    static boolean isFencedOrUnverified(NodeLink primary) throws IOException {
+        return UNVERIFIED_STATES.contains(
+                SyncGuard.parse(primary.ask("CONFIG", "GET", SyncGuard.SETTING).configValue()));
     }
 
     @Override

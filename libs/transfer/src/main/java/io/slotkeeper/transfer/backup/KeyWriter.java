@@ -71,9 +71,9 @@ final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Listener<KeyWr
         byte[] expires = Long.toString(key.expiresAtMillis()).getBytes(StandardCharsets.US_ASCII);
         long size = (long) key.name().length + payload.length;
         if (replaceSlots.contains(key.slot())) {
-            pipeline.send(key.slot(), next, size, RESTORE, key.name(), expires, payload, ABSTTL, REPLACE);
+            pipeline.send(key.database(), key.slot(), next, size, RESTORE, key.name(), expires, payload, ABSTTL, REPLACE);
         } else {
-            pipeline.send(key.slot(), next, size, RESTORE, key.name(), expires, payload, ABSTTL);
+            pipeline.send(key.database(), key.slot(), next, size, RESTORE, key.name(), expires, payload, ABSTTL);
         }
     }
 
@@ -90,7 +90,7 @@ final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Listener<KeyWr
         } else if (RestoreFailure.isUnreadable(reply)) {
             count.unreadable.add(done.key().name());
         } else if (RestoreFailure.isPermanent(reply)) {
-            throw new RestoreFailure(node, reply);
+            throw target.refusal(node, reply);
         } else {
             lastError = node + ": " + reply.text();
             retries.add(done);
@@ -107,7 +107,7 @@ final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Listener<KeyWr
         long progressNanos = System.nanoTime();
         while (!retries.isEmpty()) {
             if (System.nanoTime() - progressNanos > RETRY_TIMEOUT_NANOS) {
-                throw new RestoreFailure("the cluster has refused keys for a minute; the last error was: " + lastError);
+                throw new RestoreFailure(target.data() + " has refused keys for a minute; the last error was: " + lastError);
             }
             // Wait for a transient cause, such as a failover, to pass.
             TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);

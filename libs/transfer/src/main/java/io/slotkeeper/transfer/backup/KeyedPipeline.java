@@ -14,7 +14,8 @@ import java.util.Map;
 
 /**
  * Pipelines commands to the primaries that own their slots, and reports the outcome of each command exactly once.
- * Commands for the same slot are executed in order. Used by one thread.
+ * Commands for the same slot and database are executed in order. Each database has its own connection, because the
+ * commands behind a pipelined {@code SELECT} that fails would change another database. Used by one thread.
  *
  * @param <T> the caller's context for a command
  */
@@ -24,9 +25,12 @@ public final class KeyedPipeline<T> implements Closeable {
     /** The limit for all nodes together. */
     private static final long MAX_TOTAL_BYTES_IN_FLIGHT = 16 << 20;
 
+    /** The limit for connections to databases other than 0. */
+    private static final int MAX_DATABASE_CONNECTIONS = 64;
+
     private final RestoreTarget target;
     private final Listener<T> listener;
-    private final Map<ShardNode, Connection<T>> connections = new HashMap<>();
+    private final Map<Route, Connection<T>> connections = new HashMap<>();
     private long totalBytes;
 
     /**
@@ -48,13 +52,17 @@ public final class KeyedPipeline<T> implements Closeable {
 
     private record Command<T>(T context, long size) {}
 
+    private record Route(ShardNode node, int database) {}
+
     /** A connection to one node, and the commands that await its reply. */
     private static final class Connection<T> {
+        private final Route route;
         private final NodeLink link;
         private final Deque<Command<T>> sent = new ArrayDeque<>();
         private long bytes;
 
-        Connection(NodeLink link) {
+        Connection(Route route, NodeLink link) {
+            this.route = route;
             this.link = link;
         }
     }
@@ -69,15 +77,19 @@ public final class KeyedPipeline<T> implements Closeable {
      * Sends a command. If many commands are in flight, it first reads replies to earlier ones.
      *
      * @param size the approximate size of the command in bytes
-     * @throws IOException if the node refuses the login, or the listener throws
+     * @throws IOException if the node refuses the login or lacks the database, or the listener throws
      */
-    public void send(int slot, T context, long size, byte[]... words) throws IOException {
-        ShardNode node = target.owner(slot);
-        Connection<T> connection = connections.get(node);
+    public void send(int database, int slot, T context, long size, byte[]... words) throws IOException {
+        Route route = new Route(target.owner(slot), database);
+        Connection<T> connection = connections.get(route);
+        if (connection == null && database != 0 && connections.size() > MAX_DATABASE_CONNECTIONS) {
+            drain();
+            close();
+        }
         try {
             if (connection == null) {
-                connection = new Connection<>(NodeLink.open(node, target.access()));
-                connections.put(node, connection);
+                connection = new Connection<>(route, target.connect(route.node(), database));
+                connections.put(route, connection);
             }
             connection.sent.add(new Command<>(context, size));
             connection.bytes += size;
@@ -85,7 +97,7 @@ public final class KeyedPipeline<T> implements Closeable {
             connection.link.send(words);
         } catch (IOException e) {
             if (connection == null) {
-                throwIfLoginRefused(e);
+                throwIfPermanent(e);
                 listener.onLost(context, false, e);
             } else {
                 onLost(connection, e);
@@ -100,9 +112,10 @@ public final class KeyedPipeline<T> implements Closeable {
         }
     }
 
-    private static void throwIfLoginRefused(IOException failure) throws IOException {
-        if (failure instanceof RefusedByNodeException refused && refused.isAuthError()) {
-            throw refused;
+    private static void throwIfPermanent(IOException failure) throws IOException {
+        if (failure instanceof RestoreFailure
+                || (failure instanceof RefusedByNodeException refused && refused.isAuthError())) {
+            throw failure;
         }
     }
 
@@ -124,7 +137,7 @@ public final class KeyedPipeline<T> implements Closeable {
 
     /** Handles a lost connection. It is unknown which of its pending commands were executed. */
     private void onLost(Connection<T> connection, IOException failure) {
-        connections.remove(connection.link.node());
+        connections.remove(connection.route);
         totalBytes -= connection.bytes;
         connection.link.close();
         connection.sent.forEach(command -> listener.onLost(command.context(), true, failure));
@@ -140,5 +153,6 @@ public final class KeyedPipeline<T> implements Closeable {
     @Override
     public void close() {
         connections.values().forEach(connection -> connection.link.close());
+        connections.clear();
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.transfer.backup;
 
+import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.core.lease.HistoryMarker;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeLink;
@@ -53,10 +54,11 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
     List<String> load(List<byte[]> libraries, boolean replace, List<ShardMap.Shard> shards) throws IOException {
         Map<String, String> refused = new TreeMap<>();
         Set<String> kept = new TreeSet<>();
+        Set<String> shared = replace && !libraries.isEmpty() ? sharedLibraries() : Set.of();
         for (Map.Entry<String, String> library : byName(libraries).entrySet()) {
             String name = library.getKey();
             for (ShardMap.Shard shard : shards) {
-                ServerReply reply = replace
+                ServerReply reply = replace && !shared.contains(name)
                         ? runOnPrimary(shard, "FUNCTION", "LOAD", "REPLACE", library.getValue())
                         : runOnPrimary(shard, "FUNCTION", "LOAD", library.getValue());
                 if (reply.isError() && reply.text().contains("Library '" + name + "' already exists")) {
@@ -64,7 +66,7 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
                 } else if (reply.isError()) {
                     refused.putIfAbsent(
                             name,
-                            "Shard " + shard.id() + " refused the function library '" + name + "': " + reply.text()
+                            (target.data().isGroup() ? "Group " : "Shard ") + shard.id() + " refused the function library '" + name + "': " + reply.text()
                                     + ".");
                 }
             }
@@ -81,17 +83,35 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
             // A server that supports the command rejects the empty code, and loads nothing.
             ServerReply reply = runOnPrimary(shard, "FUNCTION", "LOAD", "");
             if (reply.errorCode().equals("NOPERM") || reply.text().contains("unknown command")) {
-                return Optional.of("The backup has functions, but shard " + shard.id()
+                return Optional.of("The backup has functions, but " + target.data().describe(shard)
                         + " refuses FUNCTION LOAD, which needs Redis 7 and the ACL permission +function.");
             }
         }
         return Optional.empty();
     }
 
+    /**
+     * Returns the managed libraries that the target shares with other groups. They are never replaced or deleted on a
+     * server, because the leader may apply such a change to all groups ({@code --foreign-change adopt}).
+     */
+    private Set<String> sharedLibraries() throws IOException {
+        if (target.data().otherGroups().isEmpty()) {
+            return Set.of();
+        }
+        return target.withRetries(() -> {
+            try {
+                return Declarations.parse(target.data().client().get(Declarations.PATH)).functions().keySet();
+            } catch (CommandFailure e) {
+                throw new IOException("the managed functions cannot be listed (" + e.getMessage() + ")", e);
+            }
+        });
+    }
+
     /** Removes libraries by their names. */
     public void delete(List<String> names) throws IOException {
+        Set<String> shared = names.isEmpty() ? Set.of() : sharedLibraries();
         for (ShardMap.Shard shard : target.shards()) {
-            for (String name : names) {
+            for (String name : names.stream().filter(each -> !shared.contains(each)).toList()) {
                 // Ignore the reply: the library may already be deleted.
                 runOnPrimary(shard, "FUNCTION", "DELETE", name);
             }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.util.List;
@@ -15,7 +17,8 @@ import java.util.stream.Stream;
  * Describes the contents of a backup. It is written last, so a backup without a manifest is incomplete. Readers ignore
  * unknown fields; an incompatible change needs a new {@code format}.
  *
- * @param format the format version, currently 1
+ * @param format 1 for a cluster, and 2 for a group, which releases that restore only database 0 therefore refuse
+ * @param group the name of the group; null for a cluster, and for plain RDB files
  * @param version the slot map version
  * @param begun when the nodes started their snapshots, in ISO 8601
  * @param ended when all RDBs were complete, in ISO 8601
@@ -23,12 +26,16 @@ import java.util.stream.Stream;
  * @param declared the managed users, settings and functions; null in a manifest of the first release, and for plain RDB
  *     files
  */
-public record Manifest(int format, long version, String begun, String ended, List<Dump> dumps, Declarations declared) {
+public record Manifest(
+        int format, String group, long version, String begun, String ended, List<Dump> dumps, Declarations declared) {
     /** The file name of the manifest, which is stored next to the RDBs. */
     public static final String NAME = "manifest.json";
 
-    /** The format that this release writes. */
+    /** The format of a cluster's backup. */
     static final int FORMAT = 1;
+
+    /** The format of a group's backup. It names the group, and has one RDB without slots. */
+    static final int GROUP_FORMAT = 2;
 
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -63,16 +70,25 @@ public record Manifest(int format, long version, String begun, String ended, Lis
         static Dump ofFile(String label, String name, long bytes) {
             return new Dump(label, SlotSet.all().toString(), List.of(name), bytes, "", "", "", "", "", 0);
         }
+
+        private Dump withAllSlots() {
+            return new Dump(shard, SlotSet.all().toString(), files, bytes, sha256, node, role, server, history, offset);
+        }
     }
 
     /** Describes RDB files that servers wrote themselves. All of their keys count. */
     static Manifest ofRdbs(List<Dump> dumps) {
-        return new Manifest(FORMAT, 0, "", "", dumps, null);
+        return new Manifest(FORMAT, null, 0, "", "", dumps, null);
     }
 
     /** Returns a copy that is safe to print. */
     public Manifest withoutPasswordHashes() {
-        return new Manifest(format, version, begun, ended, dumps, declarations().withoutPasswordHashes());
+        return new Manifest(format, group, version, begun, ended, dumps, declarations().withoutPasswordHashes());
+    }
+
+    /** Returns the name of the group; empty unless this is a group's backup. */
+    public Optional<String> groupName() {
+        return Optional.ofNullable(group);
     }
 
     /** Like {@link #declared}, but never null. */
@@ -82,6 +98,9 @@ public record Manifest(int format, long version, String begun, String ended, Lis
 
     /** Throws unless every RDB is fully described and every slot belongs to exactly one of them. */
     void requireConsistent() throws IOException {
+        if ((format == GROUP_FORMAT) != groupName().filter(GroupReport.NAME.asMatchPredicate()).isPresent()) {
+            throw new IOException("its group does not match its format");
+        }
         SlotSet covered = SlotSet.empty();
         for (Dump dump : dumps) {
             if (dump == null
@@ -111,8 +130,14 @@ public record Manifest(int format, long version, String begun, String ended, Lis
 
     /** Returns the manifest as JSON. */
     public String json() {
+        ObjectNode json = JSON.valueToTree(this);
+        if (group == null) {
+            json.remove("group");
+        } else {
+            json.path("dumps").forEach(dump -> ((ObjectNode) dump).remove("slots"));
+        }
         try {
-            return JSON.writeValueAsString(this);
+            return JSON.writeValueAsString(json);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the manifest cannot be serialized", e);
         }
@@ -121,11 +146,21 @@ public record Manifest(int format, long version, String begun, String ended, Lis
     static Manifest parse(byte[] json) throws IOException {
         try {
             return Optional.ofNullable(JSON.readValue(json, Manifest.class))
+                    .map(Manifest::withSlotsOfGroup)
                     .orElseThrow(() -> new IOException("it is empty"));
         } catch (JsonProcessingException e) {
             // The parser's own message quotes the input, which holds password hashes.
             throw new IOException("it is not the expected JSON", e);
         }
+    }
+
+    /** Adds what the JSON of a group omits: its RDB covers all slots. */
+    private Manifest withSlotsOfGroup() {
+        if (format != GROUP_FORMAT || dumps == null) {
+            return this;
+        }
+        List<Dump> complete = dumps.stream().filter(Objects::nonNull).map(Dump::withAllSlots).toList();
+        return new Manifest(format, group, version, begun, ended, complete, declared);
     }
 
     /** Returns the total size of all RDBs. */

@@ -54,7 +54,7 @@ final class ModuleProbe implements RestoreInput.Sink {
     }
 
     private ServerReply probe(RdbKey key) throws IOException {
-        try (NodeLink link = NodeLink.open(target.owner(key.slot()), target.access())) {
+        try (NodeLink link = target.connect(target.owner(key.slot()), key.database())) {
             link.send(
                     RespWriter.bytes("RESTORE"),
                     key.name(),

@@ -1,6 +1,7 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.transfer.rdb.RdbFormatException;
 import io.slotkeeper.transfer.rdb.RdbKey;
 import io.slotkeeper.transfer.rdb.RdbReader;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.BitSet;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +28,7 @@ final class RdbSummary {
 
     private final BitSet slots = new BitSet();
     private final Set<TransferMarker> markers = EnumSet.noneOf(TransferMarker.class);
+    private final Set<Integer> databases = new HashSet<>();
     private long keys;
     private long expired;
     private long otherDatabases;
@@ -63,10 +66,11 @@ final class RdbSummary {
     private void add(RdbKey key, Selection selection, long nowMillis, KeyVisitor visitor) throws IOException {
         // Skipped keys count here too, because a restore also reads their values into memory.
         largestValue = Math.max(largestValue, key.size());
-        Optional<TransferMarker> marker = TransferMarker.of(key.name());
+        Optional<TransferMarker> marker = TransferMarker.of(key);
         if (key.database() != 0) {
             otherDatabases++;
-        } else if (marker.isPresent()) {
+        }
+        if (marker.isPresent()) {
             markers.add(marker.get());
         } else if (selection.includes(key)) {
             if (key.isExpiredAt(nowMillis)) {
@@ -74,6 +78,7 @@ final class RdbSummary {
             } else {
                 keys++;
                 slots.set(key.slot());
+                databases.add(key.database());
                 visitor.visit(key);
             }
         }
@@ -87,6 +92,11 @@ final class RdbSummary {
     /** Returns the slots of the selected keys that have not expired. */
     SlotSet slots() {
         return SlotSet.ofSlots(slots.stream());
+    }
+
+    /** Returns the databases of the selected keys that have not expired. */
+    Set<Integer> databases() {
+        return databases;
     }
 
     /** Returns the number of selected keys that have expired. */

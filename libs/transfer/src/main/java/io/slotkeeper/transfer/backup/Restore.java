@@ -5,16 +5,19 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.transfer.backup.RestoreOptions.Flag;
+import io.slotkeeper.transfer.node.DataSet;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Restores a backup into a cluster, each key to the shard that owns its slot now. An instance runs once.
+ * Restores a backup into a cluster, each key to the shard that owns its slot now, or into a group, each key to its
+ * database. An instance runs once.
  *
  * <pre>
  * plan      parse the whole backup and check it against the cluster; a dry run ends here
@@ -25,7 +28,7 @@ import java.util.function.Consumer;
  * </pre>
  */
 public final class Restore {
-    private final CoordinatorClient client;
+    private final DataSet data;
     private final NodeAccess access;
     private final RestoreOptions options;
     private final Consumer<String> listener;
@@ -33,9 +36,18 @@ public final class Restore {
     private final Set<String> problems = new LinkedHashSet<>();
     private volatile boolean started;
 
-    /** @param listener receives progress and warnings, on any thread */
+    /** Creates a restore into the cluster, or into the only group. */
     public Restore(CoordinatorClient client, NodeAccess access, RestoreOptions options, Consumer<String> listener) {
-        this.client = client;
+        this(DataSet.select(client, Optional.empty()), access, options, listener);
+    }
+
+    /**
+     * Creates a restore that starts with {@link #run}.
+     *
+     * @param listener receives progress and warnings, on any thread
+     */
+    public Restore(DataSet data, NodeAccess access, RestoreOptions options, Consumer<String> listener) {
+        this.data = data;
         this.access = access;
         this.options = options;
         this.listener = listener;
@@ -50,15 +62,17 @@ public final class Restore {
     public RestoreResult run(BackupSource source) {
         try (ShardWorkers workers =
                 new ShardWorkers(Runtime.getRuntime().availableProcessors() * 2, this::reportProgress)) {
-            RestoreTarget target = new RestoreTarget(client, access);
-            RestorePlan plan = new RestorePlanner(client, target, options, listener).plan(source, workers);
+            data.requireManaged();
+            RestoreTarget target = new RestoreTarget(data, access);
+            RestorePlan plan = new RestorePlanner(target, options, listener).plan(source, workers);
             BackupContents contents = plan.input().contents();
             if (options.has(Flag.DRY_RUN)) {
                 return new RestoreResult(
                         contents.keys(), 0, contents.expired(), 0, plan.tally().obstacles());
             }
             listener.accept("Restoring " + contents.keys() + (contents.keys() == 1 ? " key" : " keys") + " from "
-                    + source + destination(plan, target) + ".");
+                    + source + source.manifest().groupName().map(name -> " (group " + name + ")").orElse("")
+                    + destination(plan, target) + ".");
             started = true;
             execute(plan, target);
             return new RestoreResult(
@@ -77,6 +91,9 @@ public final class Restore {
 
     /** Names the number of shards only for a whole backup: selected keys may belong to just some of them. */
     private static String destination(RestorePlan plan, RestoreTarget target) {
+        if (target.data().isGroup()) {
+            return " into " + target.data();
+        }
         int shards = target.shards().size();
         return plan.full() ? " into " + shards + (shards == 1 ? " shard" : " shards") : "";
     }
@@ -103,11 +120,11 @@ public final class Restore {
             repairLosses(plan, target, lossDetector);
             if (count.unreadable.count() > 0) {
                 problems.add("The servers rejected the values of " + count.unreadable
-                        + ". Use the same kind and version of server, with the same modules, as the saved cluster.");
+                        + ". Use the same kind and version of server, with the same modules, as the saved " + data.kind() + ".");
             }
             if (plan.full()) {
                 checkKeyCount(plan, target, lossDetector);
-                problems.addAll(new DeclarationRestorer(client, listener)
+                problems.addAll(new DeclarationRestorer(data, listener)
                         .declare(plan.declarations(), options.has(Flag.FORCE)));
                 try {
                     repairLosses(plan, target, lossDetector);
@@ -125,7 +142,8 @@ public final class Restore {
             throws IOException, InterruptedException {
         boolean repaired = false;
         for (SlotSet lost = lossDetector.pollLostSlots(); !lost.isEmpty(); lost = lossDetector.pollLostSlots()) {
-            listener.accept("A primary was replaced or restarted and may have lost keys. Restoring its slots again.");
+            listener.accept("A primary was replaced or restarted and may have lost keys. Restoring its "
+                    + (data.isGroup() ? "keys" : "slots") + " again.");
             copy(plan, target, lost, new RestoreCount(), message -> {});
             repaired = true;
         }
@@ -171,7 +189,7 @@ public final class Restore {
         } while (repairLosses(plan, target, lossDetector));
         if (absent.count() > 0) {
             problems.add(
-                    "The cluster lacks " + absent
+                    "The " + data.kind() + " lacks " + absent
                             + " that a client deleted during the restore. To restore them, run the command again with --resume.");
         }
     }

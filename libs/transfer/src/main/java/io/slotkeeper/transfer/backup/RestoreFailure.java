@@ -1,7 +1,6 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.resp.ServerReply;
-import io.slotkeeper.transfer.node.ShardNode;
 import java.io.IOException;
 import java.util.Set;
 
@@ -14,14 +13,6 @@ public final class RestoreFailure extends IOException {
     /** Creates a failure with the given message. */
     public RestoreFailure(String message) {
         super(message);
-    }
-
-    /** Creates a failure from a node's error reply. */
-    public RestoreFailure(ShardNode node, ServerReply error) {
-        super(
-                error.errorCode().equals("OOM")
-                        ? node + " is out of memory: raise its maxmemory, or add a shard to the cluster"
-                        : node + " refuses a key: " + error.text());
     }
 
     /** Returns the failure for an exhausted heap of this process. */

@@ -38,7 +38,7 @@ record RestoreMarker(RestoreTarget target) {
 
     private Optional<ServerReply> run(String... command) throws IOException {
         return target.withRetries(() -> {
-            try (NodeLink link = NodeLink.open(target.owner(KeySlot.of(RespWriter.bytes(KEY))), target.access())) {
+            try (NodeLink link = target.connect(target.owner(KeySlot.of(RespWriter.bytes(KEY))), 0)) {
                 ServerReply answer = link.ask(command);
                 if (answer.isError() && !answer.errorCode().equals("NOPERM")) {
                     throw new RefusedByNodeException(link.node(), command[0], answer);

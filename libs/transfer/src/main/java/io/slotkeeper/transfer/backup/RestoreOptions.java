@@ -1,6 +1,7 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.core.slot.SlotSet;
+import io.slotkeeper.transfer.node.DataSet;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,6 +25,8 @@ public record RestoreOptions(
         RESUME,
         FORCE,
         SKIP_OTHER_DATABASES,
+        SKIP_MANAGED,
+        CHANGE_OTHER_GROUPS,
         DRY_RUN
     }
 
@@ -47,7 +50,10 @@ public record RestoreOptions(
         return slots.isEmpty() && match.equals(Optional.of("*"));
     }
 
-    Selection selection() {
-        return new Selection(slots.orElse(SlotSet.all()), match.map(KeyPattern::new));
+    Selection selection(DataSet target) {
+        return new Selection(
+                slots.orElse(SlotSet.all()),
+                match.map(KeyPattern::new),
+                target.isGroup() && !has(Flag.SKIP_OTHER_DATABASES));
     }
 }

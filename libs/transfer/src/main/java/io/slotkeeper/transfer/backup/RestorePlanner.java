@@ -1,9 +1,9 @@
 package io.slotkeeper.transfer.backup;
 
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.transfer.backup.RestoreOptions.Flag;
+import io.slotkeeper.transfer.node.DataSet;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,21 +16,21 @@ import java.util.function.Predicate;
  * Parses a backup and checks it against the cluster, without changing anything.
  *
  * <pre>
- * always refused            a damaged backup; a cluster that holds keys; keys in other databases; too little memory;
- *                           a value above proto-max-bulk-len
+ * always refused            a damaged backup; a cluster that holds keys; keys in databases that it lacks; too little
+ *                           memory; a value above proto-max-bulk-len; changes to other groups without their flag
  * refused without --force   values, functions, users or settings that the servers cannot hold; a saved maxmemory that
  *                           is too small; the base of an AOF; files that share keys; resuming with a different backup
  * </pre>
  */
 final class RestorePlanner {
-    private final CoordinatorClient client;
+    private final DataSet data;
     private final RestoreTarget target;
     private final RestoreOptions options;
     private final Consumer<String> listener;
     private final List<String> forceableProblems = new ArrayList<>();
 
-    RestorePlanner(CoordinatorClient client, RestoreTarget target, RestoreOptions options, Consumer<String> listener) {
-        this.client = client;
+    RestorePlanner(RestoreTarget target, RestoreOptions options, Consumer<String> listener) {
+        this.data = target.data();
         this.target = target;
         this.options = options;
         this.listener = listener;
@@ -40,7 +40,7 @@ final class RestorePlanner {
     RestorePlan plan(BackupSource source, ShardWorkers workers) throws IOException, InterruptedException {
         requireEmptyCluster();
         KeyTally tally = new KeyTally(target);
-        Selection selection = options.selection();
+        Selection selection = options.selection(data);
         RestoreInput input = new RestoreInput(
                 source, selection, source.inspect(workers, selection, target.nowMillis(), tally), workers);
         checkBackup(input);
@@ -66,14 +66,15 @@ final class RestorePlanner {
         long keys = options.isPartial() || options.has(Flag.RESUME) ? 0 : new RestoreMarker(target).otherKeys();
         if (keys > 0) {
             throw new RestoreFailure(
-                    "the cluster holds " + keys
-                            + " keys. Add --resume to continue an interrupted restore, --shard or --slots to"
-                            + " recover a lost shard, or --match to choose keys (--match '*' for all). Existing keys stay unchanged unless you add --replace");
+                    data + " holds " + keys + " keys. Add --resume to continue an interrupted restore, "
+                            + (data.isGroup() ? "" : "--shard or --slots to recover a lost shard, ")
+                            + "or --match to choose keys (--match '*' for all). Existing keys stay unchanged unless you add --replace");
         }
     }
 
-    private void checkBackup(RestoreInput input) throws RestoreFailure {
-        long others = input.contents().otherDatabases();
+    private void checkBackup(RestoreInput input) throws IOException {
+        target.requireDatabases(input.contents().databases());
+        long others = input.selection().allDatabases() ? 0 : input.contents().otherDatabases();
         if (others > 0 && !options.isPartial() && !options.has(Flag.SKIP_OTHER_DATABASES)) {
             throw new RestoreFailure(
                     others
@@ -97,7 +98,7 @@ final class RestorePlanner {
         }
         if (options.has(Flag.RESUME) && unfinished.isPresent() && !sameBackup) {
             forceableProblems.add(
-                    "The interrupted restore used a different backup, so the cluster would hold a mix of both.");
+                    "The interrupted restore used a different backup, so " + data + " would hold a mix of both.");
         }
         return true;
     }
@@ -123,16 +124,34 @@ final class RestorePlanner {
         }
     }
 
-    private Declarations declarations(RestoreInput input) throws InterruptedException {
+    private Declarations declarations(RestoreInput input) throws IOException, InterruptedException {
         Declarations saved = input.source()
                 .manifest()
                 .declarations()
                 .without(options.skippedSettings())
                 .repairedFrom(input.contents().libraries());
-        DeclarationRestorer restorer = new DeclarationRestorer(client, listener);
+        if (options.has(Flag.SKIP_MANAGED)) {
+            return Declarations.NONE;
+        }
+        DeclarationRestorer restorer = new DeclarationRestorer(data, listener);
         Declarations wanted = options.has(Flag.REPLACE) ? saved : restorer.notYetDeclared(saved);
+        if (!data.otherGroups().isEmpty() && !wanted.equals(Declarations.NONE)) {
+            wanted = changesToAllGroups(wanted);
+        }
         forceableProblems.addAll(restorer.check(wanted));
         return wanted;
+    }
+
+    /** Returns the entries that would change anything. They apply to every group, so the user must ask for that. */
+    private Declarations changesToAllGroups(Declarations wanted) throws IOException {
+        Declarations changes = wanted.differingFrom(target.withRetries(() ->
+                Declarations.of(data.client(), target.shards().get(0).primary(), target.access(), warning -> {})));
+        if (!changes.equals(Declarations.NONE) && !options.has(Flag.CHANGE_OTHER_GROUPS)) {
+            throw new RestoreFailure("managed values apply to all groups, so the backup's "
+                    + DeclarationRestorer.names(changes) + " would also change " + String.join(", ", data.otherGroups())
+                    + ". Add --skip-managed to leave them out, or --change-other-groups to apply them");
+        }
+        return changes;
     }
 
     private void checkMemory(MemoryCheck memoryCheck, Declarations declarations)

@@ -2,7 +2,9 @@ package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.resp.Keyspace;
 import io.slotkeeper.resp.ServerReply;
+import io.slotkeeper.transfer.node.DataSet;
 import io.slotkeeper.transfer.node.KeyText;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
@@ -15,14 +17,18 @@ import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The destination cluster of a restore or an import. Thread-safe. */
+/** The destination cluster or group of a restore or an import. Thread-safe. */
 public final class RestoreTarget {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreTarget.class);
     private static final long MAP_MAX_AGE_NANOS = 100_000_000;
@@ -37,7 +43,8 @@ public final class RestoreTarget {
     private static final String MAX_BULK_SETTING = "proto-max-bulk-len";
     private static final long DEFAULT_MAX_BULK_BYTES = 512L << 20;
 
-    private final CoordinatorClient client;
+    private final DataSet data;
+    private final GroupChecks groupChecks;
     private final NodeAccess access;
     private final long maxBulkBytes;
     private final RdbDialect dialect;
@@ -57,15 +64,21 @@ public final class RestoreTarget {
         T run() throws IOException, InterruptedException;
     }
 
+    /** Creates the target for the cluster, or for the only group. */
+    public RestoreTarget(CoordinatorClient client, NodeAccess access) throws IOException {
+        this(DataSet.select(client, Optional.empty()), access);
+    }
+
     /**
      * Fetches the slot map and reads the servers' limits and versions.
      *
      * @throws CommandFailure if some slots have no owner
      */
-    public RestoreTarget(CoordinatorClient client, NodeAccess access) throws IOException {
-        this.client = client;
+    public RestoreTarget(DataSet data, NodeAccess access) throws IOException {
+        this.data = data;
+        this.groupChecks = new GroupChecks(data, access);
         this.access = access;
-        setMap(ShardMap.of(client));
+        setMap(data.map());
         this.maxBulkBytes = maxBulkBytes();
         List<RdbDialect> dialects = new ArrayList<>();
         long offset = 0;
@@ -141,16 +154,86 @@ public final class RestoreTarget {
 
     /** Opens a connection to the shard's current primary. */
     public NodeLink open(ShardMap.Shard shard) throws IOException {
+        return open(shard, 0);
+    }
+
+    /** Opens a connection to a database of the shard's current primary. */
+    public NodeLink open(ShardMap.Shard shard, int database) throws IOException {
         ShardNode primary = shards().stream()
                 .filter(current -> current.id().equals(shard.id()))
                 .findFirst()
                 .orElse(shard)
                 .primary();
         try {
-            return NodeLink.open(primary, access);
+            return connect(primary, database);
         } catch (SocketException | SocketTimeoutException e) {
             throw new IOException(primary + " cannot be reached: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Opens a connection to a database of a primary. All connections to the target are opened here.
+     *
+     * @param database 0 for a cluster
+     * @throws RestoreFailure if the group lacks the database
+     */
+    public NodeLink connect(ShardNode primary, int database) throws IOException {
+        NodeLink link = NodeLink.open(primary, access);
+        try {
+            requireServing(link);
+            if (database != 0) {
+                groupChecks.select(link, database, shards().get(0));
+            }
+            return link;
+        } catch (IOException e) {
+            link.close();
+            throw e;
+        }
+    }
+
+    /** Throws if the connection does not lead to the serving primary of the group. Cluster nodes redirect instead. */
+    void requireServing(NodeLink link) throws IOException {
+        if (data.isGroup()) {
+            groupChecks.requireServingPrimary(link);
+        }
+    }
+
+    /** Throws unless the target has these databases. */
+    public void requireDatabases(Collection<Integer> databases) throws IOException {
+        // The highest comes first, so that the message names a number that is enough for all.
+        for (int database : new TreeSet<>(databases).descendingSet().headSet(0)) {
+            withRetries(() -> {
+                open(shards().get(0), database).close();
+                return database;
+            });
+        }
+    }
+
+    /** Returns the databases that hold keys. For a cluster, this is always database 0. */
+    public Set<Integer> usedDatabases() throws IOException {
+        Set<Integer> used = new TreeSet<>(Set.of(0));
+        if (data.isGroup()) {
+            used.addAll(keyspace(shards().get(0)).otherDatabases());
+        }
+        return used;
+    }
+
+    private Keyspace keyspace(ShardMap.Shard shard) throws IOException {
+        return Keyspace.parse(ask(shard, "INFO", "keyspace").text());
+    }
+
+    /** Returns the failure for a permanent error reply to a write. */
+    public RestoreFailure refusal(ShardNode node, ServerReply error) {
+        return new RestoreFailure(
+                error.errorCode().equals("OOM")
+                        ? node + " is out of memory: raise its maxmemory"
+                                + (data.isGroup() ? "" : ", or add a shard to the cluster")
+                        : node + " refuses a key: " + error.text());
+    }
+
+    /** Returns the cluster or group. */
+    public DataSet data() {
+        return data;
     }
 
     /**
@@ -192,7 +275,7 @@ public final class RestoreTarget {
     /** Fetches the slot map now and returns its shards. Returns the previous shards if the fetch fails. */
     public List<ShardMap.Shard> fetchShards() {
         try {
-            ShardMap fresh = ShardMap.of(client);
+            ShardMap fresh = data.map();
             setMap(fresh);
             return fresh.shards();
         } catch (CommandFailure e) {
@@ -215,11 +298,11 @@ public final class RestoreTarget {
         return map.shards();
     }
 
-    /** Returns the number of keys in all shards. */
+    /** Returns the number of keys in all shards of a cluster, or in all databases of a group. */
     public long keys() throws IOException {
         long keys = 0;
         for (ShardMap.Shard shard : shards()) {
-            keys += ask(shard, "DBSIZE").integer();
+            keys += data.isGroup() ? keyspace(shard).keys() : ask(shard, "DBSIZE").integer();
         }
         return keys;
     }

@@ -1,5 +1,6 @@
 package io.slotkeeper.transfer.backup;
 
+import io.slotkeeper.transfer.rdb.RdbKey;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
@@ -21,9 +22,10 @@ public enum TransferMarker {
         this.label = label;
     }
 
-    static Optional<TransferMarker> of(byte[] key) {
+    /** Returns the marker that a key is. Markers exist only in database 0. */
+    static Optional<TransferMarker> of(RdbKey key) {
         for (TransferMarker marker : ALL) {
-            if (Arrays.equals(marker.keyBytes, key)) {
+            if (key.database() == 0 && Arrays.equals(marker.keyBytes, key.name())) {
                 return Optional.of(marker);
             }
         }

@@ -119,16 +119,24 @@ final class ChangeBatch implements StreamInterpreter.Listener {
             large.pin(origin);
         }
         changed(pop, 1);
-        touched(to, false);
+        touched(to);
     }
 
     @Override
-    public void touched(byte[] word, boolean everywhere) throws IOException {
-        for (int each : everywhere ? databases.numbers() : Set.of(database)) {
-            SourceKey key = new SourceKey(each, word);
-            if (appliesTo(key)) {
-                readAgain(key);
-            }
+    public void touched(byte[] word) throws IOException {
+        readAgainIfImported(new SourceKey(database, word));
+    }
+
+    @Override
+    public void touchedIn(int other, byte[] key) throws IOException {
+        if (databases.isImported(other)) {
+            readAgainIfImported(new SourceKey(other, key));
+        }
+    }
+
+    private void readAgainIfImported(SourceKey key) throws IOException {
+        if (appliesTo(key)) {
+            readAgain(key);
         }
     }
 

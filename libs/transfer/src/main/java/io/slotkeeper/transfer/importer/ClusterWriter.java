@@ -84,18 +84,16 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
             // deleted.
             return;
         }
-        byte[] name = databases.clusterName(key);
+        byte[] name = databases.targetName(key);
         changes.onChange(key);
         PendingWrite sent = new PendingWrite(key, Kind.VALUE);
         if (state.isAbsent()) {
-            pipeline.send(KeySlot.of(name), sent, name.length, UNLINK, name);
+            send(name, sent, name.length, UNLINK, name);
             return;
         }
         byte[] payload = target.dialect().adapt(state.payload());
         target.requireWithinBulkLimit(name, payload.length);
-        pipeline.send(
-                KeySlot.of(name),
-                sent,
+        send(name, sent,
                 payload.length,
                 RESTORE,
                 name,
@@ -105,15 +103,19 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
                 REPLACE);
     }
 
+    private void send(byte[] name, PendingWrite write, long size, byte[]... words) throws IOException {
+        pipeline.send(databases.targetDatabase(write.key().database()), KeySlot.of(name), write, size, words);
+    }
+
     /** Replays a command of the source. If the cluster rejects or does not know the command, the key is read again. */
     void replay(Replay replay) throws IOException {
         SourceKey key = replay.key();
-        byte[] name = databases.clusterName(key);
+        byte[] name = databases.targetName(key);
         changes.onChange(key);
         popped = Optional.empty();
-        pipeline.send(KeySlot.of(name), new PendingWrite(key, Kind.of(replay)), replay.bytes(), replay.renamed(name));
+        send(name, new PendingWrite(key, Kind.of(replay)), replay.bytes(), replay.renamed(name));
         if (replay.expires()) {
-            pipeline.send(KeySlot.of(name), new PendingWrite(key, Kind.TTL_CHECK), name.length, PTTL, name);
+            send(name, new PendingWrite(key, Kind.TTL_CHECK), name.length, PTTL, name);
         }
         if (replay.push().isPresent()) {
             pipeline.drain();
@@ -164,11 +166,11 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
         } else if (!reply.isError()) {
             keys.incrementAndGet();
         } else if (RestoreFailure.isUnreadable(reply)) {
-            throw new RestoreFailure("the cluster's servers cannot load the value of the key '"
+            throw new RestoreFailure("the " + target.data().kind() + "'s servers cannot load the value of the key '"
                     + KeyText.of(sent.key().name())
                     + "', probably because they are too old: use servers at least as new as the source");
         } else if (RestoreFailure.isPermanent(reply)) {
-            throw new RestoreFailure(node, reply);
+            throw target.refusal(node, reply);
         } else {
             lastError = node + ": " + reply.text();
             uncertain.add(sent.key());

@@ -17,7 +17,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Runs one import from a live source into a cluster.
+ * Runs one import from a live source into a cluster or a group. In this package, "the cluster" is the target in both
+ * cases: a group is one shard with all slots and several databases.
  *
  * <pre>
  * prepare   find the source's servers; the cluster must be empty or hold an unfinished import ({@link Preflight})
@@ -93,9 +94,8 @@ public final class Import {
             if (context.target().keys() == 0 || marker.exists()) {
                 return Optional.empty();
             }
-            List<SourceNode> nodes = finder.find();
-            new Preflight(context, marker).requireOtherCluster(nodes);
-            context.report("The cluster already holds keys, so nothing is imported.");
+            List<SourceNode> nodes = findSource();
+            context.report("The " + context.kind() + " already holds keys, so nothing is imported.");
             SourceServers compared = SourceServers.continuing(List.of(), nodes, context.options());
             try (Verification verification = new Verification(context, compared, Verification.Progress.NONE)) {
                 verification.run();
@@ -118,7 +118,8 @@ public final class Import {
         boolean started = false;
         boolean done = false;
         try {
-            Preflight.Start start = new Preflight(context, marker).check(finder.find(), plan);
+            context.target().data().requireManaged();
+            Preflight.Start start = new Preflight(context, marker).check(findSource(), plan);
             started = true;
             marker.track(start.servers());
             marker.write();
@@ -142,12 +143,16 @@ public final class Import {
         }
     }
 
-    private static String explain(IOException failure, boolean started) {
+    private List<SourceNode> findSource() throws IOException {
+        return new SelfImportCheck(context.options(), context.target()).find(finder);
+    }
+
+    private String explain(IOException failure, boolean started) {
         if (failure instanceof SourceHistory.DivergedException) {
             return "The import has stopped: " + failure.getMessage()
-                    + ". The cluster may hold the only copy, so its keys"
+                    + ". The " + context.kind() + " may hold the only copy, so its keys"
                     + " were left as they are. To keep them, delete the key " + ImportMarker.NAME
-                    + " and use the cluster."
+                    + " and use the " + context.kind() + "."
                     + " To follow the source anyway and delete what it lacks, run again with --resume --accept-data-loss.";
         }
         if (failure instanceof Verification.DifferenceException) {
@@ -156,7 +161,7 @@ public final class Import {
         }
         return started
                 ? "The import stopped before it was complete: " + failure.getMessage()
-                        + ". The cluster holds only some of the keys. Fix the cause, then run again with --resume."
+                        + ". The " + context.kind() + " holds only some of the keys. Fix the cause, then run again with --resume."
                 : "Nothing was imported: " + failure.getMessage() + ".";
     }
 
@@ -283,8 +288,11 @@ public final class Import {
         SlotSet lost = lossDetector.pollLostSlots();
         if (!lost.isEmpty()) {
             recopies++;
-            context.report("A primary of the cluster was added, removed, replaced or restarted. Copying slots " + lost
-                    + " again.");
+            context.report(
+                    context.target().data().isGroup()
+                            ? "The primary of " + context.target().data() + " was replaced or restarted. Copying all keys again."
+                            : "A primary of the cluster was added, removed, replaced or restarted. Copying slots " + lost
+                                    + " again.");
             followers.copyAgain(lost);
         }
         return lost.isEmpty();

@@ -13,6 +13,11 @@ record ImportContext(ImportOptions options, RestoreTarget target, AtomicLong key
         return options.databases();
     }
 
+    /** Returns {@code cluster} or {@code group}, for messages. */
+    String kind() {
+        return target.data().kind();
+    }
+
     void report(String message) {
         options.listener().accept(message);
     }

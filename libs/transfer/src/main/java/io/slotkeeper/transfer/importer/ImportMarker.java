@@ -10,6 +10,7 @@ import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,7 @@ public final class ImportMarker {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             String now = read();
             if (!now.equals(first)) {
-                throw new IOException("another import into this cluster is running: " + now);
+                throw new IOException("another import into this " + target.data().kind() + " is running: " + now);
             }
         }
         JsonNode marker = Json.parse(first);
@@ -104,6 +105,11 @@ public final class ImportMarker {
                 Json.elements(marker.path("zeroMaxLag")).map(JsonNode::asText).toList(),
                 Optional.ofNullable(marker.path("match").textValue()),
                 marker.has("positions") ? Optional.of(reached) : Optional.empty()));
+    }
+
+    /** Returns whether a key of the target is the marker. */
+    static boolean is(int database, byte[] name) {
+        return database == 0 && Arrays.equals(name, KEY);
     }
 
     boolean exists() throws IOException {
@@ -200,7 +206,7 @@ public final class ImportMarker {
     }
 
     private ServerReply ask(String... words) throws IOException {
-        try (NodeLink link = NodeLink.open(target.owner(KeySlot.of(KEY)), target.access())) {
+        try (NodeLink link = target.connect(target.owner(KeySlot.of(KEY)), 0)) {
             return link.require(words);
         }
     }

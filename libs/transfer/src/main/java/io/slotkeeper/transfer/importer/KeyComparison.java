@@ -6,6 +6,7 @@ import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.backup.RestoreFailure;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.importer.ValueComparison.Side;
+import io.slotkeeper.transfer.node.DataSet;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;
 import java.io.Closeable;
@@ -40,13 +41,15 @@ final class KeyComparison implements Closeable {
     private final RestoreTarget target;
     private final Databases databases;
     private final Map<ShardNode, NodeLink> links = new HashMap<>();
+    /** The target's database that the {@link #links} have selected. */
+    private int selected;
 
     /** The result for one key. */
     enum Outcome {
         SAME(""),
         /** No difference was found, but not all of the content was compared. */
         PARTLY_COMPARED(""),
-        MISSING("missing in the cluster"),
+        MISSING("missing in the "),
         SURPLUS("not in the source"),
         TYPE("the type differs"),
         TTL("the TTL differs"),
@@ -62,8 +65,8 @@ final class KeyComparison implements Closeable {
             return !text.isEmpty();
         }
 
-        String text() {
-            return text;
+        String text(DataSet target) {
+            return this == MISSING ? text + target.kind() : text;
         }
     }
 
@@ -112,9 +115,9 @@ final class KeyComparison implements Closeable {
         List<Side> sourceSide = new ArrayList<>();
         List<Side> targetSide = new ArrayList<>();
         for (SourceKey key : keys) {
-            byte[] name = databases.clusterName(key);
+            byte[] name = databases.targetName(key);
             sourceSide.add(new Side(source.link(key.database()), key.name()));
-            targetSide.add(new Side(link(target.owner(KeySlot.of(name))), name));
+            targetSide.add(new Side(link(target.owner(KeySlot.of(name)), databases.targetDatabase(key.database())), name));
         }
         List<KeyInfo> atSource = keyInfo(sourceSide);
         List<KeyInfo> atTarget = keyInfo(targetSide);
@@ -136,10 +139,14 @@ final class KeyComparison implements Closeable {
         return outcomes;
     }
 
-    private NodeLink link(ShardNode node) throws IOException {
+    private NodeLink link(ShardNode node, int database) throws IOException {
+        if (database != selected) {
+            closeTargetLinks();
+            selected = database;
+        }
         NodeLink link = links.get(node);
         if (link == null) {
-            link = NodeLink.open(node, target.access());
+            link = target.connect(node, database);
             links.put(node, link);
         }
         return link;
@@ -220,6 +227,10 @@ final class KeyComparison implements Closeable {
     @Override
     public void close() {
         source.close();
+        closeTargetLinks();
+    }
+
+    private void closeTargetLinks() {
         links.values().forEach(NodeLink::close);
         links.clear();
     }

@@ -10,10 +10,8 @@ import io.slotkeeper.transfer.node.ShardMap;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -85,7 +83,7 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
         while (writer.hasUncertain()) {
             if (System.nanoTime() - progressNanos > RETRY_TIMEOUT_NANOS) {
                 throw new RestoreFailure(
-                        "the cluster has refused keys for a minute; the last error was: " + writer.lastError());
+                        target.data() + " has refused keys for a minute; the last error was: " + writer.lastError());
             }
             // Wait for a transient cause, such as a failover, to pass.
             TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
@@ -101,7 +99,7 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
 
     /** Copies all keys that belong to these slots, and deletes those that the source does not have. */
     void copyAll(SlotSet slots) throws IOException, InterruptedException {
-        for (int database : databases.numbers()) {
+        for (int database : source.databases()) {
             source.scan(database, keys -> copy(inSlots(keys, slots)));
         }
         drain();
@@ -114,7 +112,7 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
         }
         List<SourceKey> inside = new ArrayList<>();
         for (SourceKey key : keys) {
-            if (source.owns(key) && slots.contains(KeySlot.of(databases.clusterName(key)))) {
+            if (source.owns(key) && slots.contains(KeySlot.of(databases.targetName(key)))) {
                 inside.add(key);
             }
         }
@@ -152,20 +150,19 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
             Databases databases,
             SourceReader.PageConsumer pages)
             throws IOException, InterruptedException {
-        try (NodeLink link = target.open(shard)) {
-            String cursor = "0";
-            do {
-                List<ServerReply> page =
-                        link.require("SCAN", cursor, "COUNT", "1000").elements();
-                List<SourceKey> keysInSlots = page.get(1).elements().stream()
-                        .map(ServerReply::bytes)
-                        .filter(name -> slots.contains(KeySlot.of(name)) && !Arrays.equals(name, ImportMarker.KEY))
-                        .map(databases::sourceKey)
-                        .flatMap(Optional::stream)
-                        .toList();
-                pages.accept(keysInSlots);
-                cursor = page.get(0).text();
-            } while (!cursor.equals("0"));
+        for (int database : target.usedDatabases()) {
+            try (NodeLink link = target.open(shard, database)) {
+                String cursor = "0";
+                do {
+                    List<ServerReply> page = link.require("SCAN", cursor, "COUNT", "1000").elements();
+                    pages.accept(page.get(1).elements().stream()
+                            .map(ServerReply::bytes)
+                            .filter(name -> slots.contains(KeySlot.of(name)) && !ImportMarker.is(database, name))
+                            .flatMap(name -> databases.sourceKey(database, name).stream())
+                            .toList());
+                    cursor = page.get(0).text();
+                } while (!cursor.equals("0"));
+            }
         }
     }
 

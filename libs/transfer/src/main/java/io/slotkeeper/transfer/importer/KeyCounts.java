@@ -4,7 +4,7 @@ import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.IOException;
-import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /**
@@ -17,19 +17,19 @@ final class KeyCounts {
     private KeyCounts() {}
 
     /** @param keyspace a reply to {@code INFO keyspace} */
-    static long persistent(ServerReply keyspace, Set<Integer> databases) {
+    static long persistent(ServerReply keyspace, IntPredicate databases) {
         return LINE.matcher(keyspace.text())
                 .results()
-                .filter(line -> databases.contains(Integer.valueOf(line.group(1))))
+                .filter(line -> databases.test(Integer.parseInt(line.group(1))))
                 .mapToLong(line -> Long.parseLong(line.group(2)) - Long.parseLong(line.group(3)))
                 .sum();
     }
 
-    /** Counts the keys of the cluster, excluding the marker key, which must exist. */
+    /** Counts the keys of the cluster or group, excluding the marker key, which must exist. */
     static long inCluster(RestoreTarget target) throws IOException {
         long keys = -1;
         for (ShardMap.Shard shard : target.shards()) {
-            keys += persistent(target.ask(shard, "INFO", "keyspace"), Set.of(0));
+            keys += persistent(target.ask(shard, "INFO", "keyspace"), database -> database == 0 || target.data().isGroup());
         }
         return keys;
     }

@@ -30,12 +30,15 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
     private final Consumer<String> listener;
     private final SourceReader control;
     private final LargeKeys large = new LargeKeys();
+    private final SourceReader reader;
     private final KeyCopier copier;
     private final FunctionCopier functions;
     private final boolean notificationsAssured;
     private final UnnotifiedWrites flushes = UnnotifiedWrites.ofDatabases();
     private final UnnotifiedWrites moduleWrites = UnnotifiedWrites.ofModules();
     private Set<SourceKey> changed = new LinkedHashSet<>();
+    /** The changed names whose database is unknown. Each is stored as a key of database 0. */
+    private Set<SourceKey> changedAnywhere = new LinkedHashSet<>();
     /** The databases that have appeared in notifications. */
     private final Set<Integer> seenDatabases = new HashSet<>();
 
@@ -64,7 +67,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
         this.databases = options.databases();
         this.listener = options.listener();
         this.control = servers.reader(node);
-        SourceReader reader = servers.reader(node);
+        this.reader = servers.reader(node);
         this.copier = new KeyCopier(context, reader, large);
         this.functions = new FunctionCopier(reader, context.target(), listener);
         this.notificationsAssured = options.managed().notifies();
@@ -125,23 +128,24 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
     @Override
     public synchronized void changed(SourceKey key) {
         seenDatabases.add(key.database());
-        if (databases.numbers().contains(key.database())) {
-            enqueue(key);
+        if (databases.isImported(key.database()) && databases.selects(key)) {
+            enqueue(changed, key);
         }
     }
 
     @Override
     public synchronized void changedInAnyDatabase(byte[] name) {
-        databases.numbers().forEach(database -> enqueue(new SourceKey(database, name)));
+        enqueue(changedAnywhere, new SourceKey(0, name));
     }
 
     /** Queues a changed key. Falls back to a copy of all keys when the queued names would fill the heap. */
-    private synchronized void enqueue(SourceKey key) {
-        if (databases.selects(key) && changed.add(key)) {
+    private synchronized void enqueue(Set<SourceKey> queue, SourceKey key) {
+        if (queue.add(key)) {
             changedBytes += key.name().length + ENTRY_BYTES;
         }
         if (changedBytes > MAX_CHANGED_BYTES) {
             changed.clear();
+            changedAnywhere.clear();
             changedBytes = 0;
             slotsToCopy = SlotSet.all();
         }
@@ -163,6 +167,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
         while (!closed) {
             long barrier;
             Set<SourceKey> keys;
+            Set<SourceKey> anywhere;
             SlotSet slots;
             synchronized (this) {
                 for (int database : seenDatabases) {
@@ -171,6 +176,8 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
                 }
                 barrier = receivedBarrier;
                 keys = changed;
+                anywhere = changedAnywhere;
+                changedAnywhere = new LinkedHashSet<>();
                 changed = new LinkedHashSet<>();
                 changedBytes = 0;
                 slots = slotsToCopy;
@@ -184,6 +191,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
                     copying = false;
                 }
             }
+            keys.addAll(inEveryDatabase(anywhere));
             copier.apply(List.of(), keys);
             appliedBarrier = barrier;
             if (keys.isEmpty()) {
@@ -191,6 +199,21 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
                 TimeUnit.MILLISECONDS.sleep(IDLE_SLEEP_MILLIS);
             }
         }
+    }
+
+    /** Returns the keys with these names in every imported database that has, or once had, keys. */
+    private List<SourceKey> inEveryDatabase(Set<SourceKey> names) throws IOException, InterruptedException {
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        Set<Integer> numbers = new HashSet<>(reader.databases());
+        synchronized (this) {
+            seenDatabases.stream().filter(databases::isImported).forEach(numbers::add);
+        }
+        return numbers.stream()
+                .flatMap(database -> names.stream().map(key -> new SourceKey(database, key.name())))
+                .filter(databases::selects)
+                .toList();
     }
 
     @Override

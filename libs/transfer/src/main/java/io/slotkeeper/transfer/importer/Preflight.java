@@ -21,7 +21,6 @@ final class Preflight {
     }
 
     Start check(List<SourceNode> nodes, ImportPlan plan) throws IOException, InterruptedException {
-        requireOtherCluster(nodes);
         Optional<ImportMarker.EarlierImport> earlier = marker.findEarlierImport();
         if (earlier.isPresent()) {
             requireResumable(earlier.get(), plan);
@@ -40,6 +39,7 @@ final class Preflight {
         for (SourceNode node : nodes) {
             try (SourceReader reader = servers.reader(node)) {
                 reader.requireReceivesAllWrites();
+                context.target().requireDatabases(reader.databases().stream().map(options.databases()::targetDatabase).toList());
             }
         }
         if (!options.managed().writersStopped()) {
@@ -50,27 +50,17 @@ final class Preflight {
         return new Start(servers, earlier.isPresent());
     }
 
-    void requireOtherCluster(List<SourceNode> nodes) throws IOException {
-        boolean same = context.target().shards().stream()
-                .flatMap(shard -> shard.nodes().stream())
-                .anyMatch(own -> nodes.stream()
-                        .anyMatch(node -> own.id().equals(node.address().id())));
-        if (same) {
-            throw new IOException(options.address() + " is a node of the destination cluster itself");
-        }
-    }
-
     private void requireEmpty() throws IOException {
         long present = context.target().keys();
         if (present > 0) {
-            throw new IOException("the cluster holds " + present + " keys, and an import needs an empty one");
+            throw new IOException(context.target().data() + " holds " + present + " keys, and an import needs an empty one");
         }
     }
 
     private void requireResumable(ImportMarker.EarlierImport earlier, ImportPlan plan) throws IOException {
         if (!plan.resume()) {
             throw new IOException("an import from " + earlier.source()
-                    + " is unfinished, and the cluster holds some of its keys. Add --resume to continue it; this deletes all keys that"
+                    + " is unfinished, and the " + context.kind() + " holds some of its keys. Add --resume to continue it; this deletes all keys that"
                     + " the source does not have, including keys written by other clients");
         }
         if (!earlier.fence().isEmpty()) {
@@ -79,7 +69,7 @@ final class Preflight {
         if (!earlier.match().equals(options.databases().pattern())) {
             throw new IOException("the unfinished import ran "
                     + earlier.match().map(text -> "with --match '" + text + "'").orElse("without --match")
-                    + ". Resume it the same way, or empty the cluster and start again");
+                    + ". Resume it the same way, or empty the " + context.kind() + " and start again");
         }
     }
 

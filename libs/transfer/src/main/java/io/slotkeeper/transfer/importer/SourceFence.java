@@ -94,7 +94,7 @@ final class SourceFence implements Closeable {
         SourceFence fence = new SourceFence(access);
         try {
             for (SourceNode node : nodes) {
-                if (node.clustered() && fence.isManaged(node.address())) {
+                if (fence.isManaged(node.address())) {
                     fence.managed.add(node.address());
                     fence.addReplicasOf(node.address(), listener);
                 }
@@ -110,7 +110,7 @@ final class SourceFence implements Closeable {
 
     /**
      * Returns whether Slotkeeper manages the node. Slotkeeper turns off the server's own failover on every node that it
-     * manages.
+     * manages, with or without cluster mode.
      */
     private boolean isManaged(ShardNode node) throws IOException {
         return link(node)

@@ -1,8 +1,10 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.core.slot.KeySlot;
+import io.slotkeeper.resp.Keyspace;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.ServerReply;
+import io.slotkeeper.transfer.backup.RestoreFailure;
 import io.slotkeeper.transfer.node.HalfMovedSlots;
 import io.slotkeeper.transfer.node.KeyText;
 import io.slotkeeper.transfer.node.NodeAccess;
@@ -16,6 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,6 +37,7 @@ final class SourceReader implements Closeable {
     private final SourceHistory history;
     private final Databases databases;
     private final Map<Integer, NodeLink> links = new HashMap<>();
+    private final Set<Integer> usedDatabases = new TreeSet<>(Set.of(0));
 
     /** A request that can be repeated. */
     interface Request<T> {
@@ -63,6 +68,19 @@ final class SourceReader implements Closeable {
         if (reply.isError()) {
             throw new RefusedByNodeException(link.node(), command, reply);
         }
+    }
+
+    /**
+     * Returns the imported databases. If all are imported, these are the ones that hold keys now, or did at an earlier
+     * call.
+     */
+    Set<Integer> databases() throws IOException, InterruptedException {
+        if (!databases.isAll()) {
+            return databases.numbers();
+        }
+        usedDatabases.addAll(withRetries(() -> Keyspace.parse(link(0).require("INFO", "keyspace").text()))
+                .otherDatabases());
+        return new TreeSet<>(usedDatabases);
     }
 
     /** Lists all keys of a database, one page at a time. */
@@ -137,7 +155,7 @@ final class SourceReader implements Closeable {
 
     /** Returns the number of keys without a TTL in the imported databases. */
     long persistentKeys() throws IOException, InterruptedException {
-        return KeyCounts.persistent(ask("INFO", "keyspace"), databases.numbers());
+        return KeyCounts.persistent(ask("INFO", "keyspace"), databases::isImported);
     }
 
     /** Like {@link #run(String...)}, but without retries. Returns empty if the request fails. */
@@ -160,10 +178,21 @@ final class SourceReader implements Closeable {
             link = history.connect(node.address(), access);
             links.put(database, link);
             if (database > 0) {
-                link.require("SELECT", Integer.toString(database));
+                select(link, database);
             }
         }
         return link;
+    }
+
+    private void select(NodeLink link, int database) throws IOException {
+        ServerReply reply = link.ask("SELECT", Integer.toString(database));
+        if (reply.errorCode().equals("ERR")) {
+            close();
+            throw new RestoreFailure("the source " + link.node() + " has no database " + database + ": " + reply.text());
+        }
+        if (reply.isError()) {
+            throw new RefusedByNodeException(link.node(), "SELECT", reply);
+        }
     }
 
     /** Runs a request, and retries it for up to a minute while the server or the network fails. */
@@ -172,7 +201,7 @@ final class SourceReader implements Closeable {
         while (true) {
             try {
                 return request.run();
-            } catch (MovedException | SourceHistory.DivergedException e) {
+            } catch (MovedException | SourceHistory.DivergedException | RestoreFailure e) {
                 throw e;
             } catch (IOException e) {
                 close();

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
  * DEL, UNLINK, MSET, SET (absolute TTL only)  defines the whole value
  * LMOVE, RPOPLPUSH, SMOVE                     removes an element from one key and adds it to another
  * other commands with one key                 changes the value
+ * MOVE, COPY ... DB                           also touches a key in another database
  * any other command                           touches the keys that COMMAND reports, or else every argument
  * FLUSHALL and similar, or no arguments       touches all keys
  * a script                                    may change any key, so the import fails
@@ -31,8 +32,6 @@ final class StreamInterpreter {
     private static final Set<String> FLUSH_COMMANDS = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
     private static final Set<String> FLUSH_MODES = Set.of("ASYNC", "SYNC");
     private static final Set<String> ABSOLUTE_TTL_OPTIONS = Set.of("PXAT", "EXAT");
-    /** Commands whose second key may be in another database. */
-    private static final Set<String> CROSS_DATABASE = Set.of("MOVE", "COPY");
     /**
      * Single-key commands whose replay could give a different result: they set a relative TTL, depend on the server
      * version, or read undeclared keys.
@@ -47,7 +46,6 @@ final class StreamInterpreter {
             "PSETEX",
             "RESTORE",
             "RESTORE-ASKING",
-            "MOVE",
             "MSETNX",
             "CMS.MERGE");
 
@@ -67,12 +65,11 @@ final class StreamInterpreter {
         /** An element moves from an end of one list to an end of another. */
         void moved(byte[] from, boolean fromLeft, byte[] to, boolean toLeft) throws IOException;
 
-        /**
-         * An argument may be a key that has changed.
-         *
-         * @param allDatabases whether the key may have changed in any database
-         */
-        void touched(byte[] word, boolean allDatabases) throws IOException;
+        /** An argument may be a key that has changed. */
+        void touched(byte[] word) throws IOException;
+
+        /** A key has changed in a database that need not be the selected one. */
+        void touchedIn(int database, byte[] key) throws IOException;
 
         /** All keys may have changed. */
         void allTouched();
@@ -110,6 +107,11 @@ final class StreamInterpreter {
                     listener.defined(List.of(SET, words.get(i), words.get(i + 1)));
                 }
             }
+            case "MOVE" -> {
+                listener.touched(words.get(1));
+                listener.touchedIn(Integer.parseInt(command.text(2)), words.get(1));
+            }
+            case "COPY" -> copy(command, listener);
             case "XGROUP" -> listener.changed(words, 2);
             case "RPOPLPUSH" -> listener.moved(words.get(1), false, words.get(2), true);
             case "LMOVE" -> listener.moved(words.get(1), isLeft(command, 3), words.get(2), isLeft(command, 4));
@@ -120,6 +122,17 @@ final class StreamInterpreter {
             default -> write(name, command, keys, listener);
         }
         return !name.equals("SELECT");
+    }
+
+    /** Interprets {@code COPY source destination [DB number] [REPLACE]}. The server uses the last DB option. */
+    private static void copy(StreamCommand command, Listener listener) throws IOException {
+        for (int i = command.length() - 2; i > 2; i--) {
+            if (command.text(i).equals("DB")) {
+                listener.touchedIn(Integer.parseInt(command.text(i + 1)), command.words().get(2));
+                return;
+            }
+        }
+        listener.touched(command.words().get(2));
     }
 
     private static boolean isLeft(StreamCommand command, int index) {
@@ -144,7 +157,7 @@ final class StreamInterpreter {
             boolean narrows = candidates.size() > 1 && candidates.stream().anyMatch(listener::isLarge);
             List<byte[]> written = narrows ? keys.writtenKeys(command) : List.of();
             for (byte[] key : written.isEmpty() ? candidates : written) {
-                listener.touched(key, CROSS_DATABASE.contains(name));
+                listener.touched(key);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.transfer.importer.KeyComparison.Outcome;
+import io.slotkeeper.transfer.node.DataSet;
 import io.slotkeeper.transfer.node.KeyText;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.Closeable;
@@ -63,8 +64,8 @@ final class Verification implements Closeable {
     static final class DifferenceException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        DifferenceException(long keys) {
-            super(keys + (keys == 1 ? " key differs" : " keys differ") + " between the source and the cluster"
+        DifferenceException(long keys, DataSet target) {
+            super(keys + (keys == 1 ? " key differs" : " keys differ") + " between the source and " + target
                     + (keys > MAX_LISTED ? " (the first " + MAX_LISTED + " are listed)" : ""));
         }
     }
@@ -83,9 +84,9 @@ final class Verification implements Closeable {
      * @throws DifferenceException after it has listed the keys that differ
      */
     void run() throws IOException, InterruptedException {
-        context.report("Comparing the source and the cluster.");
+        context.report("Comparing the source and " + context.target().data() + ".");
         for (KeyComparison server : servers) {
-            for (int database : context.databases().numbers()) {
+            for (int database : server.source().databases()) {
                 server.source().scan(database, keys -> inspect(server, keys));
             }
         }
@@ -189,13 +190,13 @@ final class Verification implements Closeable {
             incomplete++;
         } else if (outcome.differs() && differences++ < MAX_LISTED) {
             context.report("Difference: '" + KeyText.of(key.name()) + "'"
-                    + (key.database() == 0 ? "" : " of database " + key.database()) + ": " + outcome.text() + ".");
+                    + (key.database() == 0 ? "" : " of database " + key.database()) + ": " + outcome.text(context.target().data()) + ".");
         }
     }
 
     private void requireNoDifference() throws DifferenceException {
         if (differences > 0) {
-            throw new DifferenceException(differences);
+            throw new DifferenceException(differences, context.target().data());
         }
     }
 

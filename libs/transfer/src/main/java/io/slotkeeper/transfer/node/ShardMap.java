@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The shards that own slots, according to the coordinators' slot map. */
+/** The shards of a {@link DataSet}, according to the coordinators' slot map. */
 public record ShardMap(long version, List<Shard> shards) {
     /**
      * One shard.
@@ -42,14 +43,28 @@ public record ShardMap(long version, List<Shard> shards) {
         }
     }
 
+    static JsonNode fetch(CoordinatorClient client) {
+        return Json.parse(client.get("/v1/slots"));
+    }
+
+    /** Represents a group as one shard with all slots. Replicas that are down are left out. */
+    static ShardMap ofGroup(JsonNode map, JsonNode group) {
+        List<ShardNode> nodes = Stream.concat(
+                        Json.elements(group.path("replicas")).filter(replica -> !ShardNode.isDown(replica)),
+                        Stream.of(group.path("primary")))
+                .map(ShardNode::of)
+                .toList();
+        Shard shard = new Shard(Json.text(group.path("id")), group.path("epoch").asLong(), SlotSet.all(), nodes);
+        return new ShardMap(map.path("version").asLong(), List.of(shard));
+    }
+
     /**
-     * Fetches the slot map from the coordinators.
+     * Reads the shards that own slots.
      *
      * @throws CommandFailure if some slots have no owner or their shard has no primary; such a cluster can be neither
      *     backed up nor restored into
      */
-    public static ShardMap of(CoordinatorClient client) {
-        JsonNode map = Json.parse(client.get("/v1/slots"));
+    static ShardMap ofCluster(JsonNode map) {
         List<Shard> shards = Json.elements(map.path("shards"))
                 .filter(shard -> !shard.path("slots").isEmpty())
                 .filter(shard -> shard.path("primary").hasNonNull("host"))

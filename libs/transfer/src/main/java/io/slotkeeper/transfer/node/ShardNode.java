@@ -12,6 +12,10 @@ public record ShardNode(String id, String host, int port) {
                 node.path("port").asInt());
     }
 
+    static boolean isDown(JsonNode node) {
+        return node.path("down").asBoolean();
+    }
+
     @Override
     public String toString() {
         return host + ":" + port;

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ class BackupSeriesTest {
     Path directory;
 
     private BackupSeries series() {
-        return new BackupSeries(new LocalFolder(directory));
+        return new BackupSeries(new LocalFolder(directory), Optional.empty());
     }
 
     private static Instant hour(int hours) {

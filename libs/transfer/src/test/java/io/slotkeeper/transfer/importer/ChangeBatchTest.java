@@ -102,7 +102,7 @@ class ChangeBatchTest {
                 .add("SELECT 0")
                 .add("MOVE c 1");
         assertThat(batch.reread())
-                .containsExactlyInAnyOrder(key(1, "a"), key(0, "c"), key(1, "c"), key(0, "1"), key(1, "1"));
+                .containsExactlyInAnyOrder(key(1, "a"), key(0, "c"), key(1, "c"));
     }
 
     @Test

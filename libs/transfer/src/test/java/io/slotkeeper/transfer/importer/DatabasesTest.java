@@ -28,22 +28,22 @@ class DatabasesTest {
     void keysOfSeveralDatabasesGetReversiblePrefixes() throws IOException {
         Databases databases = Databases.parse(List.of("0", "3=three:"));
         assertThat(databases.includes(1)).isFalse();
-        assertThat(databases.clusterName(key(0, "a"))).isEqualTo(bytes("a"));
-        assertThat(databases.clusterName(key(3, "a"))).isEqualTo(bytes("three:a"));
-        assertThat(databases.sourceKey(bytes("three:a"))).contains(key(3, "a"));
-        assertThat(databases.sourceKey(bytes("threea"))).contains(key(0, "threea"));
+        assertThat(databases.targetName(key(0, "a"))).isEqualTo(bytes("a"));
+        assertThat(databases.targetName(key(3, "a"))).isEqualTo(bytes("three:a"));
+        assertThat(databases.sourceKey(0, bytes("three:a"))).contains(key(3, "a"));
+        assertThat(databases.sourceKey(0, bytes("threea"))).contains(key(0, "threea"));
     }
 
     @Test
     void twoKeysNeverGetTheSameName() {
         assertThatThrownBy(() -> Databases.parse(List.of("0", "3"))).hasMessageContaining("3=db3:");
         Databases databases = Databases.parse(List.of("0", "3=three:"));
-        assertThatThrownBy(() -> databases.clusterName(key(0, "three:a")))
+        assertThatThrownBy(() -> databases.targetName(key(0, "three:a")))
                 .hasMessageContaining("three:a", "another prefix");
     }
 
     @Test
     void aKeyThatMatchesNoRuleHasNoSourceKey() {
-        assertThat(Databases.parse(List.of("3=three:")).sourceKey(bytes("a"))).isEmpty();
+        assertThat(Databases.parse(List.of("3=three:")).sourceKey(0, bytes("a"))).isEmpty();
     }
 }
