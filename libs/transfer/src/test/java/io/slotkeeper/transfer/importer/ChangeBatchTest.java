@@ -94,6 +94,12 @@ class ChangeBatchTest {
     }
 
     @Test
+    void aCopyChangesOnlyItsDestination() throws Exception {
+        add("COPY a b").add("COPY a DB db 1 REPLACE").add("COPY a c DB 2");
+        assertThat(batch.reread()).containsExactlyInAnyOrder(key(0, "b"), key(1, "DB"));
+    }
+
+    @Test
     void databasesAreDistinguished() throws Exception {
         add("SELECT 1")
                 .add("INCR a")

@@ -35,6 +35,20 @@ class DatabasesTest {
     }
 
     @Test
+    void aGroupKeepsNamesAndNumbers() throws IOException {
+        Databases all = Databases.forGroup(List.of());
+        assertThat(all.includes(9)).isTrue();
+        assertThat(all.targetDatabase(9)).isEqualTo(9);
+        assertThat(all.selects(key(0, ImportMarker.NAME))).isFalse();
+        assertThat(all.selects(key(9, ImportMarker.NAME))).isTrue();
+        Databases some = Databases.forGroup(List.of("0", "3"));
+        assertThat(some.targetName(key(3, "a"))).isEqualTo(bytes("a"));
+        assertThat(some.sourceKey(3, bytes("a"))).contains(key(3, "a"));
+        assertThat(some.sourceKey(4, bytes("a"))).isEmpty();
+        assertThatThrownBy(() -> Databases.forGroup(List.of("3=x:"))).hasMessageContaining("needs no prefix");
+    }
+
+    @Test
     void twoKeysNeverGetTheSameName() {
         assertThatThrownBy(() -> Databases.parse(List.of("0", "3"))).hasMessageContaining("3=db3:");
         Databases databases = Databases.parse(List.of("0", "3=three:"));
