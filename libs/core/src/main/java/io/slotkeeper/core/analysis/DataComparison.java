@@ -129,7 +129,9 @@ public enum DataComparison {
      * node. If the node is fenced and was elected before the primary, it has won only by gossip, and has less data.
      */
     public static DataComparison ofWinner(ObservedNode winner, ObservedNode primary) {
-        if (winner.reportedState().filter(ReportedNodeState::fenced).isEmpty()) {
+        // A standalone former primary may only be paused, and its successor follows it because of a replicaof line.
+        if (!winner.node().isStandalone()
+                && winner.reportedState().filter(ReportedNodeState::fenced).isEmpty()) {
             return ALL;
         }
         if (isAwaited(winner, primary)) {
