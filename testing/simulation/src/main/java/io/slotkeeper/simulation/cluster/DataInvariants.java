@@ -10,6 +10,7 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.record.GroupChanged;
 import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.simulation.loss.CheckedCluster;
@@ -92,6 +93,13 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
         }
         if (record instanceof PrimaryElected elected) {
             elections.put(key(elected.election().shard(), elected.election().epoch()), elected.election());
+        }
+        if (record instanceof GroupChanged changed) {
+            // An observed group gets a new primary without an election, so Slotkeeper has not chosen its data.
+            changed.after()
+                    .map(Shard::primary)
+                    .filter(primary -> !changed.before().map(Shard::primary).equals(Optional.of(primary)))
+                    .ifPresent(primary -> checker.onOperatorChoice(cluster.redis().node(primary.id())));
         }
         before.map().shards().stream()
                 .filter(shard -> shard.slots().isEmpty())

@@ -71,6 +71,7 @@ final class FakeGuard {
             boolean primary =
                     nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
             if (node.isStandalone()) {
+                endInheritedPause(node);
                 updateSyncGuard(node);
             }
             // Without cluster mode, the replicas know their primary only by its address.
@@ -81,6 +82,18 @@ final class FakeGuard {
         step(new LeaseEvent.Tick());
     }
 
+    /** A primary stays paused until it is fenced or has a lease, because a replica may have been promoted. */
+    private void endInheritedPause(FakeNode node) {
+        if (mayHaveInheritedPause && (!node.isPrimary() || node.fenced || isLeased())) {
+            mayHaveInheritedPause = false;
+            node.pausedUntilNanos = Long.MIN_VALUE;
+        }
+    }
+
+    private boolean isLeased() {
+        return keeper.enforcesLease() && keeper.mayServe(agent.clockNanos());
+    }
+
     /** A standalone node that may have been replaced serves no full sync until its data is current again. */
     private void updateSyncGuard(FakeNode node) {
         FakeStandalone standalone = node.standalone();
@@ -89,7 +102,7 @@ final class FakeGuard {
             return;
         }
         standalone.hasServed = node.isPrimary();
-        boolean serves = keeper.enforcesLease() && keeper.mayServe(agent.clockNanos()) && !node.isPaused(cluster.nanos());
+        boolean serves = isLeased() && !node.isPaused(cluster.nanos());
         standalone.maybeReplaced &= !(node.isPrimary() ? serves : node.link.up);
     }
 
@@ -98,17 +111,8 @@ final class FakeGuard {
             if (grant.sentNanos() > releasedNanos) {
                 fences.onLeaseGranted();
                 step(new LeaseEvent.Granted(grant));
-                endInheritedPause();
             }
         });
-    }
-
-    /** A lease proves that no switchover is in progress. */
-    private void endInheritedPause() {
-        if (mayHaveInheritedPause && agent.node().isStandalone() && keeper.enforcesLease()) {
-            mayHaveInheritedPause = false;
-            agent.node().pausedUntilNanos = Long.MIN_VALUE;
-        }
     }
 
     void onReleased() {

@@ -89,18 +89,23 @@ final class GroupFaults {
         });
     }
 
-    /** Makes a replica replicate from its sibling, as an operator might by mistake. */
+    /**
+     * Makes a replica replicate from its sibling, as an operator might by mistake. Its link then outlives the primary's
+     * process. The fault is skipped if the primary would copy that replica at its next start, which nothing can prevent.
+     */
     static String chain(Storm storm, Fault fault) {
         FakeCluster cluster = storm.cluster();
-        List<FakeNode> replicas = cluster.redis()
-                .reachableReplicas(storm.primary(fault.first()).node())
-                .filter(node -> !node.hung)
-                .toList();
+        FakeNode primary = storm.primary(fault.first()).node();
+        List<FakeNode> replicas =
+                cluster.redis().reachableReplicas(primary).filter(node -> !node.hung).toList();
         if (replicas.size() < 2) {
             return "";
         }
         FakeNode lower = replicas.get(fault.second() % 2);
         FakeNode upper = replicas.get(1 - fault.second() % 2);
+        if (!lower.syncHeld && primary.standalone().configuredPrimary.equals(Optional.of(lower))) {
+            return "";
+        }
         cluster.redis().standalone().replicaOf(lower, upper);
         return "the operator makes " + cluster.nameOf(lower) + " a replica of " + cluster.nameOf(upper);
     }

@@ -245,7 +245,7 @@ final class RecoveryPhase {
     private boolean chooseDataIfAsked(String status) {
         boolean chosen = true;
         for (Shard shard : cluster.map().shards()) {
-            if (status.contains("`slotkeeper failover " + shard.id() + " --to ")) {
+            if (status.contains("`slotkeeper failover " + shard.id() + " --to ") && !isStatusOutdated(shard)) {
                 boolean either = status.contains("`slotkeeper failover " + shard.id() + "`");
                 boolean primary = !either || cluster.dataInvariants().checker().isPrimaryMostComplete(shard);
                 if (primary) {
@@ -260,6 +260,12 @@ final class RecoveryPhase {
             }
         }
         return chosen;
+    }
+
+    /** The leader ignores a new agent for a second. Each failover that fails meanwhile would lengthen the backoff. */
+    private boolean isStatusOutdated(Shard shard) {
+        return shard.isStandalone()
+                && cluster.nanos() - node(shard).standalone().listeningSinceNanos < DECISION_MILLIS * 1_000_000;
     }
 
     /**
@@ -316,27 +322,8 @@ final class RecoveryPhase {
                 () -> "a shard accepts no writes " + millis + " ms after the last fault: "
                         + cluster.map().shards().stream()
                                 .filter(s -> !isWritable(s))
-                                .map(this::describe)
+                                .map(new ShardDescriptions(cluster)::describe)
                                 .toList());
-    }
-
-    private String describe(Shard shard) {
-        return shard.id() + "/" + shard.epoch() + " " + shard.state() + " of " + cluster.nameOf(node(shard))
-                + shard.nodes()
-                        .map(n -> "; " + describe(cluster.redis().node(n.id())))
-                        .toList();
-    }
-
-    private String describe(FakeNode node) {
-        return cluster.nameOf(node)
-                + (node.up ? " " : " down ")
-                + node.role
-                + node.primary
-                        .map(id -> " of " + cluster.nameOf(cluster.redis().node(id)))
-                        .orElse("")
-                + (node.slots.isEmpty() ? "" : " with slots")
-                + (node.fenced ? " fenced" : "")
-                + (node.required > 0 ? " needs a replica" : "");
     }
 
     private FakeNode node(Shard shard) {

@@ -1,0 +1,27 @@
+package io.slotkeeper.simulation.scenario;
+
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.simulation.cluster.FakeCluster;
+import io.slotkeeper.simulation.redis.FakeNode;
+
+/** Describes the real state of a shard's nodes, for the message of a violation. */
+record ShardDescriptions(FakeCluster cluster) {
+    String describe(Shard shard) {
+        return shard.id() + "/" + shard.epoch() + " " + shard.state() + " of " + shard.primary().agent()
+                + shard.nodes()
+                        .map(n -> "; " + describe(cluster.redis().node(n.id())))
+                        .toList();
+    }
+
+    private String describe(FakeNode node) {
+        return cluster.nameOf(node)
+                + (node.up ? " " : " down ")
+                + node.role
+                + node.primary
+                        .map(id -> " of " + cluster.nameOf(cluster.redis().node(id)))
+                        .orElse("")
+                + (node.slots.isEmpty() ? "" : " with slots")
+                + (node.fenced ? " fenced" : "")
+                + (node.required > 0 ? " needs a replica" : "");
+    }
+}
