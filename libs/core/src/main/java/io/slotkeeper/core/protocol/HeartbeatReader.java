@@ -32,9 +32,11 @@ public final class HeartbeatReader {
             int tag = in.getByte();
             byte[] body = in.getBytes();
             switch (tag) {
-                case Heartbeat.LEVEL ->
-                    level = decode(body, bytes -> new BinaryInput(bytes).getInt())
-                            .orElse(level);
+                case Heartbeat.LEVEL -> {
+                    level = decode(body, bytes -> new BinaryInput(bytes).getInt()).orElse(level);
+                    // This starts a complete heartbeat, which omits the group section in cluster mode.
+                    group = Optional.empty();
+                }
                 case Heartbeat.REPORT -> report = decode(body, reports::read);
                 case Heartbeat.LEASE_STATUS -> leaseStatus = decode(body, AgentLeaseStatus::decode);
                 case Heartbeat.DATA -> data = decode(body, DataReport::decode);

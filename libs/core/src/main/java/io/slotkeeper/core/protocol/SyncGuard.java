@@ -13,7 +13,9 @@ package io.slotkeeper.core.protocol;
  * UNVERIFIED  the leader has compared the primary with its replicas    OPEN
  * ELECTED     the leader has compared the primary with its replicas    OPEN
  * OPEN        the primary is fenced                                    FENCED
+ * OPEN        a standalone primary is paused for a switchover          FENCED
  * FENCED      the fence is lifted                                      OPEN
+ * FENCED      in a group: the node has a lease, or its link is up      OPEN
  * </pre>
  */
 public enum SyncGuard {
