@@ -111,6 +111,7 @@ class GroupMembershipTest {
 
         groups.accept(operation(OperationKind.ADD_REPLICA, "", "a3"));
         assertThat(removed.keys).isEqualTo(100);
+        assertThat(groups.state().history()).extracting(HistoryEntry::code).doesNotContain("SPLIT_CLAIM");
     }
 
     @Test
