@@ -9,6 +9,7 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
