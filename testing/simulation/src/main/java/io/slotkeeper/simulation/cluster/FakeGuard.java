@@ -19,6 +19,8 @@ import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.simulation.redis.FakeNode;
+import io.slotkeeper.simulation.redis.FakeStandalone;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +29,7 @@ import java.util.Optional;
  * node hangs.
  */
 final class FakeGuard {
+    private static final long UNLIMITED_PAUSE_NANOS = Duration.ofDays(365).toNanos();
     private static final long RETRY_MICROS = 10_000;
     private static final long LONG_AGO_NANOS = 60_000_000_000L;
 
@@ -67,12 +70,27 @@ final class FakeGuard {
             fences.onView(nodeState, agent.clockNanos());
             boolean primary =
                     nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
+            if (node.isStandalone()) {
+                updateSyncGuard(node);
+            }
             // Without cluster mode, the replicas know their primary only by its address.
             NodeId id = node.isStandalone() ? node.standalone().address : nodeState.id();
             step(new LeaseEvent.NodeProbed(
                     id, nodeState.runId(), primary, nodeState.fenced(), agent.lacksData(nodeState)));
         }
         step(new LeaseEvent.Tick());
+    }
+
+    /** A standalone node that may have been replaced serves no full sync until its data is current again. */
+    private void updateSyncGuard(FakeNode node) {
+        FakeStandalone standalone = node.standalone();
+        if (node.fenced) {
+            standalone.maybeReplaced |= standalone.hasServed;
+            return;
+        }
+        standalone.hasServed = node.isPrimary();
+        boolean serves = keeper.enforcesLease() && keeper.mayServe(agent.clockNanos()) && !node.isPaused(cluster.nanos());
+        standalone.maybeReplaced &= !(node.isPrimary() ? serves : node.link.up);
     }
 
     void onLeaseGranted(LeaseGrant grant) {
@@ -132,8 +150,11 @@ final class FakeGuard {
     void onWritesPaused(long millis) {
         FakeNode node = agent.node();
         // No gossip would demote a standalone primary whose agent dies during a switchover.
-        long grace = node.isStandalone() ? AgentCommand.PauseWrites.GRACE_MILLIS * 1_000_000 : keeper.pauseGraceNanos();
+        long grace = node.isStandalone() ? UNLIMITED_PAUSE_NANOS : keeper.pauseGraceNanos();
         mayHaveInheritedPause = false;
+        if (node.isStandalone()) {
+            node.standalone().maybeReplaced = true;
+        }
         if (grace > 0 && node.up && node.role == NodeRole.PRIMARY) {
             node.pausedUntilNanos =
                     cluster.nanos() + grace + (millis + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS) * 1_000_000;
@@ -155,6 +176,9 @@ final class FakeGuard {
     }
 
     boolean tryUnfence(long epoch) {
+        if (agent.node().isStandalone() && cluster.redis().nodeState(agent.node()).isUnverified()) {
+            return false;
+        }
         if (!keeper.mayUnfence(epoch, agent.clockNanos()) && !cluster.has(Flaw.UNFENCED_WITHOUT_LEASE)) {
             return false;
         }
