@@ -185,6 +185,11 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         load.onReply(nanos);
     }
 
+    @Override
+    public boolean isConfirmedPrimary() {
+        return guard.isLeased() && !executor.isPausingWrites();
+    }
+
     /** Every change of the node's state causes a heartbeat, and the periodic ones reveal an expired lease. */
     private void onHeartbeatSent() {
         metrics.recordHeartbeat();

@@ -87,6 +87,7 @@ class StandaloneDriverIT {
             GroupHarness.await(() -> ((String) observer.command("CLIENT", "LIST"))
                     .lines()
                     .anyMatch(line -> line.contains(" flags=b ") && line.contains(":" + writer.getLocalPort() + " ")));
+            assertThat(observer.config(SyncGuard.SETTING)).isEqualTo(SyncGuard.FENCED.value());
 
             assertThat(harness.promote(1, promote).result()).isEqualTo(CommandReply.Result.DONE);
             harness.expectDone(1, promote);
@@ -100,6 +101,7 @@ class StandaloneDriverIT {
         successor.command("SET", "a", "2");
         RedisProbe demoted = group.client(0);
         GroupHarness.await(() -> demoted.get("a").equals(Optional.of("2")));
+        harness.awaitState(0, state -> state.syncGuard() == SyncGuard.OPEN);
         assertThat(successor.info("sync_full")).isEqualTo("0");
     }
 
@@ -109,16 +111,17 @@ class StandaloneDriverIT {
         try (GroupHarness group = GroupHarness.formed(binary, 2, UnaryOperator.identity())) {
             AgentHarness harness = group.harness;
             String before = harness.state(1).runId();
+            group.client(0).command("SET", "a", "1");
             AgentCommand promote = group.pause(0);
 
             harness.restart(1);
             harness.awaitState(1, ReportedNodeState::isUnverified);
 
+            assertThat(harness.execute(1, new AgentCommand.Replicate(harness.endpoint(0), before)).text())
+                    .contains("has restarted");
             assertThat(harness.promote(1, promote).text()).contains("only because it has restarted");
             assertThat(harness.promote(1, harness.state(0).runId()).text()).contains("only because it has restarted");
             assertThat(harness.execute(1, new AgentCommand.Unfence()).text()).contains("stays fenced");
-            assertThat(harness.execute(1, new AgentCommand.Replicate(harness.endpoint(0), before)).text())
-                    .contains("has restarted");
             assertThatThrownBy(() -> group.client(1).command("SET", "a", "1")).hasMessageStartingWith("NOREPLICAS");
             harness.awaitCondition(1, condition -> condition.bootGuard() == BootGuard.PRESENT || binary.major() < 7);
         }
@@ -200,9 +203,11 @@ class StandaloneDriverIT {
 
             // The client gives up after 2 s, and a cluster node's pause would have ended after 1.5 s.
             assertThatThrownBy(() -> writer.command("SET", "a", "1")).isInstanceOf(JedisConnectionException.class);
+            assertThat(harness.awaitState(2, state -> true).syncGuard()).isEqualTo(SyncGuard.FENCED);
 
             harness.grantingLeases = true;
             GroupHarness.await(() -> writer.command("SET", "a", "1").equals("OK"));
+            harness.awaitState(2, state -> state.syncGuard() == SyncGuard.OPEN);
         }
     }
 

@@ -116,6 +116,10 @@ final class CommandDispatcher implements NodeDriver.Registry {
         }
     }
 
+    boolean isPausingWrites() {
+        return pause.isActive();
+    }
+
     /** Executes a command. */
     Future<Outcome> handle(AgentCommand command, Permit permit) {
         return handlers.handle(command, permit, () -> "the mode of this node does not support " + command.type());

@@ -106,6 +106,11 @@ public final class CommandExecutor {
         }
     }
 
+    /** Returns whether a command is pausing the node's writes. */
+    public boolean isPausingWrites() {
+        return dispatcher.isPausingWrites();
+    }
+
     /** Stops accepting commands. */
     public void stop() {
         registration.ifPresent(MessageTransport.Registration::cancel);

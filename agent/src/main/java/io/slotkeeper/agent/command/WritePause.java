@@ -11,7 +11,9 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Pauses and resumes client writes. One class handles both, because resuming needs to know when the pause expires. */
@@ -35,6 +37,8 @@ final class WritePause implements ClientPause {
     /** Whether the server may have a pause that nothing tracks: one from an earlier agent, or from a failed command. */
     private boolean mayLinger = true;
 
+    private int unanswered;
+
     WritePause(NodeWatch node, ReplicationPoller poller, WriteGuard writeGuard) {
         this.node = node;
         this.poller = poller;
@@ -52,8 +56,11 @@ final class WritePause implements ClientPause {
         long deadlineNanos = System.nanoTime() + permit.remainingNanos(command.millis() * 1_000_000);
         long pauseGeneration = generation;
         mayLinger = false;
-        return pause(command, pauseGeneration, deadlineNanos)
-                .andThen(ended -> mayLinger |= pauseGeneration == generation && !confirmed);
+        unanswered++;
+        return pause(command, pauseGeneration, deadlineNanos).andThen(ended -> {
+            unanswered--;
+            mayLinger |= pauseGeneration == generation && !confirmed;
+        });
     }
 
     private Future<Outcome> pause(AgentCommand.PauseWrites command, long pauseGeneration, long deadlineNanos) {
@@ -62,8 +69,12 @@ final class WritePause implements ClientPause {
         long grace = writeGuard.pauseGraceNanos();
         String serverPauseMillis =
                 Long.toString(command.millis() + grace / 1_000_000 + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS);
-        return node.runAndRefresh(List.of(
-                        NodeRequests.of("CLIENT", "PAUSE", serverPauseMillis, "WRITE"), NodeRequests.INFO_REPLICATION))
+        List<Request> requests = new ArrayList<>(
+                List.of(NodeRequests.of("CLIENT", "PAUSE", serverPauseMillis, "WRITE"), NodeRequests.INFO_REPLICATION));
+        if (node.state().nodeState().filter(WritePause::couldOverwriteSuccessor).isPresent()) {
+            requests.add(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.FENCED.value()));
+        }
+        return node.runAndRefresh(requests)
                 .compose(replies -> {
                     InfoReply info = InfoReply.parse(replies.get(1).text());
                     if (replies.get(0).isError()) {
@@ -87,6 +98,16 @@ final class WritePause implements ClientPause {
                             ? pause(command, pauseGeneration, deadlineNanos)
                             : failTooLate();
                 });
+    }
+
+    /** A standalone successor that restarts with a {@code replicaof} line asks its predecessor for a full sync. */
+    private static boolean couldOverwriteSuccessor(ReportedNodeState nodeState) {
+        return nodeState.isStandalone() && !nodeState.fullSyncBlocked();
+    }
+
+    /** Returns whether a pause has been sent, and has neither failed, ended nor expired. */
+    boolean isActive() {
+        return unanswered > 0 || (confirmed && System.nanoTime() - endsAt < 0);
     }
 
     /**

@@ -56,6 +56,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
         /** Called with the round-trip time of each answered probe. */
         void onProbeAnswered(long nanos);
+
+        /** Returns whether the node, if it is a primary, has a lease and is not being switched over. */
+        boolean isConfirmedPrimary();
     }
 
     private final AgentOptions options;
@@ -98,7 +101,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.settings = settings;
         this.mode = mode;
         this.schedule = new ProbeSchedule(vertx, timing, this::tick);
-        this.syncGuard = new SyncGuardKeeper(this, options.redis(), mode::fence);
+        this.syncGuard = new SyncGuardKeeper(this, options.redis(), mode::fence, listener::isConfirmedPrimary);
         this.osProcess = new NodeProcess(vertx, options.timing(), this::onExitAlarm);
         this.shutdown = new ShutdownFence(this, settings, mode::fence, osProcess, this::server);
         this.exitWatch = new ProcessExitWatch(vertx, shutdown::checkLiveness, this::onProcessExit);

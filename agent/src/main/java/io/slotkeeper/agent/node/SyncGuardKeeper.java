@@ -9,6 +9,7 @@ import io.slotkeeper.core.protocol.SyncGuard;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,15 +24,17 @@ final class SyncGuardKeeper {
     private final NodeCommands node;
     private final RedisAddress address;
     private final Supplier<List<Request>> fence;
+    private final BooleanSupplier confirmedPrimary;
     private boolean changing;
     private boolean fencing;
     /** The run ID of the process if it has accepted writes since it became a primary; otherwise empty. */
     private String servingRunId = "";
 
-    SyncGuardKeeper(NodeCommands node, RedisAddress address, Supplier<List<Request>> fence) {
+    SyncGuardKeeper(NodeCommands node, RedisAddress address, Supplier<List<Request>> fence, BooleanSupplier confirmedPrimary) {
         this.node = node;
         this.address = address;
         this.fence = fence;
+        this.confirmedPrimary = confirmedPrimary;
     }
 
     /** Sets the parts of the boot guard that the probe has found missing. Called after every complete probe. */
@@ -92,7 +95,9 @@ final class SyncGuardKeeper {
             servingRunId = nodeState.runId();
         }
         if (guard == SyncGuard.FENCED && !nodeState.fenced()) {
-            change(nodeState, SyncGuard.OPEN, (info, fenced) -> !fenced);
+            if (isCurrent(nodeState, nodeState.role() == NodeRole.PRIMARY, nodeState.linkUp())) {
+                change(nodeState, SyncGuard.OPEN, (info, fenced) -> !fenced && isCurrent(nodeState, info.isPrimary(), info.linkUp()));
+            }
         } else if (guard == SyncGuard.OPEN && nodeState.fenced() && mayHaveSuccessor(nodeState)) {
             // A fenced primary may have been replaced and still win through gossip. Its successor then becomes its
             // replica and must keep its data.
@@ -102,6 +107,11 @@ final class SyncGuardKeeper {
             // nothing to verify.
             change(nodeState, SyncGuard.OPEN, (info, fenced) -> info.linkUp());
         }
+    }
+
+    /** Returns whether the node's data cannot be that of a replaced primary. In a cluster, gossip takes care of that. */
+    private boolean isCurrent(ReportedNodeState nodeState, boolean primary, boolean linkUp) {
+        return !nodeState.isStandalone() || (primary ? confirmedPrimary.getAsBoolean() : linkUp);
     }
 
     /** The primary of a new group keeps its boot fence until its replicas have synced, and has no successor. */
