@@ -84,7 +84,7 @@ final class GroupHarness implements AutoCloseable {
                 SlotSet.all(),
                 SlotSet.empty(),
                 offset,
-                paused.replicationId(),
+                offset > 0 ? paused.replicationId() : "",
                 paused.runId(),
                 LeaseTiming.defaults(),
                 List.of(),

@@ -195,6 +195,10 @@ class StandaloneDriverIT {
     void aPauseOutlastsItsAgentUntilTheNextAgentHasALease() {
         try (GroupHarness group = GroupHarness.formed(RedisBinary.find(), 2, UnaryOperator.identity())) {
             AgentHarness harness = group.harness;
+            harness.expectDone(0, new AgentCommand.PauseWrites(10_000));
+            harness.expectDone(0, new AgentCommand.ResumeWrites(false));
+            harness.awaitState(0, state -> state.syncGuard() == SyncGuard.OPEN);
+
             harness.expectDone(0, new AgentCommand.PauseWrites(500));
             AgentHarness.get(harness.agents.get(0).stop());
             harness.grantingLeases = false;
@@ -207,7 +211,6 @@ class StandaloneDriverIT {
 
             harness.grantingLeases = true;
             GroupHarness.await(() -> writer.command("SET", "a", "1").equals("OK"));
-            harness.awaitState(2, state -> state.syncGuard() == SyncGuard.OPEN);
         }
     }
 

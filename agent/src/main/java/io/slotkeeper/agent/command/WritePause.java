@@ -59,7 +59,7 @@ final class WritePause implements ClientPause {
         unanswered++;
         return pause(command, pauseGeneration, deadlineNanos).andThen(ended -> {
             unanswered--;
-            mayLinger |= pauseGeneration == generation && !confirmed;
+            mayLinger |= pauseGeneration == generation && !isActive();
         });
     }
 
@@ -71,7 +71,7 @@ final class WritePause implements ClientPause {
                 Long.toString(command.millis() + grace / 1_000_000 + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS);
         List<Request> requests = new ArrayList<>(
                 List.of(NodeRequests.of("CLIENT", "PAUSE", serverPauseMillis, "WRITE"), NodeRequests.INFO_REPLICATION));
-        if (node.state().nodeState().filter(WritePause::couldOverwriteSuccessor).isPresent()) {
+        if (couldOverwriteSuccessor()) {
             requests.add(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.FENCED.value()));
         }
         return node.runAndRefresh(requests)
@@ -100,9 +100,16 @@ final class WritePause implements ClientPause {
                 });
     }
 
-    /** A standalone successor that restarts with a {@code replicaof} line asks its predecessor for a full sync. */
-    private static boolean couldOverwriteSuccessor(ReportedNodeState nodeState) {
-        return nodeState.isStandalone() && !nodeState.fullSyncBlocked();
+    /**
+     * A standalone successor that restarts with a {@code replicaof} line asks its predecessor for a full sync. The view
+     * must be fresh, or the new guard could replace that of a process which has just restarted.
+     */
+    private boolean couldOverwriteSuccessor() {
+        return node.isViewFresh()
+                && node.state()
+                        .nodeState()
+                        .filter(nodeState -> nodeState.isStandalone() && !nodeState.fullSyncBlocked())
+                        .isPresent();
     }
 
     /** Returns whether a pause has been sent, and has neither failed, ended nor expired. */

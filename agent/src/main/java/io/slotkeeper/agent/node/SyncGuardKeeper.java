@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs the {@link SyncGuard} transitions that need no leader. Also stands in for a missing boot
- * guard. Runs on the agent's event loop.
+ * Performs the {@link SyncGuard} transitions that need no leader. Also stands in for a missing boot guard. Runs
+ * on the agent's event loop.
  */
 final class SyncGuardKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(SyncGuardKeeper.class);
