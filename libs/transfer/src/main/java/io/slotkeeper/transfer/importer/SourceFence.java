@@ -94,7 +94,7 @@ final class SourceFence implements Closeable {
         SourceFence fence = new SourceFence(access);
         try {
             for (SourceNode node : nodes) {
-                if (fence.isManaged(node.address())) {
+                if (ManagedSource.isManaged(node, fence.link(node.address()))) {
                     fence.managed.add(node.address());
                     fence.addReplicasOf(node.address(), listener);
                 }
@@ -106,17 +106,6 @@ final class SourceFence implements Closeable {
             fence.close();
             throw e;
         }
-    }
-
-    /**
-     * Returns whether Slotkeeper manages the node. Slotkeeper turns off the server's own failover on every node that it
-     * manages, with or without cluster mode.
-     */
-    private boolean isManaged(ShardNode node) throws IOException {
-        return link(node)
-                .ask("CONFIG", "GET", "cluster-replica-no-failover")
-                .configValue()
-                .equals("yes");
     }
 
     private void addReplicasOf(ShardNode primary, Consumer<String> listener) throws IOException {

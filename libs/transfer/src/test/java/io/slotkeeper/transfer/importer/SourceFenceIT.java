@@ -13,6 +13,7 @@ import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.transfer.node.NodeAccess;
+import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,6 +80,16 @@ class SourceFenceIT {
 
             source.command("CONFIG", "SET", FenceValue.SETTING, "0");
             assertThatThrownBy(managed::requireWritesRefused).hasMessageContaining("accepts writes again");
+        }
+    }
+
+    @Test
+    void aServerWithoutClusterModeCountsAsManagedWhileAnAgentIsConnected() throws IOException {
+        SourceNode node = new SourceNode(new ShardNode("", "127.0.0.1", server.port()), SlotSet.all(), false);
+        try (NodeLink link = NodeLink.open(node.address(), OPEN)) {
+            assertThat(ManagedSource.isManaged(node, link)).isFalse();
+            source.command("CLIENT", "SETNAME", "slotkeeper-agent");
+            assertThat(ManagedSource.isManaged(node, link)).isTrue();
         }
     }
 
