@@ -96,12 +96,14 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
      * Returns the node that is clearly the primary: the only one with that role, or else the only one that a replica is
      * connected to, or else the only one with keys.
      *
-     * @param published the primary in the map. Only a node that others follow, or that has keys, replaces it
+     * @param published the primary in the map. Only a node that others follow, or that has keys and accepts
+     *     writes, replaces it
      */
     Optional<Node> primary(Optional<Node> published) {
-        return only(node -> published.isEmpty() || isFollowed(node) || hasKeys(node))
+        Predicate<ObservedNode> hasData = node -> hasKeys(node) && (published.isEmpty() || !node.reportedState().orElseThrow().fenced());
+        return only(node -> published.isEmpty() || isFollowed(node) || hasData.test(node))
                 .or(() -> only(this::isFollowed))
-                .or(() -> only(GroupNodes::hasKeys));
+                .or(() -> only(hasData));
     }
 
     /** Returns the primary for unused nodes. Replication that the user has set up is kept. */

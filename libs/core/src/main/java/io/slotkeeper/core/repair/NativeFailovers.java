@@ -47,11 +47,10 @@ final class NativeFailovers {
 
     /**
      * Returns whether a former replica has taken over. Its keys count too, because the agent may report the new role
-     * before the slots. A replica that was reset has neither slots nor keys.
+     * before the slots. A replica that was reset has no keys, and in a cluster no slots.
      */
     private static boolean hasTakenOver(ShardView view, ObservedNode node) {
-        return ShardConditions.claims(view, node)
-                || (node.isUpAs(NodeRole.PRIMARY)
+        return (!view.shard().isStandalone() && ShardConditions.claims(view, node)) || (node.isUpAs(NodeRole.PRIMARY)
                         && node.reportedState().orElseThrow().keys() > 0);
     }
 
