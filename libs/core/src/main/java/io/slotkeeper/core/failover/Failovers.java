@@ -187,7 +187,6 @@ public final class Failovers {
     }
 
     private void reinstate(ShardView view, ObservedNode candidate) {
-        String shard = view.shard().id();
         String text = view.primary().name() + " was demoted, and " + ShardNames.of(view.shard()) + " has no primary. "
                 + (candidate.equals(view.primary())
                         ? "The demoted primary is promoted again."
