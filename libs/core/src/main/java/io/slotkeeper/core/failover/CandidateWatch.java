@@ -29,6 +29,9 @@ final class CandidateWatch {
     /** The run ID of the elected process. A later process may have started with older data. */
     private String runId;
 
+    /** Whether an earlier leader chose the candidate. */
+    private final boolean inherited;
+
     /**
      * Starts watching the candidate of an election.
      *
@@ -41,6 +44,7 @@ final class CandidateWatch {
         this.candidate = shard.node(election.candidate()).orElseThrow();
         this.beganNanos = context.now().nanos();
         this.runId = runId;
+        this.inherited = runId.isEmpty();
     }
 
     /** Returns the run ID of the process to promote. Pins the current process if none was chosen before. */
@@ -87,7 +91,8 @@ final class CandidateWatch {
         boolean emptied = election.estimatedLossBytes() >= 0
                 && observed.isUpAs(NodeRole.REPLICA)
                 && observed.reportedState().filter(ReportedNodeState::synced).isEmpty();
-        return runId.isEmpty()
+        // The first Promote may precede the report that a group's old primary has restarted and refilled the candidate.
+        return (runId.isEmpty() || (inherited && shard.isStandalone()))
                 && (emptied
                         || hasOldPrimaryRestarted()
                         || (context.observed(oldPrimary).isDown()

@@ -148,6 +148,10 @@ public final class Failovers {
                 : DataComparison.ofWinner(successor, view.primary());
         if (comparison == DataComparison.LESS
                 || (comparison == DataComparison.ALL && DataComparison.isAtLeastAsCurrent(view.primary(), successor))) {
+            if (view.shard().isStandalone() && backoff.isBackingOff(view.shard())) {
+                // Waiting is safe in a group, where no gossip makes the other nodes follow the successor.
+                return;
+            }
             elect(
                     view,
                     view.primary(),
