@@ -40,8 +40,8 @@ final class FakeGuard {
     private final FenceTimer fences = new FenceTimer();
     private Optional<LeaseEffect.Kill> killed = Optional.empty();
     private boolean stopped;
-    /** Whether the previous agent process may have left the node paused. */
-    private boolean mayHaveInheritedPause = true;
+    /** Until when the node's pause is needed. Any other pause is left over, perhaps from the previous agent process. */
+    private long pauseNeededUntilNanos = Long.MIN_VALUE;
 
     private long releasedNanos = Long.MIN_VALUE;
     private long lastWakeUpId;
@@ -71,7 +71,7 @@ final class FakeGuard {
             boolean primary =
                     nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
             if (node.isStandalone()) {
-                endInheritedPause(node);
+                endLeftoverPause(node);
                 updateSyncGuard(node);
             }
             // Without cluster mode, the replicas know their primary only by its address.
@@ -83,9 +83,8 @@ final class FakeGuard {
     }
 
     /** A primary stays paused until it is fenced or has a lease, because a replica may have been promoted. */
-    private void endInheritedPause(FakeNode node) {
-        if (mayHaveInheritedPause && (!node.isPrimary() || node.fenced || isLeased())) {
-            mayHaveInheritedPause = false;
+    private void endLeftoverPause(FakeNode node) {
+        if (agent.clockNanos() >= pauseNeededUntilNanos && (!node.isPrimary() || node.fenced || isLeased())) {
             node.pausedUntilNanos = Long.MIN_VALUE;
         }
     }
@@ -155,7 +154,7 @@ final class FakeGuard {
         FakeNode node = agent.node();
         // No gossip would demote a standalone primary whose agent dies during a switchover.
         long grace = node.isStandalone() ? UNLIMITED_PAUSE_NANOS : keeper.pauseGraceNanos();
-        mayHaveInheritedPause = false;
+        pauseNeededUntilNanos = agent.clockNanos() + millis * 1_000_000;
         if (node.isStandalone()) {
             node.standalone().maybeReplaced = true;
         }
