@@ -8,15 +8,18 @@ spec:
   - name: "slotkeeper"
     rules:
     - alert: "SlotkeeperWritesRefused"
-      expr: "slotkeeper_ready == 0 and slotkeeper_leader == 1"
+      expr: "(slotkeeper_ready == 0 and slotkeeper_leader == 1 unless on (cluster,\
+        \ namespace, instance) slotkeeper_group_ready)\nor (slotkeeper_group_ready\
+        \ == 0 and on (cluster, namespace, instance) slotkeeper_leader == 1)"
       for: "15s"
       labels:
         severity: "critical"
       annotations:
-        summary: "Some slots do not accept writes{{ with $labels.cluster }} in cluster\
-          \ {{ . }}{{ end }}."
-        description: "Run `slotkeeper status` to see the affected shards, the cause\
-          \ and the next step."
+        summary: "{{ with $labels.shard }}Group {{ . }} does{{ else }}Some slots do{{\
+          \ end }} not accept writes{{ with $labels.cluster }} in cluster {{ . }}{{\
+          \ end }}."
+        description: "Run `slotkeeper status` to see {{ if not $labels.shard }}the\
+          \ affected shards, {{ end }}the cause and the next step."
         runbook_url: "docs/troubleshooting.md#slotkeeperwritesrefused"
     - alert: "SlotkeeperNoLeader"
       expr: "count by (cluster, namespace, job) (max_over_time(slotkeeper_leader[1d]))\n\
@@ -40,10 +43,22 @@ spec:
         severity: "warning"
       annotations:
         summary: "Slotkeeper reports {{ $labels.code }}{{ with $labels.shard }} for\
-          \ shard {{ . }}{{ end }}{{ with $labels.cluster }} in cluster {{ . }}{{\
-          \ end }}."
+          \ {{ if match `^s[0-9]+$` . }}shard{{ else }}group{{ end }} {{ . }}{{ end\
+          \ }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }}."
         description: "Run `slotkeeper status` to see the details and the next step."
         runbook_url: "docs/troubleshooting.md#{{ $labels.code | toLower }}"
+    - alert: "SlotkeeperGroupUnprotected"
+      expr: "slotkeeper_group_managed == 0 and slotkeeper_group_sentinels == 0\nand\
+        \ on (cluster, namespace, instance) slotkeeper_leader == 1"
+      for: "5m"
+      labels:
+        severity: "warning"
+      annotations:
+        summary: "Neither Slotkeeper nor a Sentinel would fail over group {{ $labels.shard\
+          \ }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }}."
+        description: "Slotkeeper only observes the group. Run `slotkeeper adopt --group\
+          \ {{ $labels.shard }}`."
+        runbook_url: "docs/troubleshooting.md#slotkeepergroupunprotected"
     - alert: "SlotkeeperAgentSilent"
       expr: "slotkeeper_heartbeat_age_seconds > 5 and on (cluster, namespace, instance)\
         \ slotkeeper_leader == 1"
@@ -63,9 +78,9 @@ spec:
       labels:
         severity: "warning"
       annotations:
-        summary: "A replica of shard {{ $labels.shard }}{{ with $labels.cluster }}\
-          \ in cluster {{ . }}{{ end }} is {{ $value | humanize1024 }}B behind its\
-          \ primary."
+        summary: "A replica of {{ if match `^s[0-9]+$` $labels.shard }}shard{{ else\
+          \ }}group{{ end }} {{ $labels.shard }}{{ with $labels.cluster }} in cluster\
+          \ {{ . }}{{ end }} is {{ $value | humanize1024 }}B behind its primary."
         description: "A failover to that replica would lose those writes. Check its\
           \ CPU, its network and the write rate."
         runbook_url: "docs/troubleshooting.md#slotkeeperreplicationlag"
