@@ -62,7 +62,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A fake coordinator without a log. It applies real records immediately and publishes the resulting changes. */
-public class FakeOperations implements CoordinatorOperations {
+public final class FakeOperations implements CoordinatorOperations {
     public final FakeServers servers = new FakeServers(this);
     final List<ManagementRequest> managementRequests = new CopyOnWriteArrayList<>();
     final List<MaintenanceRequest> maintenanceRequests = new CopyOnWriteArrayList<>();

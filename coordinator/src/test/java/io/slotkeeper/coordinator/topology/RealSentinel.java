@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.topology;
 
 import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.ProcessReaper;
 import io.slotkeeper.local.RedisBinary;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -52,11 +53,10 @@ final class RealSentinel implements AutoCloseable {
         command.addAll(List.of(arguments));
         processes.put(
                 at,
-                new ProcessBuilder(command)
+                ProcessReaper.start(new ProcessBuilder(command)
                         .directory(home.toFile())
                         .redirectErrorStream(true)
-                        .redirectOutput(home.resolve("log").toFile())
-                        .start());
+                        .redirectOutput(home.resolve("log").toFile())));
         await(at, "PING", "+PONG"::equals);
     }
 
