@@ -21,9 +21,9 @@ class DashboardGroupsTest {
     void groupsHaveTheirStatesAndSentinelsButNoSlots() {
         assumeTrue(Browser.missing().isEmpty(), () -> Browser.missing().orElseThrow());
         try (RunningApi api = new RunningApi()) {
-            api.operations.servers.publish("Jobs.eu", ShardState.ACTIVE, 7000, 7001);
-            api.operations.servers.publish("mymaster", ShardState.OBSERVED, 7002, 7003);
-            api.operations.servers.publish("old", ShardState.RELEASING, 7004, 7005);
+            api.operations.servers().publish("Jobs.eu", ShardState.ACTIVE, 7000, 7001);
+            api.operations.servers().publish("mymaster", ShardState.OBSERVED, 7002, 7003);
+            api.operations.servers().publish("old", ShardState.RELEASING, 7004, 7005);
             try (Browser browser = Browser.open(api.uri("/").toString())) {
                 soon().until(() -> browser.text().contains("Groups (3)"));
                 assertThat(browser.one("[aria-label='Group mymaster']").getText())

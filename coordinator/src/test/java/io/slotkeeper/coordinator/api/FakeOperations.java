@@ -57,13 +57,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A fake coordinator without a log. It applies real records immediately and publishes the resulting changes. */
-public final class FakeOperations implements CoordinatorOperations {
-    public final FakeServers servers = new FakeServers(this);
+public class FakeOperations implements CoordinatorOperations {
+    final Map<Integer, FakeServers.Condition> serverConditions = new ConcurrentHashMap<>();
     final List<ManagementRequest> managementRequests = new CopyOnWriteArrayList<>();
     final List<MaintenanceRequest> maintenanceRequests = new CopyOnWriteArrayList<>();
     private final List<ClusterOverview.Pause> pauses = new CopyOnWriteArrayList<>();
@@ -81,6 +82,11 @@ public final class FakeOperations implements CoordinatorOperations {
 
     public FakeOperations(SlotMapPublisher publisher) {
         this.publisher = publisher;
+    }
+
+    /** Returns the groups of this coordinator. */
+    public FakeServers servers() {
+        return new FakeServers(this);
     }
 
     @Override
@@ -168,7 +174,7 @@ public final class FakeOperations implements CoordinatorOperations {
         if (failure.isPresent()) {
             return Future.failedFuture(failure.get());
         }
-        return Future.succeededFuture(new FakeOverview(state, servers).with(pauses, progress("")));
+        return Future.succeededFuture(new FakeOverview(state, servers()).with(pauses, progress("")));
     }
 
     private Optional<LiveProgress> progress(String waitingFor) {

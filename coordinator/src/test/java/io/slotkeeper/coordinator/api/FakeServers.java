@@ -22,10 +22,8 @@ import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** The groups of a {@link FakeOperations}, and what their agents report. A server is identified by its port. */
 public final class FakeServers {
@@ -33,7 +31,6 @@ public final class FakeServers {
     static final String SENTINEL = "10.0.0.9:26379";
 
     private final FakeOperations operations;
-    private final Map<Integer, Condition> conditions = new ConcurrentHashMap<>();
 
     /** What an agent reports about its server. */
     public enum Condition {
@@ -71,12 +68,12 @@ public final class FakeServers {
     }
 
     public void set(int port, Condition condition) {
-        conditions.put(port, condition);
+        operations.serverConditions.put(port, condition);
     }
 
     /** Returns what the agent of a node reports. */
     public NodeStatus statusOf(Node node, Optional<Shard> group) {
-        Condition condition = conditions.getOrDefault(node.port(), Condition.HEALTHY);
+        Condition condition = operations.serverConditions.getOrDefault(node.port(), Condition.HEALTHY);
         boolean primary = group.filter(each -> each.primary().equals(node)).isPresent();
         boolean observed =
                 group.filter(each -> each.state() == ShardState.OBSERVED).isPresent();

@@ -24,8 +24,8 @@ class GroupApiTest {
 
     @BeforeAll
     void publishGroups() {
-        api.operations.servers.publish("mymaster", ShardState.OBSERVED, 7000, 7001);
-        api.operations.servers.publish(DOTTED, ShardState.ACTIVE, 7002, 7003);
+        api.operations.servers().publish("mymaster", ShardState.OBSERVED, 7000, 7001);
+        api.operations.servers().publish(DOTTED, ShardState.ACTIVE, 7002, 7003);
     }
 
     @AfterAll

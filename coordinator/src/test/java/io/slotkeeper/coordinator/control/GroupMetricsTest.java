@@ -10,8 +10,8 @@ class GroupMetricsTest {
     @Test
     void eachGroupHasItsOwnSeries() {
         try (RunningApi api = new RunningApi()) {
-            api.operations.servers.publish("Jobs.eu", ShardState.ACTIVE, 7000, 7001);
-            api.operations.servers.publish("cache", ShardState.OBSERVED, 7002, 7003);
+            api.operations.servers().publish("Jobs.eu", ShardState.ACTIVE, 7000, 7001);
+            api.operations.servers().publish("cache", ShardState.OBSERVED, 7002, 7003);
 
             new GroupMetrics(api.registry).observe(api.operations.overview().result());
 

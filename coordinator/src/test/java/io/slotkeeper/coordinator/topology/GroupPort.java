@@ -17,7 +17,7 @@ import java.util.Map;
 /** A real topology port in front of a fake coordinator with groups. */
 final class GroupPort implements AutoCloseable {
     final RunningApi api = new RunningApi();
-    final FakeServers servers = api.operations.servers;
+    final FakeServers servers = api.operations.servers();
     final int port = FreePorts.reserve();
 
     GroupPort() {
