@@ -82,7 +82,7 @@ class GroupTransferIT {
         temporary = directory;
         messages.clear();
         for (RedisServer server : List.of(source, primary, replica)) {
-            run(server, "REPLICAOF NO ONE", "CONFIG SET min-replicas-to-write 0", "FLUSHALL");
+            run(server, "ACL SETUSER default +@all", "REPLICAOF NO ONE", "CONFIG SET min-replicas-to-write 0", "FLUSHALL");
         }
         run(source, "SET a 0", "SELECT 3", "SET a 3", "RPUSH list x y");
         coordinator = new FakeGroups();
@@ -235,6 +235,17 @@ class GroupTransferIT {
 
     @Test
     void anImportFollowsCommandsAcrossDatabases() throws Exception {
+        importCommandsAcrossDatabases();
+    }
+
+    @Test
+    void soDoesAnImportFromASourceThatRefusesReplication() throws Exception {
+        run(source, "ACL SETUSER default -psync");
+        importCommandsAcrossDatabases();
+        assertThat(messages).anyMatch(text -> text.contains("Falling back to SCAN"));
+    }
+
+    private void importCommandsAcrossDatabases() throws Exception {
         importWhile(() -> {
             run(source, "SELECT 1", "SET gone 1", "SWAPDB 1 3", "SELECT 3", "FLUSHDB");
             await().atMost(SOON).until(() -> contents(primary).equals("2=0 2=3 0 0 0 0 0 0"));

@@ -8,7 +8,6 @@ import io.slotkeeper.transfer.node.ShardNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,12 +44,11 @@ final class SourceFence implements Closeable {
 
     private static final long POLL_MILLIS = 50;
 
-    private final NodeAccess access;
     private final Map<ShardNode, String> previousValues = new LinkedHashMap<>();
     /** The servers whose {@code min-replicas-max-lag} is 0. That disables the fence, so it is raised meanwhile. */
     private final Set<ShardNode> zeroMaxLag = new HashSet<>();
 
-    private final Map<ShardNode, NodeLink> links = new HashMap<>();
+    private final FenceConnections servers;
     private final Set<ShardNode> managed = new HashSet<>();
     private final List<ShardNode> primaries = new ArrayList<>();
     private State state = State.OPEN;
@@ -62,7 +60,7 @@ final class SourceFence implements Closeable {
     }
 
     private SourceFence(NodeAccess access) {
-        this.access = access;
+        this.servers = new FenceConnections(access);
     }
 
     /** Throws unless every server lets the import change its settings. No setting is changed. */
@@ -94,7 +92,7 @@ final class SourceFence implements Closeable {
         SourceFence fence = new SourceFence(access);
         try {
             for (SourceNode node : nodes) {
-                if (ManagedSource.isManaged(node, fence.link(node.address()))) {
+                if (ManagedSource.isManaged(node, fence.servers.link(node.address()))) {
                     fence.managed.add(node.address());
                     fence.addReplicasOf(node.address(), listener);
                 }
@@ -109,14 +107,14 @@ final class SourceFence implements Closeable {
     }
 
     private void addReplicasOf(ShardNode primary, Consumer<String> listener) throws IOException {
-        ServerReply replication = link(primary).require("INFO", "replication");
+        ServerReply replication = servers.require(primary, "INFO", "replication");
         Matcher found = REPLICA.matcher(replication.text());
         while (found.find()) {
             ShardNode replica = new ShardNode("", found.group(1), Integer.parseInt(found.group(2)));
             try {
                 // Seen from this host, the address may belong to another server.
                 String replicationId =
-                        link(replica).require("INFO", "replication").infoField("master_replid");
+                        servers.require(replica, "INFO", "replication").infoField("master_replid");
                 if (!replicationId.equals(replication.infoField("master_replid"))) {
                     throw new IOException("the server at that address does not replicate " + primary);
                 }
@@ -130,7 +128,7 @@ final class SourceFence implements Closeable {
     }
 
     private void add(ShardNode node) throws IOException {
-        NodeLink link = link(node);
+        NodeLink link = servers.link(node);
         String current = link.ask("CONFIG", "GET", MIN_REPLICAS_SETTING).configValue();
         if (current.isEmpty()) {
             throw configRefused(node);
@@ -225,16 +223,15 @@ final class SourceFence implements Closeable {
     }
 
     private synchronized void requireWritesRefused(ShardNode node) throws IOException {
-        NodeLink link = link(node);
-        String setting = link.require("CONFIG", "GET", MIN_REPLICAS_SETTING).configValue();
+        String setting = servers.require(node, "CONFIG", "GET", MIN_REPLICAS_SETTING).configValue();
         long required = setting.matches("[0-9]{1,9}") ? Long.parseLong(setting) : 0;
         if (managed.contains(node) && FenceValue.isFence(setting)) {
             required = FenceValue.requiredReplicas(setting);
         }
-        long replicas = link.require("INFO", "replication").infoNumber("min_slaves_good_slaves");
+        long replicas = servers.require(node, "INFO", "replication").infoNumber("min_slaves_good_slaves");
         if (required < FenceValue.CUT_OVER
                 || replicas >= required
-                || link.require("CONFIG", "GET", MAX_LAG_SETTING).configValue().equals("0")) {
+                || servers.require(node, "CONFIG", "GET", MAX_LAG_SETTING).configValue().equals("0")) {
             throw new IOException(
                     node + " accepts writes again, because something has reset its " + MIN_REPLICAS_SETTING
                             + (managed.contains(node) ? " (Slotkeeper 0.2 does so under --write-safety strict)" : "")
@@ -264,26 +261,17 @@ final class SourceFence implements Closeable {
     }
 
     private void set(ShardNode node, String replicas) throws IOException {
-        link(node).require("CONFIG", "SET", MIN_REPLICAS_SETTING, replicas);
+        servers.require(node, "CONFIG", "SET", MIN_REPLICAS_SETTING, replicas);
     }
 
     private void setMaxLagIfZeroBefore(ShardNode node, String seconds) throws IOException {
         if (zeroMaxLag.contains(node)) {
-            link(node).require("CONFIG", "SET", MAX_LAG_SETTING, seconds);
+            servers.require(node, "CONFIG", "SET", MAX_LAG_SETTING, seconds);
         }
-    }
-
-    private NodeLink link(ShardNode node) throws IOException {
-        NodeLink link = links.get(node);
-        if (link == null) {
-            link = NodeLink.open(node, access);
-            links.put(node, link);
-        }
-        return link;
     }
 
     @Override
     public synchronized void close() {
-        links.values().forEach(NodeLink::close);
+        servers.close();
     }
 }

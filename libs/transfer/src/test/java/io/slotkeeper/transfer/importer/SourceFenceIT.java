@@ -94,6 +94,17 @@ class SourceFenceIT {
     }
 
     @Test
+    void aFenceIsLiftedAfterItsConnectionWasClosedButNotAfterARestart() throws IOException {
+        fence.fenceFor(SOON.toNanos());
+        source.command("CLIENT", "KILL", "TYPE", "normal");
+        fence.lift();
+        assertThat(source.config(FenceValue.SETTING)).isEqualTo("0");
+
+        server.restart().awaitAnswering(SOON);
+        assertThatThrownBy(fence::lift).hasMessageContaining("has restarted");
+    }
+
+    @Test
     void aMaxLagOfZeroIsRaisedOnlyWhileTheSourceIsFenced() throws IOException {
         String maxLag = "min-replicas-max-lag";
         source.command("CONFIG", "SET", maxLag, "0");
