@@ -13,7 +13,7 @@
 
   <properties>
     <unit.forks>2</unit.forks>
-    <!-- The operator talks to the coordinators only through their REST API. -->
+    <!-- The operator talks to the coordinators only through their REST API and its stream. -->
     <layer.may-use>io.slotkeeper:slotkeeper-command-line</layer.may-use>
     <layer.shared>io.slotkeeper:slotkeeper-admin-client</layer.shared>
     <layer.transitive>io.slotkeeper:slotkeeper-client</layer.transitive>
@@ -148,18 +148,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>no-unused-dependency</id>
-            <configuration>
-              <ignoredNonTestScopedDependencies combine.children="append">
-                <!-- A transitive dependency of the admin client. A test uses it to check that every diagnosis of
-                     core is classified. -->
-                <ignoredNonTestScopedDependency>io.slotkeeper:slotkeeper-core</ignoredNonTestScopedDependency>
-              </ignoredNonTestScopedDependencies>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.cyclonedx</groupId>

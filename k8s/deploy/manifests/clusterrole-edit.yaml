@@ -12,6 +12,7 @@ rules:
   - "slotkeeper.io"
   resources:
   - "redisclusters"
+  - "redisgroups"
   verbs:
   - "create"
   - "update"
@@ -22,6 +23,7 @@ rules:
   - "slotkeeper.io"
   resources:
   - "redisclusters/scale"
+  - "redisgroups/scale"
   verbs:
   - "update"
   - "patch"

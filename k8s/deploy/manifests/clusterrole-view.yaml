@@ -14,6 +14,9 @@ rules:
   - "redisclusters"
   - "redisclusters/status"
   - "redisclusters/scale"
+  - "redisgroups"
+  - "redisgroups/status"
+  - "redisgroups/scale"
   verbs:
   - "get"
   - "list"

@@ -4,7 +4,7 @@ images:
   coordinator: ghcr.io/slotkeeper/coordinator:0.3.0
   agent: ghcr.io/slotkeeper/agent:0.3.0
 
-# Pull secrets for the operator's image, as [{name: …}]. Each RedisCluster lists its own in its spec.
+# Pull secrets for the operator's image, as [{name: …}]. Each RedisCluster or RedisGroup lists its own.
 imagePullSecrets: []
 
 # Resources and tolerations of the operator's pods.

@@ -11,6 +11,7 @@ rules:
   - "slotkeeper.io"
   resources:
   - "redisclusters"
+  - "redisgroups"
   verbs:
   - "get"
   - "list"
@@ -19,12 +20,14 @@ rules:
   - "slotkeeper.io"
   resources:
   - "redisclusters/status"
+  - "redisgroups/status"
   verbs:
   - "patch"
 - apiGroups:
   - "slotkeeper.io"
   resources:
   - "redisclusters/finalizers"
+  - "redisgroups/finalizers"
   verbs:
   - "update"
 - apiGroups:

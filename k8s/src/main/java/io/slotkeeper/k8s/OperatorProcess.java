@@ -10,9 +10,13 @@ import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder
 import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.coordinators.PodAddresses;
 import io.slotkeeper.k8s.reconcile.ClusterReconciler;
+import io.slotkeeper.k8s.reconcile.GroupReconciler;
+import io.slotkeeper.k8s.redis.RespClientDisconnector;
 import io.slotkeeper.k8s.redis.RespPasswordProbe;
 import io.slotkeeper.k8s.render.Ports;
 import io.slotkeeper.k8s.render.ResourceNames;
+import io.slotkeeper.k8s.route.PrimaryRouter;
+import io.slotkeeper.k8s.route.StreamPrimaryFeed;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Clock;
@@ -20,18 +24,26 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * A running Kubernetes operator: the Java Operator SDK (JOSDK) with one reconciler, leader election and the health
- * endpoints.
+ * A running Kubernetes operator: the Java Operator SDK (JOSDK) with a reconciler for each kind, leader election, the
+ * {@link PrimaryRouter} and the health endpoints.
  *
  * <p>{@link #start} and {@link #close} block, and may be called from any thread.
  */
 public final class OperatorProcess implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OperatorProcess.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final Operator operator;
+    private final OperatorOptions options;
+    private final Duration availabilityInterval;
+    private final GroupReconciler groups;
+    private final PrimaryRouter router;
     private final Optional<OperatorHealth> health;
+    private final CompletableFuture<Void> groupsInstalled = new CompletableFuture<>();
     private final CompletableFuture<Void> leadershipLost = new CompletableFuture<>();
 
     /** Creates the operator without starting it. The operator takes ownership of the client and closes it. */
@@ -48,6 +60,10 @@ public final class OperatorProcess implements AutoCloseable {
                 Clock.systemUTC(),
                 intervals);
         operator.register(reconciler, settings -> configureNamespaces(settings, options));
+        this.options = options;
+        this.availabilityInterval = intervals.idle();
+        this.groups = new GroupReconciler(reconciler, new RespClientDisconnector());
+        this.router = new PrimaryRouter(client, groups, StreamPrimaryFeed::new, Clock.systemUTC());
         this.health = options.httpPort() == 0
                 ? Optional.empty()
                 : Optional.of(new OperatorHealth(options.httpPort(), this::areWatchesHealthy));
@@ -89,7 +105,7 @@ public final class OperatorProcess implements AutoCloseable {
     }
 
     private static void configureNamespaces(
-            ControllerConfigurationOverrider<RedisCluster> settings, OperatorOptions options) {
+            ControllerConfigurationOverrider<?> settings, OperatorOptions options) {
         settings.withFieldManager(ResourceNames.MANAGER);
         if (options.namespaces().isEmpty()) {
             settings.watchingAllNamespaces();
@@ -102,12 +118,30 @@ public final class OperatorProcess implements AutoCloseable {
      * Starts the operator and returns when its watches are running. With leader election, reconciliation begins only
      * after this instance has been elected.
      *
-     * @throws RuntimeException if the API server is unreachable, the CRD is not installed, or RBAC permissions are
-     *     missing
+     * @throws RuntimeException if the API server is unreachable, the CRD of {@code RedisCluster} is not installed, or
+     *     RBAC permissions are missing
      */
     public void start() {
         health.ifPresent(OperatorHealth::start);
-        operator.start();
+        GroupAvailability availability = new GroupAvailability(operator.getKubernetesClient(), options.namespaces());
+        if (availability.check()) {
+            operator.register(groups, settings -> configureNamespaces(settings, options));
+            operator.start();
+            router.start();
+        } else {
+            operator.start();
+            LOG.warn("RedisGroup resources are not managed, because their CRD or the permission to list them is"
+                    + " missing. Apply crd.yaml and clusterrole.yaml from deploy/kubernetes/manifests.");
+            availability.completeWhenAvailable(groupsInstalled, availabilityInterval);
+        }
+    }
+
+    /**
+     * Returns a future that completes when {@code RedisGroup} is installed after this instance has started without it.
+     * The process must then be restarted, because JOSDK cannot add a reconciler while it runs.
+     */
+    public CompletableFuture<Void> groupsInstalled() {
+        return groupsInstalled;
     }
 
     /**
@@ -121,6 +155,8 @@ public final class OperatorProcess implements AutoCloseable {
     /** Stops reconciling, releases the Lease and closes the client. */
     @Override
     public void close() {
+        groupsInstalled.cancel(false);
+        router.close();
         operator.stop();
         health.ifPresent(OperatorHealth::close);
     }

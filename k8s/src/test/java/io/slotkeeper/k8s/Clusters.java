@@ -2,8 +2,9 @@ package io.slotkeeper.k8s;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisGroup;
 
-/** Creates {@code RedisCluster} resources as users write them. */
+/** Creates the custom resources as users write them. */
 public final class Clusters {
     /** The UID that an API server would have assigned. */
     public static final String UID = "6f0c2f6e-0d5c-4f0e-9d53-5b4a3c0f8a11";
@@ -28,5 +29,20 @@ public final class Clusters {
                 spec:
                 """.formatted(name, UID);
         return Serialization.unmarshal(yaml + spec.indent(2), RedisCluster.class);
+    }
+
+    /**
+     * Returns a group in the namespace {@code ns}.
+     *
+     * @param spec the spec in YAML
+     */
+    public static RedisGroup group(String name, String spec) {
+        String yaml = """
+                apiVersion: slotkeeper.io/v1alpha1
+                kind: RedisGroup
+                metadata: {name: %s, namespace: ns}
+                spec:
+                """.formatted(name);
+        return Serialization.unmarshal(yaml + spec.indent(2), RedisGroup.class);
     }
 }

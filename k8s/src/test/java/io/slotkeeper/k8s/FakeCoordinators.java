@@ -20,6 +20,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** In-memory coordinators with a slot map, spare nodes, and operations that the test completes. Not thread-safe. */
@@ -58,6 +60,15 @@ public final class FakeCoordinators implements CoordinatorApi {
             }
             this.shards.put("s" + (i + 1), nodes);
         }
+    }
+
+    /** Returns the coordinators of a formed, healthy {@code RedisGroup} with the default master name. */
+    public static FakeCoordinators ofGroup(String name, int pods) {
+        FakeCoordinators coordinators = new FakeCoordinators(name + "-group", 0, 0);
+        coordinators.shards.put(
+                "mymaster",
+                IntStream.range(0, pods).mapToObj(i -> name + "-group-" + i).collect(Collectors.toCollection(ArrayList::new)));
+        return coordinators;
     }
 
     /** Sets whether the coordinators respond. */

@@ -45,6 +45,7 @@ class OperatorProcessTest {
      */
     private static final List<String> NOT_EXERCISED = List.of(
             "update redisclusters/finalizers",
+            "update redisgroups/finalizers",
             "delete statefulsets",
             "delete services",
             "delete serviceaccounts",
@@ -87,6 +88,9 @@ class OperatorProcessTest {
                         .list()
                         .getItems()
                         .isEmpty());
+                api.client().resource(Clusters.group("demo", "{}")).create();
+                await(() -> statefulSets(api) == 6);
+                await(() -> api.calls("operator").contains(new Call("operator", "patch", "slotkeeper.io", "redisgroups/status")));
             }
             Set<Call> calls = api.calls("operator");
             List<PolicyRule> rules = Stream.concat(
@@ -97,6 +101,23 @@ class OperatorProcessTest {
                     .as(call + " must be permitted by a rule")
                     .anyMatch(call::isAllowedBy));
             assertThat(unused(rules, calls)).containsExactlyElementsOf(NOT_EXERCISED);
+        }
+    }
+
+    /** Helm installs no CRD during an upgrade. */
+    @Test
+    void managesClustersWithoutTheCrdOfGroupsAndNoticesItsInstallation() {
+        try (ApiServer api = new ApiServer();
+                OperatorProcess operator = new OperatorProcess(api.newClient("operator"), options(Optional.empty()), FAST)) {
+            prepare(api);
+            api.refuse("GET", "/redisgroups", 404, "the server could not find the requested resource");
+            operator.start();
+            create(api, "{}");
+            await(() -> statefulSets(api) == 4);
+            assertThat(operator.groupsInstalled()).isNotDone();
+
+            api.refuseNothing();
+            await(() -> operator.groupsInstalled().isDone());
         }
     }
 

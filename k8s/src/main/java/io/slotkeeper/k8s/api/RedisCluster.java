@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Optional;
 
 /** The custom resource that describes a sharded Redis cluster and its coordinators. */
 @Group(RedisCluster.GROUP)
@@ -42,7 +43,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
         name = "Age",
         type = AdditionalPrinterColumn.Type.DATE,
         jsonPath = ".metadata.creationTimestamp")
-public class RedisCluster extends CustomResource<RedisClusterSpec, RedisClusterStatus> implements Namespaced {
+public final class RedisCluster extends CustomResource<RedisClusterSpec, RedisClusterStatus>
+        implements Namespaced, RedisResource {
     /** The API group. */
     public static final String GROUP = "slotkeeper.io";
     /** The API version. */
@@ -53,5 +55,32 @@ public class RedisCluster extends CustomResource<RedisClusterSpec, RedisClusterS
     /** Creates a resource without a name, spec or status. */
     public RedisCluster() {
         super();
+    }
+
+    @Override
+    public RedisClusterSpec clusterSpec() {
+        return getSpec();
+    }
+
+    @Override
+    public RedisClusterStatus clusterStatus() {
+        return getStatus() == null ? RedisClusterStatus.empty() : getStatus();
+    }
+
+    @Override
+    public void replaceStatus(RedisClusterStatus newStatus) {
+        setStatus(newStatus);
+    }
+
+    @Override
+    public RedisResource statusOnly() {
+        RedisCluster patch = new RedisCluster();
+        patch.setStatus(getStatus());
+        return patch;
+    }
+
+    @Override
+    public Optional<String> masterName() {
+        return Optional.empty();
     }
 }

@@ -27,7 +27,7 @@ public record StorageSpec(
         @Pattern("^[1-9][0-9]*(Mi|Gi|Ti)$")
         @ValidationRule(
                 value = "quantity(self).compareTo(quantity(oldSelf)) >= 0",
-                message = "a volume cannot shrink: keep the size, or create another RedisCluster",
+                message = "a volume cannot shrink: keep the size, or create another resource",
                 reason = "FieldValueInvalid")
         String size,
 

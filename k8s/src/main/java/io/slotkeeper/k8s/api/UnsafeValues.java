@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
  * <p>The agents correct most unsafe values, but only a moment after the server has started with them.
  */
 public final class UnsafeValues {
+    private static final String NEEDED_COMMAND =
+            "the agents need this command under its original name; use ACL rules to restrict it for other users";
     private static final Rule NO_LAG_LIMIT = new Rule(
             "0+", "with 0, a fenced primary keeps accepting writes, even after another node has been promoted");
     private static final Rule EVICTING_REPLICAS =
@@ -34,8 +36,19 @@ public final class UnsafeValues {
             new Rule(
                     "\"?(asking|auth|client|cluster|command|config|dbsize|del|dump|exec|flushall|function|hello|info|memory|migrate"
                             + "|module|multi|ping|psync|pttl|readonly|replconf|restore-asking|select|unlink|wait)\\b.*",
-                    "the agents need this command under its original"
-                            + " name; use ACL rules to restrict it for other users"));
+                    NEEDED_COMMAND));
+
+    private static final Rule WRITABLE_REPLICAS =
+            new Rule("no", "with no, a former primary keeps accepting writes, and loses them");
+
+    /** The additional rules for servers without cluster mode. */
+    private static final Map<String, Rule> STANDALONE_RULES = Map.of(
+            "replica-read-only",
+            WRITABLE_REPLICAS,
+            "slave-read-only",
+            WRITABLE_REPLICAS,
+            "rename-command",
+            new Rule("\"?(replicaof|subscribe)\\b.*", NEEDED_COMMAND));
 
     /** A case-insensitive pattern of the rejected values, and the reason for rejecting them. */
     private record Rule(Pattern unsafe, String reason) {
@@ -48,7 +61,16 @@ public final class UnsafeValues {
 
     /** Returns the reason why a directive must not have this value, or empty if the value is safe. */
     public static Optional<String> reason(String directive, String value) {
-        return Optional.ofNullable(RULES.get(directive))
+        return violation(RULES, directive, value);
+    }
+
+    /** Like {@link #reason}, for a server without cluster mode. */
+    public static Optional<String> reasonInGroup(String directive, String value) {
+        return reason(directive, value).or(() -> violation(STANDALONE_RULES, directive, value));
+    }
+
+    private static Optional<String> violation(Map<String, Rule> rules, String directive, String value) {
+        return Optional.ofNullable(rules.get(directive))
                 .filter(rule -> rule.unsafe.matcher(value.strip()).matches())
                 .map(Rule::reason);
     }

@@ -1,2 +1,2 @@
-/** The Java model of the {@code RedisCluster} custom resource. The CRD schema is generated from these value types. */
+/** The Java model of the custom resources. The CRD schemas are generated from these value types. */
 package io.slotkeeper.k8s.api;

@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
         name = "operator",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Runs the Kubernetes operator, which creates and reconciles a cluster for"
-                + " each RedisCluster resource. Connects to the API server as kubectl does:"
+        description = "Runs the Kubernetes operator, which creates and reconciles the pods of"
+                + " each RedisCluster and RedisGroup resource. Connects to the API server as kubectl does:"
                 + " with the service account inside a pod, otherwise with the kubeconfig.")
 final class OperatorCommand implements Callable<Integer> {
     @Spec
@@ -93,13 +93,16 @@ final class OperatorCommand implements Callable<Integer> {
             start(operator, server);
             terminal.message("operator is running against the API server " + server.getMasterUrl()
                     + "; press Ctrl-C to stop it");
-            CompletableFuture.anyOf(signal.received(), operator.leadershipLost())
+            CompletableFuture.anyOf(signal.received(), operator.leadershipLost(), operator.groupsInstalled())
                     .join();
             if (!signal.isStopped()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        "This instance of the Kubernetes operator has lost the"
-                                + " leadership and exits. Its supervisor should restart it.");
+                        "This instance of the Kubernetes operator "
+                                + (operator.leadershipLost().isDone()
+                                        ? "has lost the leadership and exits."
+                                        : "exits, because the CRD of RedisGroup has been installed.")
+                                + " Its supervisor should restart it.");
             }
             terminal.message("operator is stopping");
         }

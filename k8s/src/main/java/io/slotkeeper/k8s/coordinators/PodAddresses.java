@@ -20,6 +20,12 @@ public final class PodAddresses {
      * @param token the API token; empty if none is required
      */
     public static Optional<CoordinatorApi> coordinators(List<Pod> pods, int httpPort, Optional<String> token) {
+        Map<String, URI> addresses = urls(pods, httpPort);
+        return addresses.isEmpty() ? Optional.empty() : Optional.of(new RestCoordinators(addresses, token));
+    }
+
+    /** Returns the base URL of each pod that has an IP address, by pod name. Ready pods come first. */
+    public static Map<String, URI> urls(List<Pod> pods, int httpPort) {
         Map<String, URI> addresses = new LinkedHashMap<>();
         pods.stream()
                 .filter(pod -> pod.getStatus() != null && pod.getStatus().getPodIP() != null)
@@ -27,7 +33,7 @@ public final class PodAddresses {
                 .forEach(pod -> addresses.put(
                         pod.getMetadata().getName(),
                         URI.create("http://" + bracketed(pod.getStatus().getPodIP()) + ":" + httpPort)));
-        return addresses.isEmpty() ? Optional.empty() : Optional.of(new RestCoordinators(addresses, token));
+        return addresses;
     }
 
     private static String bracketed(String address) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Generates the files in {@code deploy/kubernetes}: plain manifests for kustomize, and a Helm chart. Both come from the
@@ -55,7 +56,7 @@ public final class InstallFiles {
                 kind: Kustomization
                 resources:
                 """);
-        files.put(PLAIN + "crd.yaml", yaml(CrdManifest.load()));
+        files.put(PLAIN + "crd.yaml", crds());
         files.put(
                 PLAIN + "namespace.yaml",
                 yaml(new NamespaceBuilder()
@@ -85,7 +86,7 @@ public final class InstallFiles {
             files.put(CHART + "templates/" + fileName(resource), template(resource));
         }
         // Helm installs the files in crds/ but never upgrades them. See docs/kubernetes.md for upgrades.
-        files.put(CHART + "crds/crd.yaml", yaml(CrdManifest.load()));
+        files.put(CHART + "crds/crd.yaml", crds());
         files.put(CHART + "Chart.yaml", """
                 apiVersion: v2
                 name: slotkeeper
@@ -103,7 +104,7 @@ public final class InstallFiles {
                   coordinator: %s
                   agent: %s
 
-                # Pull secrets for the operator's image, as [{name: …}]. Each RedisCluster lists its own in its spec.
+                # Pull secrets for the operator's image, as [{name: …}]. Each RedisCluster or RedisGroup lists its own.
                 imagePullSecrets: []
 
                 # Resources and tolerations of the operator's pods.
@@ -168,6 +169,11 @@ public final class InstallFiles {
                                 .toString()));
     }
 
+    /** Returns all CRDs as one file, so that one command upgrades them. */
+    private static String crds() {
+        return CrdManifest.KINDS.stream().map(kind -> yaml(CrdManifest.load(kind))).collect(Collectors.joining());
+    }
+
     private static String fileName(HasMetadata resource) {
         String name = resource.getMetadata().getName();
         String suffix = name.equals(ResourceNames.MANAGER) ? "" : "-" + name.substring(name.lastIndexOf('-') + 1);
@@ -180,6 +186,6 @@ public final class InstallFiles {
 
     /** Returns the names of the sample files, which are not generated. */
     static List<String> samples() {
-        return List.of("minimal.yaml", "production.yaml", "cache.yaml", "s3-backup.yaml", "autoscaling.yaml");
+        return List.of("minimal.yaml", "production.yaml", "cache.yaml", "s3-backup.yaml", "autoscaling.yaml", "group.yaml");
     }
 }

@@ -20,10 +20,10 @@ public final class OperatorRights {
     /** Returns the rules for every watched namespace. */
     public static List<PolicyRule> clusterRules() {
         return List.of(
-                rule("slotkeeper.io", List.of("redisclusters"), "get", "list", "watch"),
-                rule("slotkeeper.io", List.of("redisclusters/status"), "patch"),
+                rule("slotkeeper.io", List.of("redisclusters", "redisgroups"), "get", "list", "watch"),
+                rule("slotkeeper.io", List.of("redisclusters/status", "redisgroups/status"), "patch"),
                 // Some API servers require this permission to set owner references with blockOwnerDeletion.
-                rule("slotkeeper.io", List.of("redisclusters/finalizers"), "update"),
+                rule("slotkeeper.io", List.of("redisclusters/finalizers", "redisgroups/finalizers"), "update"),
                 rule("apps", List.of("statefulsets"), APPLY),
                 rule("", List.of("configmaps", "services", "serviceaccounts"), APPLY),
                 rule("policy", List.of("poddisruptionbudgets"), APPLY),
@@ -36,7 +36,7 @@ public final class OperatorRights {
                 // The StatefulSets create the claims. The operator annotates and expands them, and deletes those of
                 // removed pods.
                 rule("", List.of("persistentvolumeclaims"), "list", "patch", "delete"),
-                // Secrets are read by name only: those that a RedisCluster refers to, and its API token Secret, which
+                // Secrets are read by name only: those that a spec refers to, and its API token Secret, which
                 // the operator creates if it is missing.
                 rule("", List.of("secrets"), "get", "create"),
                 rule("", List.of("nodes"), "get"),
@@ -56,7 +56,7 @@ public final class OperatorRights {
     static List<PolicyRule> viewRules() {
         return List.of(rule(
                 "slotkeeper.io",
-                List.of("redisclusters", "redisclusters/status", "redisclusters/scale"),
+                List.of("redisclusters", "redisclusters/status", "redisclusters/scale", "redisgroups", "redisgroups/status", "redisgroups/scale"),
                 "get",
                 "list",
                 "watch"));
@@ -67,13 +67,13 @@ public final class OperatorRights {
         return List.of(
                 rule(
                         "slotkeeper.io",
-                        List.of("redisclusters"),
+                        List.of("redisclusters", "redisgroups"),
                         "create",
                         "update",
                         "patch",
                         "delete",
                         "deletecollection"),
-                rule("slotkeeper.io", List.of("redisclusters/scale"), "update", "patch"));
+                rule("slotkeeper.io", List.of("redisclusters/scale", "redisgroups/scale"), "update", "patch"));
     }
 
     private static PolicyRule rule(String group, List<String> resources, String... verbs) {

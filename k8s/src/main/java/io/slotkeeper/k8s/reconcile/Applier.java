@@ -17,8 +17,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import io.slotkeeper.k8s.api.RedisCluster;
-import io.slotkeeper.k8s.api.RedisClusterStatus;
+import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.roll.RollPlan.ReplacePod;
 import java.time.Instant;
@@ -112,10 +111,10 @@ public final class Applier {
     }
 
     /** Deletes the ServiceMonitor of a cluster. Does nothing if the cluster has none or the type is not installed. */
-    void deleteServiceMonitor(RedisCluster cluster) {
+    void deleteServiceMonitor(RedisResource cluster) {
         Resource<GenericKubernetesResource> monitor = client.genericKubernetesResources(SERVICE_MONITORS)
                 .inNamespace(cluster.getMetadata().getNamespace())
-                .withName(cluster.getMetadata().getName());
+                .withName(ResourceNames.of(cluster).prefix());
         GenericKubernetesResource existing = monitor.get();
         if (existing != null && existing.hasOwnerReferenceFor(cluster)) {
             monitor.delete();
@@ -208,15 +207,15 @@ public final class Applier {
     }
 
     /**
-     * Sets the joining label of a pod to {@code false}. Uses a merge patch: an apply would remove the annotations, and
+     * Sets a label of a pod, unless the pod has changed. Uses a merge patch: an apply would remove the annotations, and
      * the next apply of the annotations would remove the label.
      */
-    void labelJoined(Pod pod) {
+    void label(Pod pod, String label, String value) {
         Map<String, Object> metadata = Map.of(
                 "resourceVersion",
                 pod.getMetadata().getResourceVersion(),
                 "labels",
-                Map.of(ResourceNames.JOINING, "false"));
+                Map.of(label, value));
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         tryUnlessChanged(() -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
     }
@@ -225,7 +224,7 @@ public final class Applier {
      * Reads a cluster from the API server, bypassing the cache. Returns empty if the cluster is deleted or being
      * deleted.
      */
-    Optional<RedisCluster> current(RedisCluster cluster) {
+    <R extends RedisResource> Optional<R> current(R cluster) {
         return Optional.ofNullable(client.resource(cluster).get())
                 .filter(existing -> existing.getMetadata().getDeletionTimestamp() == null);
     }
@@ -235,7 +234,7 @@ public final class Applier {
         return client.apps()
                 .statefulSets()
                 .inNamespace(names.namespace())
-                .withLabel(ResourceNames.CLUSTER, names.cluster())
+                .withLabel(names.ownerLabel(), names.cluster())
                 .list()
                 .getItems();
     }
@@ -286,7 +285,7 @@ public final class Applier {
      * Logs a message for the user and records it as a Kubernetes event of the cluster. Only logs if the operator may
      * not create events.
      */
-    void recordEvent(RedisCluster cluster, ClusterEvent clusterEvent, Instant now) {
+    void recordEvent(RedisResource cluster, ClusterEvent clusterEvent, Instant now) {
         String namespace = cluster.getMetadata().getNamespace();
         String name = cluster.getMetadata().getName();
         LOG.info("{}/{}: {}: {}", namespace, name, clusterEvent.reason(), clusterEvent.text());
@@ -327,13 +326,11 @@ public final class Applier {
         }
     }
 
-    /** Writes the status of a cluster. */
-    void writeStatus(RedisCluster cluster, RedisClusterStatus newStatus) {
-        RedisCluster patch = new RedisCluster();
+    /** Writes the status that the given object has. */
+    void writeStatus(RedisResource cluster) {
+        RedisResource patch = cluster.statusOnly();
         patch.getMetadata().setName(cluster.getMetadata().getName());
         patch.getMetadata().setNamespace(cluster.getMetadata().getNamespace());
-        patch.setSpec(null);
-        patch.setStatus(newStatus);
         client.resource(patch).subresource("status").patch(APPLY);
     }
 }

@@ -32,7 +32,7 @@ final class Claims {
         if (all == null) {
             all = client.persistentVolumeClaims()
                     .inNamespace(names.namespace())
-                    .withLabel(ResourceNames.CLUSTER, names.cluster())
+                    .withLabel(names.ownerLabel(), names.cluster())
                     .list()
                     .getItems();
         }
@@ -44,7 +44,7 @@ final class Claims {
         return all().stream()
                 .filter(claim ->
                         component.equals(claim.getMetadata().getLabels().get(ResourceNames.COMPONENT)))
-                .filter(claim -> claim.getMetadata().getName().matches("data-.*-[0-9]{1,4}"))
+                .filter(claim -> claim.getMetadata().getName().matches(names.dataVolume() + "-.*-[0-9]{1,4}"))
                 .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
                 .sorted(Comparator.comparing(claim -> claim.getMetadata().getName()))
                 .toList();

@@ -1,13 +1,13 @@
 package io.slotkeeper.k8s.reconcile;
 
-import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.roll.RollPlan;
 import io.slotkeeper.k8s.scale.ScalePlan;
 
 /** What the steps of one reconciliation share: the cluster, the access to the API server, and the report. Methods block. */
-record ClusterActions(RedisCluster cluster, Applier applier, Claims claims, StatusReport report) {
+record ClusterActions(RedisResource cluster, Applier applier, Claims claims, StatusReport report) {
     ResourceNames names() {
         return ResourceNames.of(cluster);
     }

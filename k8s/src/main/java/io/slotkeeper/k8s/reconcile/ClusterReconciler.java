@@ -20,6 +20,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.redis.PasswordProbe;
 import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.ResourceNames;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -89,47 +91,59 @@ public final class ClusterReconciler implements Reconciler<RedisCluster> {
 
     @Override
     public UpdateControl<RedisCluster> reconcile(RedisCluster cluster, Context<RedisCluster> context) {
+        return reconcileThen(cluster, context, finished -> false);
+    }
+
+    /**
+     * Reconciles a resource of either kind.
+     *
+     * @param lastStep runs after the reconciliation, and returns whether it has to run again soon
+     */
+    <R extends RedisResource> UpdateControl<R> reconcileThen(
+            R cluster, Context<R> context, Predicate<Reconciliation> lastStep) {
         Applier applier = new Applier(context.getClient());
         // JOSDK's cached copy may lack the status that the last reconciliation wrote, including the steps of a rolling
         // update.
-        Optional<RedisCluster> current = applier.current(cluster);
+        Optional<R> current = applier.current(cluster);
         if (current.isEmpty()) {
             return UpdateControl.noUpdate();
         }
         Reconciliation reconciliation = new Reconciliation(
                 current.get(), new CachedResources(context), applier, passwordProbe, clock.instant());
         boolean inProgress = reconciliation.run(images, coordinators);
+        boolean busy = lastStep.test(reconciliation) || inProgress;
         // The reconciliation has already written the status by server-side apply.
-        return UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(inProgress ? intervals.busy() : intervals.idle());
+        return UpdateControl.<R>noUpdate().rescheduleAfter(busy ? intervals.busy() : intervals.idle());
     }
 
     @Override
     public List<EventSource<?, RedisCluster>> prepareEventSources(EventSourceContext<RedisCluster> context) {
         return WATCHED.stream()
-                .<EventSource<?, RedisCluster>>map(type -> watch(type, context))
+                .<EventSource<?, RedisCluster>>map(type -> watch(type, ResourceNames.CLUSTER, context))
                 .toList();
     }
 
-    private static <T extends HasMetadata> EventSource<T, RedisCluster> watch(
-            Class<T> type, EventSourceContext<RedisCluster> context) {
+    /** Returns a watch of the resources whose label {@code ownerLabel} names their cluster or group. */
+    static <T extends HasMetadata, R extends RedisResource> InformerEventSource<T, R> watch(
+            Class<T> type, String ownerLabel, EventSourceContext<R> context) {
         return new InformerEventSource<>(
-                InformerEventSourceConfiguration.from(type, RedisCluster.class)
+                InformerEventSourceConfiguration.from(type, context.getPrimaryResourceClass())
                         .withName(type.getSimpleName())
-                        .withLabelSelector(LABELS)
-                        .withSecondaryToPrimaryMapper(ClusterReconciler::clusterOf)
+                        .withLabelSelector(LABELS + "," + ownerLabel)
+                        .withSecondaryToPrimaryMapper(resource -> ownerOf(resource, ownerLabel))
                         .build(),
                 context);
     }
 
-    private static Set<ResourceID> clusterOf(HasMetadata resource) {
-        String cluster = resource.getMetadata().getLabels().get(ResourceNames.CLUSTER);
-        return cluster == null
+    private static Set<ResourceID> ownerOf(HasMetadata resource, String ownerLabel) {
+        String owner = resource.getMetadata().getLabels().get(ownerLabel);
+        return owner == null
                 ? Set.of()
-                : Set.of(new ResourceID(cluster, resource.getMetadata().getNamespace()));
+                : Set.of(new ResourceID(owner, resource.getMetadata().getNamespace()));
     }
 
     /** The resources in the watch caches. */
-    private record CachedResources(Context<RedisCluster> context) implements LiveResources {
+    private record CachedResources(Context<?> context) implements LiveResources {
         @Override
         public <T extends HasMetadata> Stream<T> all(Class<T> type) {
             return context.getSecondaryResourcesAsStream(type);

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.render.ApiTokens;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -14,9 +15,14 @@ import java.util.function.BiFunction;
  * @param password empty without a password
  */
 record ClusterSecrets(Optional<String> caCertificates, Optional<PasswordSecret> password) {
+    /** Returns the passwords of which a running server accepts at least one; empty without a password. */
+    List<String> passwords() {
+        return password.map(PasswordSecret::passwords).orElse(List.of());
+    }
+
     /** Reads the Secrets. Returns empty and reports the problem if one is missing or unusable. Blocks. */
     static Optional<ClusterSecrets> read(ClusterActions actions) {
-        RedisClusterSpec spec = actions.cluster().getSpec();
+        RedisClusterSpec spec = actions.cluster().clusterSpec();
         Optional<String> caCertificates = Optional.ofNullable(spec.tls())
                 .flatMap(tls -> readValid(actions, tls.secretName(), TlsSecret::problem))
                 .map(TlsSecret::caCertificates);
@@ -44,6 +50,10 @@ record ClusterSecrets(Optional<String> caCertificates, Optional<PasswordSecret> 
         if (tokens.isEmpty()) {
             actions.applier().create(ApiTokens.create(actions.cluster(), new SecureRandom()));
             return true;
+        }
+        if (ApiTokens.belongsToOtherKind(tokens.get(), actions.names())) {
+            actions.report().nameTaken(tokens.get(), "");
+            return false;
         }
         String missing = String.join(" and ", ApiTokens.missingKeys(tokens.get()));
         if (missing.isEmpty()) {

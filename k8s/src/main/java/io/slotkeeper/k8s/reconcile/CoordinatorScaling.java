@@ -39,7 +39,7 @@ final class CoordinatorScaling {
         this.actions = actions;
         this.kept = kept;
         this.pods = pods;
-        this.count = actions.cluster().getSpec().coordinators().count();
+        this.count = actions.cluster().clusterSpec().coordinators().count();
     }
 
     /** Asks the coordinators for the members of their group. */
@@ -115,7 +115,7 @@ final class CoordinatorScaling {
                 actions.scale("removing " + id + " from the coordinators", () -> coordinators.removeCoordinator(id));
             case DISCARD_VOLUME ->
                 actions.scale("deleting the volume of the removed coordinator " + id, () -> {
-                    actions.claims().delete("data-" + id);
+                    actions.claims().delete(actions.names().dataVolume() + "-" + id);
                     pod(step.ordinal())
                             .ifPresent(pod -> actions.deletePod(
                                     new ReplacePod(id, pod.getMetadata().getUid())));

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisResource;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Detects resources that remain from a deleted cluster with the same name. Kubernetes removes them shortly after the
  * deletion, and they must not become part of the new cluster.
  */
-record FormerCluster(RedisCluster cluster, LiveResources live, Claims claims) {
+record FormerCluster(RedisResource cluster, LiveResources live, Claims claims) {
     /**
      * Returns whether the new cluster has to wait for remaining resources. Pods do not count, because a pod on a lost
      * Kubernetes node may never be removed.

@@ -3,7 +3,7 @@ package io.slotkeeper.k8s.reconcile;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.slotkeeper.k8s.api.CoordinatorsSpec;
-import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.render.Directives;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.time.Instant;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Compares a spec with what the volumes hold. Volumes outlive their {@code RedisCluster}, and the CRD's rules about changes
+ * Compares a spec with what the volumes hold. Volumes outlive their resource, and the CRD's rules about changes
  * do not apply to a resource that is created again. So the coordinators' claims record what a later resource must know:
  *
  * <pre>
@@ -27,17 +27,19 @@ import java.util.stream.Collectors;
  * larger volumes                        the volumes grow
  * smaller volumes, other storage class  reported; the volumes stay as they are
  * no storage, other persistence files   refused, because the servers would start without their keys
+ * another master name                   refused, because the coordinators know the servers by the old one
  * </pre>
  *
  * <p>Performs no I/O.
  */
-record KeptVolumes(RedisCluster cluster, List<PersistentVolumeClaim> coordinators, List<PersistentVolumeClaim> redis) {
+record KeptVolumes(RedisResource cluster, List<PersistentVolumeClaim> coordinators, List<PersistentVolumeClaim> redis) {
     static final String REASON = "KeptVolumesDiffer";
 
     /** Marks the volume of a coordinator that is or was a voter. */
     static final String VOTER = "slotkeeper.io/voter";
 
     private static final String DIRECTIVES = "slotkeeper.io/applied-directives";
+    private static final String MASTER_NAME = "slotkeeper.io/master-name";
     private static final String USERS = "slotkeeper.io/applied-users";
 
     /** The directives that decide which files a starting server loads, with their defaults. */
@@ -48,8 +50,11 @@ record KeptVolumes(RedisCluster cluster, List<PersistentVolumeClaim> coordinator
             "dbfilename", "dump.rdb"));
 
     /** Returns the annotations that record what has been applied to a formed cluster. */
-    static Map<String, String> appliedState(Directives directives, List<String> users) {
-        return Map.of(DIRECTIVES, Directives.text(directives.written()), USERS, String.join("\n", users));
+    Map<String, String> appliedState(Directives directives, List<String> users) {
+        Map<String, String> state = new TreeMap<>(
+                Map.of(DIRECTIVES, Directives.text(directives.written()), USERS, String.join("\n", users)));
+        cluster.masterName().ifPresent(name -> state.put(MASTER_NAME, name));
+        return state;
     }
 
     /** Returns the ordinals of the coordinators whose volume has been that of a voter. */
@@ -82,18 +87,23 @@ record KeptVolumes(RedisCluster cluster, List<PersistentVolumeClaim> coordinator
 
     /** Returns why the pods of a new resource must not start on these volumes. */
     Optional<String> refusal() {
+        ResourceNames names = ResourceNames.of(cluster);
+        String kept = "the volumes of an earlier " + (names.standalone() ? "group " : "cluster ") + names.cluster();
+        String discard = ". If their data is not needed, run kubectl delete pvc -n " + names.namespace() + " -l "
+                + names.ownerLabel() + "=" + names.cluster();
+        Optional<String> masterName = annotation(MASTER_NAME);
+        if (masterName.isPresent() && !masterName.equals(cluster.masterName())) {
+            return Optional.of(kept + " have the master name " + masterName.get()
+                    + ", which cannot be changed: create the resource again with that spec.masterName" + discard);
+        }
         if (redis.isEmpty()) {
             return Optional.empty();
         }
-        ResourceNames names = ResourceNames.of(cluster);
-        String kept = "the volumes of an earlier cluster " + names.cluster();
-        String discard = ". If their data is not needed, run kubectl delete pvc -n " + names.namespace() + " -l "
-                + ResourceNames.CLUSTER + "=" + names.cluster();
-        if (cluster.getSpec().storage() == null) {
+        if (cluster.clusterSpec().storage() == null) {
             return Optional.of(kept + " still exist, and a cluster without spec.storage would start without their keys:"
                     + " create the resource again with spec.storage" + discard);
         }
-        Map<String, String> desired = Directives.desired(cluster.getSpec());
+        Map<String, String> desired = Directives.desired(cluster.clusterSpec());
         return directives().flatMap(applied -> FILE_DIRECTIVES.keySet().stream()
                 .filter(name -> !value(applied, name).equals(value(desired, name)))
                 .findFirst()
@@ -108,8 +118,8 @@ record KeptVolumes(RedisCluster cluster, List<PersistentVolumeClaim> coordinator
 
     /** Returns a difference between a kept volume and the spec that the Kubernetes operator cannot remove. */
     Optional<String> mismatch() {
-        CoordinatorsSpec group = cluster.getSpec().coordinators();
-        return Optional.ofNullable(cluster.getSpec().storage())
+        CoordinatorsSpec group = cluster.clusterSpec().coordinators();
+        return Optional.ofNullable(cluster.clusterSpec().storage())
                 .flatMap(storage -> mismatch(redis, storage.size(), storage.storageClassName()))
                 .or(() -> mismatch(coordinators, group.storageSize(), group.storageClassName()));
     }

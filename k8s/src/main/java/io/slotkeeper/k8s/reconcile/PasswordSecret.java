@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -60,11 +61,17 @@ final class PasswordSecret {
         return !other.isEmpty() && (other.equals(password()) || other.equals(also));
     }
 
-    /** Returns the SHA-256 hash of each password as an {@code ACL SETUSER} rule, each preceded by a space. */
-    String hashes() {
+    /** Returns the passwords that new pods accept. */
+    List<String> passwords() {
         return Stream.of(password(), value("also-accepted").replaceAll("\n+$", ""))
                 .filter(password -> !password.isEmpty())
                 .distinct()
+                .toList();
+    }
+
+    /** Returns the SHA-256 hash of each password as an {@code ACL SETUSER} rule, each preceded by a space. */
+    String hashes() {
+        return passwords().stream()
                 .map(password -> " #" + Digest.sha256(password))
                 .collect(Collectors.joining());
     }

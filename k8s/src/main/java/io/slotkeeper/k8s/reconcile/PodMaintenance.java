@@ -79,7 +79,7 @@ final class PodMaintenance {
                 .filter(pod -> hasZone(pod)
                         && LivePods.isReady(pod)
                         && view.hasJoined(pod.getMetadata().getName()))
-                .forEach(applier::labelJoined);
+                .forEach(pod -> applier.label(pod, ResourceNames.JOINING, "false"));
     }
 
     private static boolean hasZone(Pod pod) {

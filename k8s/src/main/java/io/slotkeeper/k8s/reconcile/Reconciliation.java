@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterStatus;
+import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One reconciliation of one cluster. The steps are:
+ * One reconciliation of one cluster or group. The steps are:
  *
  * <ol>
  *   <li>Protect the volumes ({@link RedisVolumes}) and reject an invalid spec.
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class Reconciliation {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciliation.class);
 
-    private final RedisCluster cluster;
+    private final RedisResource cluster;
     private final LiveResources live;
     private final Applier applier;
     private final PasswordProbe passwordProbe;
@@ -45,7 +45,7 @@ final class Reconciliation {
     private Optional<CoordinatorsView> view = Optional.empty();
 
     Reconciliation(
-            RedisCluster cluster, LiveResources live, Applier applier, PasswordProbe passwordProbe, Instant now) {
+            RedisResource cluster, LiveResources live, Applier applier, PasswordProbe passwordProbe, Instant now) {
         this.cluster = cluster;
         this.live = live;
         this.applier = applier;
@@ -69,7 +69,7 @@ final class Reconciliation {
             } else if (former.hasRemainingResources()) {
                 report.refused(
                         "FormerClusterRemains",
-                        "the resources of a deleted RedisCluster with the same name"
+                        "the resources of a deleted " + cluster.getKind() + " with the same name"
                                 + " still exist: this cluster is created when they are gone");
             } else {
                 reconcile(images, factory);
@@ -99,7 +99,7 @@ final class Reconciliation {
         }
         // Label the pods even if the cluster is paused. Otherwise Kubernetes nodes could not be drained.
         view.ifPresent(new PodMaintenance(applier, pods.of(ResourceNames.REDIS))::labelJoined);
-        if (cluster.getSpec().paused()) {
+        if (cluster.clusterSpec().paused()) {
             report.paused();
         } else if (ClusterSecrets.ensureTokens(actions, tokens)) {
             ClusterSecrets.read(actions).ifPresent(secrets -> new SpecRollout(
@@ -114,19 +114,30 @@ final class Reconciliation {
                 view,
                 new PodOverview(
                         live.all(StatefulSet.class).toList(), pods.all(), applier::podCreationFailure, report.now()));
-        if (cluster.getSpec().backup() != null) {
+        if (cluster.clusterSpec().backup() != null) {
             report.backups(new BackupStatus(
                     live.all(CronJob.class).findFirst(), live.all(Job.class).toList(), pods.of(ResourceNames.BACKUP)));
         }
-        RedisClusterStatus status = report.toStatus();
-        if (!status.equals(cluster.getStatus())) {
-            applier.writeStatus(cluster, status);
+        RedisClusterStatus stored = cluster.clusterStatus();
+        cluster.replaceStatus(report.toStatus());
+        RedisClusterStatus status = cluster.clusterStatus();
+        if (!status.equals(stored)) {
+            applier.writeStatus(cluster);
             ClusterEvent.of(report.before().conditions(), status.conditions())
                     .forEach(event -> applier.recordEvent(cluster, event, report.now()));
         }
     }
 
-    private ClusterPods pods() {
+    /** Returns what the coordinators reported during {@link #run}; empty if none answered or none was asked. */
+    Optional<CoordinatorsView> view() {
+        return view;
+    }
+
+    ClusterActions actions() {
+        return actions;
+    }
+
+    ClusterPods pods() {
         return new ClusterPods(former.excludeOldPods(live.all(Pod.class)).toList());
     }
 }

@@ -23,7 +23,7 @@ record ShardScaling(ClusterActions actions, CoordinatorApi coordinators) {
                     start.kind(),
                     start.shard(),
                     start.nodes(),
-                    actions.cluster().getSpec().migration());
+                    actions.cluster().clusterSpec().migration());
         } else if (step instanceof ScalePlan.Switchover switchover) {
             coordinators.switchover(switchover.shard(), switchover.to());
         }

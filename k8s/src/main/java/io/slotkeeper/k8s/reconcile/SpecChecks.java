@@ -2,11 +2,12 @@ package io.slotkeeper.k8s.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.k8s.api.BackupSpec;
-import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.api.RedisSpec;
 import io.slotkeeper.k8s.api.ReservedDirectives;
 import io.slotkeeper.k8s.api.S3Spec;
 import io.slotkeeper.k8s.api.UnsafeValues;
+import io.slotkeeper.k8s.render.Ports;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,20 +23,25 @@ final class SpecChecks {
     private SpecChecks() {}
 
     /** Returns the first problem with its reason and remedy, or empty if the spec is valid. */
-    static Optional<String> problem(RedisCluster cluster) {
+    static Optional<String> problem(RedisResource cluster) {
         String name = cluster.getMetadata().getName();
-        if (!NAME.matcher(name).matches() || name.length() > ResourceNames.MAX_NAME_LENGTH) {
+        boolean standalone = cluster.masterName().isPresent();
+        int maxLength = ResourceNames.maxNameLength(standalone);
+        if (!NAME.matcher(name).matches() || name.length() > maxLength) {
             return Optional.of("the name " + name + " cannot be used in the names of Services and pods: use at most "
-                    + ResourceNames.MAX_NAME_LENGTH
+                    + maxLength
                     + " lower-case letters, digits and dashes, beginning with a letter");
         }
+        if (standalone && cluster.clusterSpec().coordinators().bridgePort() == Ports.TOPOLOGY) {
+            return Optional.of("coordinators.bridgePort: " + Ports.TOPOLOGY + " is the Sentinel port; choose another one");
+        }
         Optional<String> backup =
-                Optional.ofNullable(cluster.getSpec().backup()).flatMap(SpecChecks::problem);
+                Optional.ofNullable(cluster.clusterSpec().backup()).flatMap(SpecChecks::problem);
         if (backup.isPresent()) {
             return backup;
         }
-        return cluster.getSpec().redis().config().entrySet().stream()
-                .flatMap(entry -> problem(entry.getKey(), entry.getValue()).stream())
+        return cluster.clusterSpec().redis().config().entrySet().stream()
+                .flatMap(entry -> problem(entry.getKey(), entry.getValue(), standalone).stream())
                 .findFirst()
                 .map(text -> "redis.config: " + text);
     }
@@ -56,7 +62,7 @@ final class SpecChecks {
     }
 
     /** Validates one directive. The schema already rejects most of the {@link ReservedDirectives}. */
-    private static Optional<String> problem(String directive, JsonNode value) {
+    private static Optional<String> problem(String directive, JsonNode value, boolean standalone) {
         if (!DIRECTIVE.matcher(directive).matches()) {
             return Optional.of("'" + directive + "' is not a redis.conf directive: write the name in"
                     + " lower case, and put its arguments after the colon");
@@ -67,7 +73,7 @@ final class SpecChecks {
         Optional<String> argument = RedisSpec.argument(value).filter(text -> !text.contains("\n"));
         return argument.isEmpty()
                 ? Optional.of("'" + directive + "' must be a single-line string, a number, yes or no")
-                : UnsafeValues.reason(directive, argument.get())
+                : (standalone ? UnsafeValues.reasonInGroup(directive, argument.get()) : UnsafeValues.reason(directive, argument.get()))
                         .map(reason -> "'" + directive + "' must not be '" + argument.get() + "': " + reason);
     }
 }

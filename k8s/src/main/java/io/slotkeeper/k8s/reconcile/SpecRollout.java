@@ -70,7 +70,7 @@ final class SpecRollout {
             Optional<CoordinatorApi> coordinators,
             Optional<CoordinatorsView> view) {
         this.actions = actions;
-        this.spec = actions.cluster().getSpec();
+        this.spec = actions.cluster().clusterSpec();
         this.names = actions.names();
         this.applier = actions.applier();
         this.report = actions.report();
@@ -134,7 +134,7 @@ final class SpecRollout {
             declareUsers(coordinators.orElseThrow());
         }
         // Record first: the mark on a voter's claim is what gets the volume deleted after the voter's removal.
-        group.recordOnClaims(formed ? KeptVolumes.appliedState(directives, report.users()) : Map.of());
+        group.recordOnClaims(formed ? kept.appliedState(directives, report.users()) : Map.of());
         report.scaling(group.advance(restarts.count()));
         tolerateFailure(this::expandVolumes);
         tolerateFailure(() -> applyServiceMonitor(desired));
@@ -272,8 +272,8 @@ final class SpecRollout {
      * reconciliation, and is skipped if the status is unchanged.
      */
     private void persistUsers(List<String> users) {
-        actions.cluster().setStatus(report.before().withUsers(users));
-        applier.writeStatus(actions.cluster(), actions.cluster().getStatus());
+        actions.cluster().replaceStatus(report.before().withUsers(users));
+        applier.writeStatus(actions.cluster());
     }
 
     private void tolerateFailure(Runnable step) {
@@ -295,7 +295,7 @@ final class SpecRollout {
         desired.stream()
                 .filter(GenericKubernetesResource.class::isInstance)
                 .filter(monitor -> !applier.applyServiceMonitor((GenericKubernetesResource) monitor))
-                .forEach(monitor -> report.degraded("NameTaken", StatusReport.nameTakenText(monitor)));
+                .forEach(monitor -> report.degraded("NameTaken", report.nameTakenText(monitor)));
         if (!spec.monitoring().serviceMonitor()) {
             applier.deleteServiceMonitor(actions.cluster());
         }

@@ -68,12 +68,13 @@ record StatefulSetSizes(RedisClusterSpec spec, ResourceNames names, Optional<Coo
      * removed one.
      */
     private Map<Integer, Integer> needed(CoordinatorsView snapshot, Map<Integer, Integer> present) {
-        Pattern pod = Pattern.compile(Pattern.quote(names.cluster()) + "-shard-([0-9]{1,4})-([0-9]{1,4})");
+        Pattern pod = Pattern.compile("(.+)-([0-9]{1,4})");
         Map<Integer, Integer> needed = new TreeMap<>();
         for (CoordinatorsView.Node node : snapshot.nodes()) {
             Matcher name = pod.matcher(node.agent());
-            if (name.matches()) {
-                int set = Integer.parseInt(name.group(1));
+            Optional<Integer> number = name.matches() ? names.shardOfSet(name.group(1)) : Optional.empty();
+            if (number.isPresent()) {
+                int set = number.get();
                 int ordinal = Integer.parseInt(name.group(2));
                 boolean exists = ordinal < present.getOrDefault(set, 0);
                 if (node.shard().isPresent() || (exists ? node.mayHoldStrayKeys() : node.holdsStrayKeys())) {

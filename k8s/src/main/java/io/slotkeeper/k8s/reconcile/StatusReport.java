@@ -1,11 +1,11 @@
 package io.slotkeeper.k8s.reconcile;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterStatus;
 import io.slotkeeper.k8s.api.RedisClusterStatus.OperationSummary;
 import io.slotkeeper.k8s.api.RedisClusterStatus.ShardSummary;
 import io.slotkeeper.k8s.api.RedisClusterStatus.UpdateStep;
+import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.Finding;
 import io.slotkeeper.k8s.reconcile.Conditions.ConditionType;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /** Collects the results of one reconciliation and builds the cluster's status from them. Not thread-safe. */
 final class StatusReport {
-    private final RedisCluster cluster;
+    private final RedisResource cluster;
     private final RedisClusterStatus before;
     private final Conditions conditions;
     private final Instant now;
@@ -40,10 +40,10 @@ final class StatusReport {
     private String rollRemark = "";
     private final List<String> scalingTexts = new ArrayList<>();
 
-    StatusReport(RedisCluster cluster, Instant now) {
+    StatusReport(RedisResource cluster, Instant now) {
         this.cluster = cluster;
         this.now = now;
-        this.before = Objects.requireNonNullElseGet(cluster.getStatus(), RedisClusterStatus::empty);
+        this.before = cluster.clusterStatus();
         this.steps = before.update();
         this.users = before.users();
         this.conditions = new Conditions(
@@ -73,10 +73,10 @@ final class StatusReport {
         refused("NameTaken", nameTakenText(taken) + remark);
     }
 
-    static String nameTakenText(HasMetadata taken) {
+    String nameTakenText(HasMetadata taken) {
         return "the " + taken.getKind() + " " + taken.getMetadata().getName()
                 + " already exists and does not belong to this"
-                + " cluster, so it was not changed: create the RedisCluster with another name";
+                + " cluster, so it was not changed: create the " + cluster.getKind() + " with another name";
     }
 
     /** Reports a problem that does not stop the reconciliation. The first problem is shown. */
@@ -159,7 +159,7 @@ final class StatusReport {
                 .orElseGet(() -> unreachable.orElse("no coordinator pod has an IP address yet"));
         conditions.set(ConditionType.Ready, serves(), serves() ? "AllShardsServe" : notReadyReason(), text);
         pods.colocation().ifPresent(shared -> conditions.set(ConditionType.PodsColocated, true, "SharedNode", shared));
-        if (cluster.getSpec().paused()) {
+        if (cluster.clusterSpec().paused()) {
             return;
         }
         Optional<String> missing = pods.whyNotReady();
@@ -240,7 +240,7 @@ final class StatusReport {
                 .collect(Collectors.joining(","));
         return new RedisClusterStatus(
                 cluster.getMetadata().getGeneration(),
-                view.map(snapshot -> snapshot.shards().size()).orElse(before.replicas()),
+                view.map(this::scale).orElse(before.replicas()),
                 selector,
                 view.map(CoordinatorsView::version).orElse(before.mapVersion()),
                 view.flatMap(CoordinatorsView::leader).orElse(null),
@@ -250,6 +250,13 @@ final class StatusReport {
                 users,
                 lastBackup.orElse(null),
                 conditions.toList());
+    }
+
+    /** Returns what the scale subresource counts: the shards of a cluster, or the replicas of a group. */
+    private int scale(CoordinatorsView snapshot) {
+        return cluster.masterName()
+                .map(name -> Math.max(0, snapshot.nodesOf(name).size() - 1))
+                .orElse(snapshot.shards().size());
     }
 
     /**

@@ -2,7 +2,7 @@ package io.slotkeeper.k8s.render;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisResource;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -28,7 +28,7 @@ public final class ApiTokens {
     private ApiTokens() {}
 
     /** Returns a new Secret that allows anonymous reads and has one random admin token. */
-    public static Secret create(RedisCluster cluster, SecureRandom random) {
+    public static Secret create(RedisResource cluster, SecureRandom random) {
         byte[] token = new byte[BYTES];
         random.nextBytes(token);
         String admin = HexFormat.of().formatHex(token);
@@ -48,6 +48,12 @@ public final class ApiTokens {
     /** Returns whether the Kubernetes operator has created this Secret. Any other may belong to an application. */
     public static boolean isCreatedByOperator(Secret secret) {
         return ResourceNames.MANAGER.equals(secret.getMetadata().getLabels().get("app.kubernetes.io/managed-by"));
+    }
+
+    /** Returns whether the Kubernetes operator has created this Secret for a resource of the other kind. */
+    public static boolean belongsToOtherKind(Secret secret, ResourceNames names) {
+        return isCreatedByOperator(secret)
+                && secret.getMetadata().getLabels().containsKey(names.standalone() ? ResourceNames.CLUSTER : ResourceNames.GROUP);
     }
 
     /** Returns the keys that a Secret needs in order to be usable, but lacks. */

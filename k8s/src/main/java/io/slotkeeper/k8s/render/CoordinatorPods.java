@@ -73,7 +73,7 @@ final class CoordinatorPods {
                 .endSelector()
                 .withTemplate(template)
                 .withVolumeClaimTemplates(
-                        Pods.claim("data", coordinators.storageSize(), coordinators.storageClassName()))
+                        Pods.claim(names.dataVolume(), coordinators.storageSize(), coordinators.storageClassName()))
                 .endSpec()
                 .build();
     }
@@ -160,7 +160,7 @@ final class CoordinatorPods {
                 .withLivenessProbe(Pods.httpProbe("/health/live", Ports.HTTP, 10, 6))
                 .withVolumeMounts(
                         Pods.mount("config", CONFIG_DIR),
-                        Pods.mount("data", DATA_DIR),
+                        Pods.mount(names.dataVolume(), DATA_DIR),
                         Pods.mount("tmp", "/tmp"),
                         Pods.mount(Pods.API_VOLUME, Pods.API_DIR))
                 .addAllToVolumeMounts(topology.mounts(Map.of()))

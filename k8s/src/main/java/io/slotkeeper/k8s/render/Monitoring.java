@@ -23,7 +23,7 @@ final class Monitoring {
 
     GenericKubernetesResource serviceMonitor() {
         Map<String, Object> labels =
-                new TreeMap<>(Map.of(ResourceNames.CLUSTER, names.cluster(), "slotkeeper.io/metrics", "true"));
+                new TreeMap<>(Map.of(names.ownerLabel(), names.cluster(), "slotkeeper.io/metrics", "true"));
         Map<String, Object> spec = new TreeMap<>(Map.of(
                 "selector",
                 Map.of("matchLabels", labels),
@@ -33,7 +33,7 @@ final class Monitoring {
                 .withApiVersion(API)
                 .withKind("ServiceMonitor")
                 .withNewMetadata()
-                .withName(names.cluster())
+                .withName(names.prefix())
                 .withNamespace(names.namespace())
                 .withLabels(monitorLabels)
                 .addToLabels(names.labels())
@@ -48,7 +48,7 @@ final class Monitoring {
      */
     private Map<String, Object> endpoint(String port) {
         Map<String, String> clusterLabel =
-                new TreeMap<>(Map.of("action", "replace", "targetLabel", "cluster", "replacement", names.cluster()));
+                new TreeMap<>(Map.of("action", "replace", "targetLabel", "cluster", "replacement", names.prefix()));
         return new TreeMap<>(
                 Map.of("port", port, "path", "/metrics", "interval", "15s", "relabelings", List.of(clusterLabel)));
     }
@@ -57,8 +57,8 @@ final class Monitoring {
         Map<String, String> labels = names.labels();
         labels.put("grafana_dashboard", "1");
         return new ConfigMapBuilder()
-                .withMetadata(names.metadata(names.cluster() + "-dashboard", labels))
-                .addToData("slotkeeper-" + names.cluster() + ".json", RedisConfig.resource("dashboard.json"))
+                .withMetadata(names.metadata(names.prefix() + "-dashboard", labels))
+                .addToData("slotkeeper-" + names.prefix() + ".json", RedisConfig.resource("dashboard.json"))
                 .build();
     }
 }

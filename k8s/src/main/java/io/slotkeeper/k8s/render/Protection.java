@@ -111,7 +111,7 @@ final class Protection {
                 .addNewIngress()
                 .addNewFrom()
                 .withNewPodSelector()
-                .addToMatchLabels(ResourceNames.CLUSTER, names.cluster())
+                .addToMatchLabels(names.ownerLabel(), names.cluster())
                 .endPodSelector()
                 .endFrom()
                 .endIngress()

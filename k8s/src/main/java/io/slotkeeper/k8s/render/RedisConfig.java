@@ -43,6 +43,7 @@ final class RedisConfig {
 
     /** Renders {@code redis.conf}. Slotkeeper's directives come after the user's, because the last line wins. */
     private static String redisConf(RenderRequest request, SortedMap<String, String> directives) {
+        boolean clustered = !request.names().standalone();
         Map<String, String> lines = new LinkedHashMap<>();
         // These two must stay first: a different order would change the template hash and restart all pods.
         List.of("appendonly", "save").forEach(name -> lines.put(name, directives.get(name)));
@@ -52,15 +53,19 @@ final class RedisConfig {
             lines.put("tls-port", Integer.toString(Ports.REDIS));
             lines.put("tls-auth-clients", "optional");
             lines.put("tls-replication", "yes");
-            lines.put("tls-cluster", "yes");
+            if (clustered) {
+                lines.put("tls-cluster", "yes");
+            }
         }
         lines.put("protected-mode", "no");
         lines.put("daemonize", "no");
-        lines.put("cluster-enabled", "yes");
-        lines.put("cluster-config-file", "nodes.conf");
-        lines.put("cluster-replica-no-failover", "yes");
-        lines.put("cluster-allow-replica-migration", "no");
-        lines.put("cluster-require-full-coverage", "no");
+        lines.put("cluster-enabled", clustered ? "yes" : "no");
+        if (clustered) {
+            lines.put("cluster-config-file", "nodes.conf");
+            lines.put("cluster-replica-no-failover", "yes");
+            lines.put("cluster-allow-replica-migration", "no");
+            lines.put("cluster-require-full-coverage", "no");
+        }
         lines.put("repl-diskless-sync", "yes");
         lines.put("repl-diskless-sync-delay", "999999999");
         return Directives.text(lines);

@@ -5,6 +5,7 @@ import static io.slotkeeper.k8s.render.Pods.fieldEnv;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -52,7 +53,6 @@ final class RedisPods {
     private static final String RUN_DIR = "/run/slotkeeper";
     private static final String DATA_DIR = "/data";
     private static final String TMP_DIR = "/tmp";
-    private static final String DATA = "data";
     /** The time that a terminating pod has for the switchover. */
     private static final int LEAVE_SECONDS = 25;
     /** The termination grace period: time for the switchover, plus time for Redis to persist its data. */
@@ -137,7 +137,7 @@ final class RedisPods {
                 .withCommand("sh", CONF_DIR + "/start.sh")
                 .withEnv(redisEnvironment())
                 .withTerminationMessagePolicy(Pods.LOGS_ON_ERROR)
-                .withPorts(Pods.port("redis", Ports.REDIS), Pods.port("bus", Ports.REDIS_BUS))
+                .withPorts(redisPorts())
                 .withResources(
                         Objects.requireNonNullElseGet(spec.redis().resources(), RedisPods::defaultRedisResources))
                 .withSecurityContext(SecurityContexts.ofContainer(spec))
@@ -158,8 +158,13 @@ final class RedisPods {
                 .endExec()
                 .endPreStop()
                 .endLifecycle()
-                .withVolumeMounts(access.mounts(Map.of(DATA, DATA_DIR, "conf", CONF_DIR, "run", RUN_DIR)))
+                .withVolumeMounts(access.mounts(Map.of(names.dataVolume(), DATA_DIR, "conf", CONF_DIR, "run", RUN_DIR)))
                 .build();
+    }
+
+    private List<ContainerPort> redisPorts() {
+        ContainerPort clients = Pods.port("redis", Ports.REDIS);
+        return names.standalone() ? List.of(clients) : List.of(clients, Pods.port("bus", Ports.REDIS_BUS));
     }
 
     private List<EnvVar> redisEnvironment() {
@@ -167,7 +172,7 @@ final class RedisPods {
                 fieldEnv("POD_IP", "status.podIP"),
                 fieldEnv("POD_NAME", "metadata.name"),
                 env("CLUSTER", names.namespace() + "/" + names.cluster()),
-                env("BOOT_GUARD", supportsBootGuard() ? "yes" : "no"),
+                env("BOOT_GUARD", names.standalone() || supportsBootGuard() ? "yes" : "no"),
                 env("CONF_DIR", CONF_DIR),
                 env("DATA_DIR", DATA_DIR),
                 env("RUN_DIR", RUN_DIR),
@@ -254,10 +259,9 @@ final class RedisPods {
     }
 
     private List<String> agentArguments() {
-        List<String> arguments = new ArrayList<>(List.of(
-                "--host=$(POD_IP)",
-                "--redis=$(POD_IP):" + Ports.REDIS,
-                "--announce=$(POD_IP):" + Ports.REDIS + "@" + Ports.REDIS_BUS,
+        List<String> arguments = new ArrayList<>(List.of("--host=$(POD_IP)"));
+        arguments.addAll(serverArguments());
+        arguments.addAll(List.of(
                 "--zone-file=" + POD_DIR + "/zone",
                 "--cluster-port=" + Ports.AGENT_CLUSTER,
                 "--http-port=" + Ports.AGENT_HTTP,
@@ -269,6 +273,18 @@ final class RedisPods {
             arguments.addAll(TLS_ARGUMENTS);
         }
         return arguments;
+    }
+
+    /**
+     * The agent of a group connects through the loopback address, so that it keeps its connections when the Kubernetes
+     * operator closes those to the pod's address.
+     */
+    private List<String> serverArguments() {
+        String address = "$(POD_IP):" + Ports.REDIS;
+        return request.cluster()
+                .masterName()
+                .map(name -> List.of("--redis=127.0.0.1:" + Ports.REDIS, "--announce=" + address, "--group=" + name))
+                .orElseGet(() -> List.of("--redis=" + address, "--announce=" + address + "@" + Ports.REDIS_BUS));
     }
 
     private List<String> leaveCommand() {
@@ -306,7 +322,7 @@ final class RedisPods {
                 Pods.emptyDir("tmp"),
                 Pods.apiTokens(names)));
         if (spec.storage() == null) {
-            volumes.add(Pods.emptyDir(DATA));
+            volumes.add(Pods.emptyDir(names.dataVolume()));
         }
         volumes.addAll(access.volumes());
         return volumes;
@@ -314,6 +330,6 @@ final class RedisPods {
 
     private List<PersistentVolumeClaim> claims() {
         StorageSpec storage = spec.storage();
-        return storage == null ? List.of() : List.of(Pods.claim(DATA, request.claimSize(), storage.storageClassName()));
+        return storage == null ? List.of() : List.of(Pods.claim(names.dataVolume(), request.claimSize(), storage.storageClassName()));
     }
 }

@@ -1,7 +1,7 @@
 package io.slotkeeper.k8s.render;
 
-import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
+import io.slotkeeper.k8s.api.RedisResource;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  *     spec
  */
 public record RenderRequest(
-        RedisCluster cluster,
+        RedisResource cluster,
         Images images,
         SortedMap<Integer, Integer> podsBySet,
         int coordinatorPods,
@@ -40,8 +40,8 @@ public record RenderRequest(
         Optional<String> initialSize,
         String claimSize) {
     /** Returns the inputs for a cluster that has exactly the size in its spec. */
-    public static RenderRequest ofSpec(RedisCluster cluster, Images images, String secretDigest) {
-        RedisClusterSpec spec = cluster.getSpec();
+    public static RenderRequest ofSpec(RedisResource cluster, Images images, String secretDigest) {
+        RedisClusterSpec spec = cluster.clusterSpec();
         SortedMap<Integer, Integer> pods = new TreeMap<>();
         IntStream.range(0, spec.shards()).forEach(number -> pods.put(number, spec.podsPerShard()));
         return new RenderRequest(
@@ -60,7 +60,7 @@ public record RenderRequest(
 
     /** Returns the spec of the cluster. */
     public RedisClusterSpec spec() {
-        return cluster.getSpec();
+        return cluster.clusterSpec();
     }
 
     /** Returns the resource names of the cluster. */

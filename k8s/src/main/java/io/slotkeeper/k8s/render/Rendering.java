@@ -3,7 +3,7 @@ package io.slotkeeper.k8s.render;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
-import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisResource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +15,7 @@ import java.util.List;
  * ServiceAccount       pods                   has no token and no permissions
  * ConfigMap            nodes                  redis.conf and the container scripts
  * ConfigMap            coordinator            the members of the group, and the initial cluster size
- * Service              CLUSTER                entry point for Redis clients
+ * Service              CLUSTER                entry point for Redis clients; a group has rw, ro and sentinel instead
  * Service              stream                 REST and the slot map stream
  * Service              nodes, coordinator     headless, for discovery between pods
  * NetworkPolicy        nodes, coordinator     unless network.policies is false
@@ -68,13 +68,13 @@ public final class Rendering {
      * Adds the owner reference and a hash of the whole resource. A live resource with a different hash is applied
      * again.
      */
-    private static void finish(HasMetadata resource, RedisCluster cluster) {
+    private static void finish(HasMetadata resource, RedisResource cluster) {
         resource.getMetadata().setOwnerReferences(List.of(owner(cluster)));
         String digest = Digest.of(resource);
         resource.getMetadata().getAnnotations().put(ResourceNames.RENDERED, digest);
     }
 
-    static OwnerReference owner(RedisCluster cluster) {
+    static OwnerReference owner(RedisResource cluster) {
         return new OwnerReferenceBuilder()
                 .withApiVersion(cluster.getApiVersion())
                 .withKind(cluster.getKind())

@@ -3,24 +3,38 @@ package io.slotkeeper.k8s.render;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisGroup;
+import io.slotkeeper.k8s.api.RedisResource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The names and labels of the resources of one cluster. The names must never change, because pods find their volumes
- * and each other by name.
+ * The names and labels of the resources of one cluster or group. The names must never change, because pods find their
+ * volumes and each other by name.
+ *
+ * <p>A cluster and a group with the same name share no resource name and no selector.
  *
  * @param namespace the namespace of all the resources
- * @param cluster the name of the {@code RedisCluster}
+ * @param cluster the name of the {@code RedisCluster} or {@code RedisGroup}
+ * @param standalone whether it is a {@code RedisGroup}
  */
-public record ResourceNames(String namespace, String cluster) {
+public record ResourceNames(String namespace, String cluster, boolean standalone) {
     /** The value of {@code app.kubernetes.io/managed-by}, and the field manager of every server-side apply. */
     public static final String MANAGER = "slotkeeper-operator";
     /** The label that names the cluster to which a resource belongs. */
     public static final String CLUSTER = "slotkeeper.io/cluster";
+    /** The label that the resources of a group have instead of {@link #CLUSTER}. */
+    public static final String GROUP = "slotkeeper.io/group";
+    /** The label of a group's Redis pod that is {@code primary}, {@link #REPLICA} or {@code none}. */
+    public static final String ROLE = "slotkeeper.io/role";
+    /** The {@link #ROLE} of a replica that is in sync. */
+    public static final String REPLICA = "replica";
     /** The label that names the component: {@code redis}, {@code coordinator} or {@code backup}. */
     public static final String COMPONENT = "app.kubernetes.io/component";
     /** The label of a Redis pod that holds the number of its StatefulSet. */
@@ -52,50 +66,104 @@ public record ResourceNames(String namespace, String cluster) {
     /** The component of backup pods. */
     public static final String BACKUP = "backup";
     /**
-     * The maximum length of a cluster name. Pod names, and the labels that Kubernetes derives from StatefulSet names,
-     * are limited to 63 characters.
+     * The maximum length of the {@link #prefix}. Pod names, and the labels that Kubernetes derives from StatefulSet
+     * names, are limited to 63 characters.
      */
-    public static final int MAX_NAME_LENGTH = 40;
+    private static final int MAX_PREFIX_LENGTH = 40;
 
-    /** Returns the names for a cluster. */
-    public static ResourceNames of(RedisCluster cluster) {
+    private static final String GROUP_SUFFIX = "-group";
+
+    /** Creates the names for a {@code RedisCluster}. */
+    public ResourceNames(String namespace, String cluster) {
+        this(namespace, cluster, false);
+    }
+
+    /** Returns the names for a cluster or group. */
+    public static ResourceNames of(RedisResource cluster) {
         return new ResourceNames(
-                cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
+                cluster.getMetadata().getNamespace(), cluster.getMetadata().getName(), cluster instanceof RedisGroup);
+    }
+
+    /** Returns the maximum length of the name of a group, or of a cluster. */
+    public static int maxNameLength(boolean standalone) {
+        return MAX_PREFIX_LENGTH - (standalone ? GROUP_SUFFIX.length() : 0);
+    }
+
+    /** Returns the label whose value is the name of the cluster or group. */
+    public String ownerLabel() {
+        return standalone ? GROUP : CLUSTER;
+    }
+
+    /** Returns the beginning of the resource names, which also identifies the backups and the metrics. */
+    public String prefix() {
+        return standalone ? cluster + GROUP_SUFFIX : cluster;
+    }
+
+    /**
+     * Returns the name of the data volume in the pods, with which the names of the claims begin. A StatefulSet uses any
+     * claim that has the right name, so a group must not get those of a deleted cluster whose name ends in "-group".
+     */
+    public String dataVolume() {
+        return standalone ? "store" : "data";
+    }
+
+    /** Returns the name of a group's Service for the primary. */
+    public String readWrite() {
+        return cluster + "-rw";
+    }
+
+    /** Returns the name of a group's Service for the replicas. */
+    public String readOnly() {
+        return cluster + "-ro";
+    }
+
+    /** Returns the name of a group's Service for Sentinel clients. */
+    public String sentinel() {
+        return cluster + "-sentinel";
     }
 
     /** Returns the name of the coordinators' StatefulSet, headless Service and ConfigMap. */
     public String coordinators() {
-        return cluster + "-coordinator";
+        return prefix() + "-coordinator";
     }
 
     /** Returns the name of the Service for the coordinators' REST API and stream. */
     public String stream() {
-        return cluster + "-stream";
+        return prefix() + "-stream";
     }
 
     /** Returns the name of the Redis pods' headless Service and ConfigMap. */
     public String nodes() {
-        return cluster + "-nodes";
+        return prefix() + "-nodes";
     }
 
     /** Returns the name of the backup CronJob. */
     public String backup() {
-        return cluster + "-backup";
+        return prefix() + "-backup";
     }
 
     /** Returns the name of the Secret with the API tokens. */
     public String api() {
-        return cluster + "-api";
+        return prefix() + "-api";
     }
 
     /** Returns the name of the pods' ServiceAccount. */
     public String account() {
-        return cluster + "-pods";
+        return prefix() + "-pods";
     }
 
     /** Returns the name of a shard's StatefulSet and PodDisruptionBudget. Numbers start at 0. */
     public String shardSet(int shard) {
-        return cluster + "-shard-" + shard;
+        return standalone ? prefix() : cluster + "-shard-" + shard;
+    }
+
+    /** Reverses {@link #shardSet}. Returns empty for the name of any other StatefulSet. */
+    public Optional<Integer> shardOfSet(String set) {
+        if (standalone) {
+            return set.equals(prefix()) ? Optional.of(0) : Optional.empty();
+        }
+        Matcher name = Pattern.compile(Pattern.quote(cluster) + "-shard-([0-9]{1,4})").matcher(set);
+        return name.matches() ? Optional.of(Integer.parseInt(name.group(1))) : Optional.empty();
     }
 
     /** Returns the ID of a coordinator, which is the name of its pod. */
@@ -136,7 +204,7 @@ public record ResourceNames(String namespace, String cluster) {
                 cluster,
                 "app.kubernetes.io/managed-by",
                 MANAGER,
-                CLUSTER,
+                ownerLabel(),
                 cluster));
     }
 
@@ -149,7 +217,7 @@ public record ResourceNames(String namespace, String cluster) {
 
     /** Returns the selector for the pods of one component. */
     public SortedMap<String, String> selector(String component) {
-        return new TreeMap<>(Map.of(CLUSTER, cluster, COMPONENT, component));
+        return new TreeMap<>(Map.of(ownerLabel(), cluster, COMPONENT, component));
     }
 
     /** Returns the selector for the pods of one shard's StatefulSet. */

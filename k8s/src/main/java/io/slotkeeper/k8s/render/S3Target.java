@@ -24,7 +24,7 @@ record S3Target(S3Spec s3, ResourceNames names) implements BackupTarget {
     @Override
     public String location() {
         String prefix = s3.prefix() == null ? "" : s3.prefix() + "/";
-        return "s3://" + s3.bucket() + "/" + prefix + names.namespace() + "/" + names.cluster();
+        return "s3://" + s3.bucket() + "/" + prefix + names.namespace() + "/" + names.prefix();
     }
 
     @Override

@@ -27,9 +27,10 @@ final class Services {
         }
         TopologyAccess.ports(request.spec())
                 .forEach(port -> http.add(port(port == Ports.TOPOLOGY ? "topology" : "topology-outside", port)));
-        return List.of(
-                // A client can discover the whole cluster from any node.
-                service(names.cluster(), ResourceNames.REDIS, List.of(port("redis", Ports.REDIS)), false),
+        // A cluster client can discover the whole cluster from any node.
+        List<Service> services = new ArrayList<>(
+                names.standalone() ? List.of(readWrite(), readOnly(), sentinel()) : List.of(redis(names.cluster())));
+        services.addAll(List.of(
                 service(
                         names.nodes(),
                         ResourceNames.REDIS,
@@ -40,7 +41,33 @@ final class Services {
                         ResourceNames.COORDINATOR,
                         List.of(port("http", Ports.HTTP), port("cluster", Ports.CLUSTER), port("raft", Ports.RAFT)),
                         true),
-                service(names.stream(), ResourceNames.COORDINATOR, http, false));
+                service(names.stream(), ResourceNames.COORDINATOR, http, false)));
+        return services;
+    }
+
+    /**
+     * The selector is left to {@code PrimaryService}: an apply replaces a selector as a whole, and could bring an old
+     * primary back. The Service ignores readiness, because the probe lags seconds behind a promotion.
+     */
+    private Service readWrite() {
+        Service service = redis(names.readWrite());
+        service.getSpec().setSelector(Map.of());
+        service.getSpec().setPublishNotReadyAddresses(true);
+        return service;
+    }
+
+    private Service readOnly() {
+        Service service = redis(names.readOnly());
+        service.getSpec().getSelector().put(ResourceNames.ROLE, ResourceNames.REPLICA);
+        return service;
+    }
+
+    private Service sentinel() {
+        return service(names.sentinel(), ResourceNames.COORDINATOR, List.of(port("sentinel", Ports.TOPOLOGY)), false);
+    }
+
+    private Service redis(String name) {
+        return service(name, ResourceNames.REDIS, List.of(port("redis", Ports.REDIS)), false);
     }
 
     private Service service(String name, String component, List<ServicePort> ports, boolean headless) {

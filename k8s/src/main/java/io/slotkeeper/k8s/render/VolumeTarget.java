@@ -13,7 +13,7 @@ record VolumeTarget(String claim, ResourceNames names) implements BackupTarget {
 
     @Override
     public String location() {
-        return DIRECTORY + "/" + names.cluster();
+        return DIRECTORY + "/" + names.prefix();
     }
 
     @Override

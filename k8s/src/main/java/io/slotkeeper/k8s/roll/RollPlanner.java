@@ -209,7 +209,7 @@ public final class RollPlanner {
         block(
                 Reason.NoReplica,
                 primary.name() + " is the only node of shard " + shard
-                        + ": set update.allowDowntime to restart it anyway, or set replicasPerShard to at least 1");
+                        + ": set update.allowDowntime to restart it anyway, or add a replica");
         return false;
     }
 

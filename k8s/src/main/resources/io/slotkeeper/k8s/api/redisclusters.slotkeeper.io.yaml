@@ -1161,7 +1161,7 @@ spec:
                     type: "string"
                     x-kubernetes-validations:
                     - message: "a volume cannot shrink: keep the size, or create another\
-                        \ RedisCluster"
+                        \ resource"
                       reason: "FieldValueInvalid"
                       rule: "quantity(self).compareTo(quantity(oldSelf)) >= 0"
                   storageClassName:

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.slotkeeper.k8s.Clusters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,24 +17,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the checked-in CRD with the Java types. {@code -Dslotkeeper.docs.write=true} regenerates the file. */
 class CrdTest {
-    private static final Path FILE = Path.of("src/main/resources/io/slotkeeper/k8s/api", CrdManifest.FILE);
+    private static final Path RESOURCES = Path.of("src/main/resources/io/slotkeeper/k8s/api");
 
     @TempDir
     Path directory;
 
-    @Test
-    void theFileMatchesTheTypes() throws IOException {
-        String text = Serialization.asYaml(GeneratedCrd.generate(directory));
+    @ParameterizedTest
+    @ValueSource(classes = {RedisCluster.class, RedisGroup.class})
+    void theFileMatchesTheTypes(Class<? extends RedisResource> kind) throws IOException {
+        Path file = RESOURCES.resolve(CrdManifest.file(kind));
+        String text = Serialization.asYaml(GeneratedCrd.generate(kind, directory));
         if (Boolean.getBoolean("slotkeeper.docs.write")) {
-            Files.createDirectories(FILE.getParent());
-            Files.writeString(FILE, text);
+            Files.createDirectories(RESOURCES);
+            Files.writeString(file, text);
         }
-        assertThat(FILE)
+        assertThat(file)
                 .as("regenerate with -Dslotkeeper.docs.write=true")
                 .usingCharset(UTF_8)
                 .hasContent(text);
@@ -40,7 +47,7 @@ class CrdTest {
 
     @Test
     void hasTheNamesAndSubresourcesThatKubectlUses() {
-        CustomResourceDefinition crd = CrdManifest.load();
+        CustomResourceDefinition crd = CrdManifest.load(RedisCluster.class);
         var version = crd.getSpec().getVersions().get(0);
         assertThat(crd.getSpec().getNames().getShortNames()).containsExactly("rdc");
         assertThat(version.getName()).isEqualTo("v1alpha1");
@@ -63,8 +70,46 @@ class CrdTest {
                         null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
                         null, null, null, null, null, null)));
         List<String> differing = new ArrayList<>();
-        compare("spec", spec(), ofTypes, differing);
+        compare("spec", spec(RedisCluster.class), ofTypes, differing);
+        JsonNode ofGroup = new ObjectMapper()
+                .readTree(Serialization.asJson(Clusters.group("demo", "{}").clusterSpec()));
+        ((ObjectNode) ofGroup).put("replicas", 1).put("masterName", "mymaster");
+        compare("group", spec(RedisGroup.class), ofGroup, differing);
         assertThat(differing).isEmpty();
+    }
+
+    /** Fails if a field is added to one kind only, or is not passed on by {@link RedisGroupSpec#asCluster}. */
+    @Test
+    void aGroupHasEveryFieldOfAClusterThatIsNotAboutShards() {
+        assertThat(spec(RedisGroup.class).getProperties().keySet())
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                spec(RedisCluster.class).getProperties().keySet().stream()
+                                        .filter(name -> !name.matches("shards|replicasPerShard|migration")),
+                                Stream.of("replicas", "masterName"))
+                        .toList());
+        String shared = """
+                redis: {image: valkey}
+                storage: {size: 1Gi}
+                placement: {hosts: Required}
+                imagePullSecrets: [{name: registry}]
+                podSecurityContext: {runAsUser: 1}
+                containerSecurityContext: {runAsUser: 2}
+                auth: {secretName: pw}
+                users: [{name: app, rules: '+get', secretName: app}]
+                coordinators: {count: 5}
+                agent: {image: agent}
+                failover: {leaseMillis: 3000}
+                backup: {schedule: '@daily', volumeClaim: backups}
+                tls: {secretName: tls}
+                update: {stepTimeoutSeconds: 20, allowDowntime: true}
+                maintenanceWindows: [{start: '01:00', minutes: 5}]
+                monitoring: {dashboard: true}
+                network: {policies: false}
+                whenDeleted: Delete
+                paused: true
+                """;
+        assertThat(Clusters.group("demo", shared + "replicas: 4").clusterSpec())
+                .isEqualTo(Clusters.of("demo", shared + "shards: 1\nreplicasPerShard: 4").getSpec());
     }
 
     private static void compare(String path, JSONSchemaProps schema, JsonNode value, List<String> differing) {
@@ -86,7 +131,7 @@ class CrdTest {
     @Test
     void everyFieldDocumentsItsMeaningAndDefault() {
         List<String> wrong = new ArrayList<>();
-        inspect("", root(), wrong);
+        CrdManifest.KINDS.forEach(kind -> inspect("", root(kind), wrong));
         assertThat(wrong).isEmpty();
     }
 
@@ -123,11 +168,11 @@ class CrdTest {
         }
     }
 
-    private static JSONSchemaProps spec() {
-        return root().getProperties().get("spec");
+    private static JSONSchemaProps spec(Class<? extends RedisResource> kind) {
+        return root(kind).getProperties().get("spec");
     }
 
-    private static JSONSchemaProps root() {
-        return CrdManifest.load().getSpec().getVersions().get(0).getSchema().getOpenAPIV3Schema();
+    private static JSONSchemaProps root(Class<? extends RedisResource> kind) {
+        return CrdManifest.load(kind).getSpec().getVersions().get(0).getSchema().getOpenAPIV3Schema();
     }
 }

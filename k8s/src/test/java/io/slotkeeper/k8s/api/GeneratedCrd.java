@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crdv2.generator.CRDGenerator;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceColumnDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
@@ -33,8 +34,6 @@ final class GeneratedCrd {
 
     /** Descriptions for the fields of Kubernetes types, keyed by {@code parent.field}. */
     private static final Map<String, String> KUBERNETES_FIELD_DESCRIPTIONS = Map.ofEntries(
-            Map.entry(".spec", "Desired state of the cluster."),
-            Map.entry(".status", "Observed state of the cluster, as of the last reconciliation."),
             Map.entry("imagePullSecrets.name", "Name of the Secret."),
             Map.entry("resources.claims", "Resource claims of the pod that this container uses. Default: none."),
             Map.entry("claims.name", "Name of the resource claim."),
@@ -61,23 +60,23 @@ final class GeneratedCrd {
 
     private GeneratedCrd() {}
 
-    static CustomResourceDefinition generate(Path directory) throws IOException {
+    static CustomResourceDefinition generate(Class<? extends RedisResource> kind, Path directory) throws IOException {
         Files.createDirectories(directory);
         var generated = new CRDGenerator()
-                .customResourceClasses(RedisCluster.class)
+                .customResourceClasses(kind)
                 .forCRDVersions("v1")
                 .inOutputDir(directory.toFile())
                 .detailedGenerate();
         String file =
-                generated.getCRDInfos("redisclusters.slotkeeper.io").get("v1").getFilePath();
+                generated.getCRDInfos(HasMetadata.getFullResourceName(kind)).get("v1").getFilePath();
         CustomResourceDefinition crd =
                 Serialization.unmarshal(Files.readString(Path.of(file)), CustomResourceDefinition.class);
         CustomResourceDefinitionVersion version = crd.getSpec().getVersions().get(0);
-        version.getAdditionalPrinterColumns().sort(Comparator.comparingInt(GeneratedCrd::declaredAt));
+        version.getAdditionalPrinterColumns().sort(Comparator.comparingInt(column -> declaredAt(kind, column)));
         JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();
         removeDuplicateRules(root);
         limitQuantities(root);
-        limitName(root);
+        limitName(kind, root);
         keyConditions(root.getProperties().get("status").getProperties().get("conditions"));
         openConfig(root.getProperties()
                 .get("spec")
@@ -85,7 +84,16 @@ final class GeneratedCrd {
                 .get("redis")
                 .getProperties()
                 .get("config"));
-        root.setDescription("A sharded Redis cluster and its Slotkeeper coordinators.");
+        boolean group = kind == RedisGroup.class;
+        root.setDescription(
+                group
+                        ? "A Redis primary with replicas, without cluster mode, and its Slotkeeper coordinators."
+                        : "A sharded Redis cluster and its Slotkeeper coordinators.");
+        String subject = group ? "group" : "cluster";
+        root.getProperties().get("spec").setDescription("Desired state of the " + subject + ".");
+        root.getProperties()
+                .get("status")
+                .setDescription("Observed state of the " + subject + ", as of the last reconciliation.");
         Stream.of("podSecurityContext", "containerSecurityContext")
                 .map(root.getProperties().get("spec").getProperties()::get)
                 .forEach(GeneratedCrd::referToKubernetes);
@@ -104,8 +112,8 @@ final class GeneratedCrd {
     }
 
     /** Returns the position of a column's annotation. The generator sorts the columns by path instead. */
-    private static int declaredAt(CustomResourceColumnDefinition column) {
-        return Arrays.stream(RedisCluster.class.getAnnotationsByType(AdditionalPrinterColumn.class))
+    private static int declaredAt(Class<?> kind, CustomResourceColumnDefinition column) {
+        return Arrays.stream(kind.getAnnotationsByType(AdditionalPrinterColumn.class))
                 .map(AdditionalPrinterColumn::name)
                 .toList()
                 .indexOf(column.getName());
@@ -134,11 +142,12 @@ final class GeneratedCrd {
      * Restricts the name, because Services and pods are named after it. A resource with a status may predate this rule
      * and must stay writable.
      */
-    private static void limitName(JSONSchemaProps root) {
+    private static void limitName(Class<?> kind, JSONSchemaProps root) {
+        int maxLength = ResourceNames.maxNameLength(kind == RedisGroup.class);
         root.setXKubernetesValidations(List.of(new ValidationRuleBuilder()
                 .withRule("has(self.status) || self.metadata.name.matches('^[a-z]([-a-z0-9]{0,"
-                        + (ResourceNames.MAX_NAME_LENGTH - 2) + "}[a-z0-9])?$')")
-                .withMessage("the name of a RedisCluster must have at most " + ResourceNames.MAX_NAME_LENGTH
+                        + (maxLength - 2) + "}[a-z0-9])?$')")
+                .withMessage("the name of a " + kind.getSimpleName() + " must have at most " + maxLength
                         + " lower-case letters, digits and dashes, beginning with a letter, so that Services and pods can"
                         + " have its name: choose another name")
                 .withReason("FieldValueInvalid")

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.mock.CustomResources;
 import io.slotkeeper.k8s.render.Images;
 import java.io.IOException;
@@ -37,7 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class InstallFilesTest {
     private static final Path ROOT = Path.of("deploy");
-    private static final CustomResources API = new CustomResources();
+    private static final CustomResources API = new CustomResources(RedisCluster.class);
+    private static final CustomResources GROUP_API = new CustomResources(RedisGroup.class);
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{ (toJson )?\\.([A-Za-z.]+) }}");
 
@@ -138,11 +140,13 @@ class InstallFilesTest {
 
     private static void add(Map<String, JsonNode> resources, String yaml) throws IOException {
         // The chart has lists that are empty unless the user sets values.
-        JsonNode resource = YAML.readTree(yaml.replaceAll(" *[A-Za-z]+: \\[]\n", ""));
-        resources.put(
-                resource.path("kind").asText() + "/"
-                        + resource.path("metadata").path("name").asText(),
-                resource);
+        for (JsonNode resource : documents(yaml.replaceAll(" *[A-Za-z]+: \\[]\n", ""))) {
+            resources.put(resource.path("kind").asText() + "/" + resource.at("/metadata/name").asText(), resource);
+        }
+    }
+
+    private static List<JsonNode> documents(String yaml) throws IOException {
+        return YAML.readerFor(JsonNode.class).<JsonNode>readValues(yaml).readAll();
     }
 
     /** A field that the Kubernetes types lack would be lost in the round trip through them. */
@@ -150,9 +154,11 @@ class InstallFilesTest {
     void everyManifestHasOnlyFieldsThatKubernetesKnows() throws IOException {
         for (String path : InstallFiles.all().keySet()) {
             if (path.startsWith("manifests/") && !path.endsWith("kustomization.yaml")) {
-                HasMetadata typed = (HasMetadata) Serialization.unmarshal(file(path), KubernetesResource.class);
-                assertThat(YAML.readTree(Serialization.asYaml(typed))).as(path).isEqualTo(YAML.readTree(file(path)));
-                assertThat(typed.getClass().getSimpleName()).as("a known kind").isEqualTo(typed.getKind());
+                for (JsonNode document : documents(file(path))) {
+                    HasMetadata typed = (HasMetadata) Serialization.unmarshal(document.toString(), KubernetesResource.class);
+                    assertThat(YAML.readTree(Serialization.asYaml(typed))).as(path).isEqualTo(document);
+                    assertThat(typed.getClass().getSimpleName()).as("a known kind").isEqualTo(typed.getKind());
+                }
             }
         }
     }
@@ -161,10 +167,8 @@ class InstallFilesTest {
     @MethodSource("sampleFiles")
     void samplesAreValid(String name) throws IOException {
         List<JsonNode> clusters = new ArrayList<>();
-        for (JsonNode document : YAML.readerFor(JsonNode.class)
-                .<JsonNode>readValues(file("samples/" + name))
-                .readAll()) {
-            if (document.path("kind").asText().equals("RedisCluster")) {
+        for (JsonNode document : documents(file("samples/" + name))) {
+            if (document.path("apiVersion").asText().startsWith("slotkeeper.io/")) {
                 clusters.add(document);
             }
         }
@@ -310,17 +314,44 @@ class InstallFilesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{replicas: 5}            |",
+                "{replicas: 6}            | $.spec.replicas",
+                "{shards: 1}              | $.spec",
+                "{update: {maxShards: 2}} | $.spec.update",
+                "{masterName: 'my master'} | $.spec.masterName",
+                "{masterName: other}      | $.spec.masterName",
+                "{auth: {secretName: pw}} | $.spec.auth"
+            })
+    void theSchemaChecksChangesOfAGroup(String after, String where) throws IOException {
+        List<String> problems = problems(Optional.of(withDefaults(group("{}"))), group(after));
+        assertThat(problems)
+                .extracting(problem -> problem.substring(0, problem.indexOf(':')))
+                .isEqualTo(Stream.ofNullable(where).toList());
+    }
+
+    private static JsonNode group(String spec) throws IOException {
+        return ((ObjectNode) cluster(spec)).put("kind", "RedisGroup");
+    }
+
     private static JsonNode cluster(String spec) throws IOException {
         return YAML.readTree("{kind: RedisCluster, metadata: {name: demo}, spec: " + spec + "}");
     }
 
     private static List<String> problems(Optional<JsonNode> before, JsonNode cluster) {
-        return API.problems(before, withDefaults(cluster));
+        return api(cluster).problems(before, withDefaults(cluster));
     }
 
     private static JsonNode withDefaults(JsonNode cluster) {
-        API.addDefaults(cluster);
+        api(cluster).addDefaults(cluster);
         return cluster;
+    }
+
+    private static CustomResources api(JsonNode resource) {
+        return resource.path("kind").asText().equals("RedisGroup") ? GROUP_API : API;
     }
 
     private static org.junit.jupiter.params.provider.Arguments refused(String spec, String where) {

@@ -13,6 +13,8 @@ import io.fabric8.mockwebserver.Context;
 import io.fabric8.mockwebserver.MockWebServer;
 import io.slotkeeper.k8s.api.CrdManifest;
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisGroup;
+import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.reconcile.ClusterReconciler;
 import io.slotkeeper.k8s.reconcile.LiveResources;
 import io.slotkeeper.k8s.render.ResourceNames;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
 /** An in-process API server: fabric8's mock with server-side apply, kubectl support, and the CRD installed. */
 public final class ApiServer implements AutoCloseable {
     /** Shared by the parts of the mock, which only read it. */
-    static final CustomResourceDefinition CRD = CrdManifest.load();
+    static final CustomResourceDefinition CRD = CrdManifest.load(RedisCluster.class);
 
     /** Shared, because each instance would scan the Kubernetes types again. */
     private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
@@ -42,6 +44,9 @@ public final class ApiServer implements AutoCloseable {
 
     private static final CustomResourceDefinitionContext CLUSTERS = CustomResourceDefinitionContext.fromCrd(CRD);
 
+    private static final CustomResourceDefinitionContext GROUPS =
+            CustomResourceDefinitionContext.fromCrd(CrdManifest.load(RedisGroup.class));
+
     private final ApplyDispatcher dispatcher = new KubectlDispatcher();
     private final KubernetesMockServer server =
             new KubernetesMockServer(new Context(), new MockWebServer(), new HashMap<>(), dispatcher, false);
@@ -50,6 +55,7 @@ public final class ApiServer implements AutoCloseable {
     /** Starts the server. */
     public ApiServer() {
         dispatcher.expectCustomResource(CLUSTERS);
+        dispatcher.expectCustomResource(GROUPS);
         dispatcher.expectCustomResource(new CustomResourceDefinitionContext.Builder()
                 .withGroup("monitoring.coreos.com")
                 .withVersion("v1")
@@ -106,7 +112,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /** Returns the live resources of a cluster. Each type is read from the server once. */
-    public LiveResources live(RedisCluster cluster) {
+    public LiveResources live(RedisResource cluster) {
         Map<Class<?>, List<? extends HasMetadata>> read = new HashMap<>();
         return new LiveResources() {
             @Override
@@ -115,7 +121,7 @@ public final class ApiServer implements AutoCloseable {
                         .computeIfAbsent(type, any -> client.resources(type)
                                 .inNamespace(cluster.getMetadata().getNamespace())
                                 .withLabel(
-                                        ResourceNames.CLUSTER,
+                                        ResourceNames.of(cluster).ownerLabel(),
                                         cluster.getMetadata().getName())
                                 .list()
                                 .getItems())

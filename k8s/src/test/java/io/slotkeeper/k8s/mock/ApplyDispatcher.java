@@ -12,6 +12,8 @@ import io.fabric8.mockwebserver.http.Buffer;
 import io.fabric8.mockwebserver.http.Headers;
 import io.fabric8.mockwebserver.http.MockResponse;
 import io.fabric8.mockwebserver.http.RecordedRequest;
+import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Extends the mock API server's CRUD mode with server-side apply, defaults and validation for {@code RedisCluster}, and
+ * Extends the mock API server's CRUD mode with server-side apply, defaults and validation for the custom resources, and
  * a record of all calls.
  *
  * <p>Apply is implemented as far as the Kubernetes operator uses it. Object fields are merged, and lists are replaced.
@@ -33,7 +35,8 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String STATUS = "/status";
     private static final int UNPROCESSABLE = 422;
-    private static final CustomResources CUSTOM_RESOURCES = new CustomResources();
+    private static final CustomResources CLUSTERS = new CustomResources(RedisCluster.class);
+    private static final CustomResources GROUPS = new CustomResources(RedisGroup.class);
 
     private final Map<String, JsonNode> applied = new ConcurrentHashMap<>();
     private final List<Call> calls = new CopyOnWriteArrayList<>();
@@ -108,16 +111,18 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     @Override
     public void processEvent(
             String path, AttributeSet query, AttributeSet before, GenericKubernetesResource resource, String now) {
-        if (now == null || !path.contains("/redisclusters")) {
+        boolean group = path.contains("/redisgroups");
+        if (now == null || !(group || path.contains("/redisclusters"))) {
             super.processEvent(path, query, before, resource, now);
             return;
         }
         Optional<JsonNode> old = Optional.ofNullable(before).map(map::get).map(ApplyDispatcher::parse);
         JsonNode desired = parse(now);
-        CUSTOM_RESOURCES.addDefaults(desired);
-        List<String> problems = CUSTOM_RESOURCES.problems(old, desired);
+        CustomResources kind = group ? GROUPS : CLUSTERS;
+        kind.addDefaults(desired);
+        List<String> problems = kind.problems(old, desired);
         if (!problems.isEmpty()) {
-            throw new InvalidResourceException("RedisCluster.slotkeeper.io \""
+            throw new InvalidResourceException(desired.path("kind").asText() + ".slotkeeper.io \""
                     + desired.path("metadata").path("name").asText() + "\" is invalid: " + String.join(", ", problems));
         }
         super.processEvent(path, query, before, null, desired.toString());

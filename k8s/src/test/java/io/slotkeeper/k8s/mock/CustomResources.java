@@ -8,12 +8,13 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.slotkeeper.k8s.api.CrdManifest;
+import io.slotkeeper.k8s.api.RedisResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Processes a {@code RedisCluster} as an API server does before storing it. Fills in the defaults of the CRD's schema,
+ * Processes a custom resource as an API server does before storing it. Fills in the defaults of the CRD's schema,
  * and then rejects violations of the schema or its rules. Unknown fields are rejected too, as kubectl requests.
  * Thread-safe.
  */
@@ -22,9 +23,9 @@ public final class CustomResources {
     private final JsonSchema checks;
     private final CelRules rules = new CelRules();
 
-    /** Loads the CRD of this release. */
-    public CustomResources() {
-        JsonNode crd = json();
+    /** Loads the CRD of a kind. */
+    public CustomResources(Class<? extends RedisResource> kind) {
+        JsonNode crd = json(kind);
         schema = crd;
         JsonNode closed = crd.deepCopy();
         closeObjects(closed.path("properties").path("spec"));
@@ -32,10 +33,10 @@ public final class CustomResources {
         checks = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(closed);
     }
 
-    private static JsonNode json() {
+    private static JsonNode json(Class<? extends RedisResource> kind) {
         try {
             return new ObjectMapper()
-                    .readTree(Serialization.asJson(CrdManifest.load()
+                    .readTree(Serialization.asJson(CrdManifest.load(kind)
                             .getSpec()
                             .getVersions()
                             .get(0)

@@ -128,6 +128,7 @@ public final class PodController {
                 .withName(name)
                 .withNamespace("ns")
                 .withLabels(set.getSpec().getTemplate().getMetadata().getLabels())
+                .addToLabels("statefulset.kubernetes.io/pod-name", name)
                 .withAnnotations(set.getSpec().getTemplate().getMetadata().getAnnotations())
                 .addNewOwnerReference()
                 .withApiVersion(set.getApiVersion())

@@ -14,32 +14,48 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** A {@code RedisCluster} as its user sees it through kubectl. */
-record Cluster(Namespace namespace, String name) {
+/** A {@code RedisCluster}, or a {@code RedisGroup} if it is standalone, as its user sees it through kubectl. */
+record Cluster(Namespace namespace, String name, boolean standalone) {
     /** Long enough for a rolling update on a machine whose two cores run all nodes. */
     private static final Duration TIMEOUT = Duration.ofMinutes(6);
 
+    Cluster(Namespace namespace, String name) {
+        this(namespace, name, false);
+    }
+
+    private String kind() {
+        return standalone ? "RedisGroup" : "RedisCluster";
+    }
+
+    private String resource() {
+        return (standalone ? "rdg " : "rdc ") + name;
+    }
+
+    private String selector() {
+        return (standalone ? "slotkeeper.io/group=" : "slotkeeper.io/cluster=") + name;
+    }
+
     /** Creates or replaces the resource. The spec is a YAML mapping without its braces. */
     void apply(String spec) {
-        namespace.apply("{apiVersion: slotkeeper.io/v1alpha1, kind: RedisCluster, metadata: {name: " + name
+        namespace.apply("{apiVersion: slotkeeper.io/v1alpha1, kind: " + kind() + ", metadata: {name: " + name
                 + "}, spec: {" + spec + "}}");
     }
 
     /** Merges a YAML mapping, given without its braces, into the spec. */
     void patch(String spec) {
-        namespace.kubectl("patch rdc " + name + " --type merge -p", "spec: {" + spec + "}");
+        namespace.kubectl("patch " + resource() + " --type merge -p", "spec: {" + spec + "}");
     }
 
     /** Deletes the resource, and waits until its pods are gone. */
     void delete() {
-        namespace.kubectl("delete rdc " + name);
+        namespace.kubectl("delete " + resource());
         await(
                 "the pods are gone",
-                () -> namespace.list("pods -l slotkeeper.io/cluster=" + name).isEmpty());
+                () -> namespace.list("pods -l " + selector()).isEmpty());
     }
 
     JsonNode status() {
-        return namespace.get("rdc " + name).path("status");
+        return namespace.get(resource()).path("status");
     }
 
     /** Returns a condition as {@code Status Reason: message}. */
@@ -67,7 +83,7 @@ record Cluster(Namespace namespace, String name) {
     /** Waits until the cluster serves, matches its current spec and has no problem. */
     void awaitSettled() {
         await("the cluster has settled", () -> {
-            JsonNode resource = namespace.get("rdc " + name);
+            JsonNode resource = namespace.get(resource());
             JsonNode status = resource.path("status");
             return status.path("observedGeneration").equals(resource.at("/metadata/generation"))
                     && condition(status, "Ready").startsWith("True")
@@ -101,7 +117,7 @@ record Cluster(Namespace namespace, String name) {
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(
                     "Timed out waiting until " + what + ". Status: "
-                            + namespace.kubectl("get rdc -o jsonpath={..conditions}"),
+                            + namespace.kubectl("get " + resource() + " -o jsonpath={..conditions}"),
                     e);
         }
         System.out.println(namespace.name() + ": " + what + " after "
@@ -110,7 +126,7 @@ record Cluster(Namespace namespace, String name) {
 
     /** Returns the pods of a component by name. */
     SortedMap<String, JsonNode> pods(String component) {
-        return namespace.list("pods -l slotkeeper.io/cluster=" + name + ",app.kubernetes.io/component=" + component);
+        return namespace.list("pods -l " + selector() + ",app.kubernetes.io/component=" + component);
     }
 
     Set<String> uids(String component) {
@@ -123,7 +139,7 @@ record Cluster(Namespace namespace, String name) {
 
     /** Returns the pod of the first shard's primary. */
     String primary() {
-        return status().at("/shards/0/primary").asText();
+        return status().at(standalone ? "/primary" : "/shards/0/primary").asText();
     }
 
     String nodeOf(String pod) {
@@ -133,7 +149,7 @@ record Cluster(Namespace namespace, String name) {
     /** Reads a path of the coordinators' API through the API server. */
     String api(String path) {
         return namespace.kubectl(
-                "get --raw /api/v1/namespaces/" + namespace.name() + "/services/" + name + "-stream:http/proxy" + path);
+                "get --raw /api/v1/namespaces/" + namespace.name() + "/services/" + name + (standalone ? "-group" : "") + "-stream:http/proxy" + path);
     }
 
     List<String> voters() {
@@ -152,7 +168,7 @@ record Cluster(Namespace namespace, String name) {
 
     /** Returns the warnings that the operator has recorded for the cluster, as {@code Reason: message}. */
     List<String> warnings() {
-        return namespace.list("events --field-selector type=Warning,involvedObject.kind=RedisCluster").values().stream()
+        return namespace.list("events --field-selector type=Warning,involvedObject.kind=" + kind()).values().stream()
                 .map(event -> event.path("reason").asText() + ": "
                         + event.path("message").asText())
                 .toList();

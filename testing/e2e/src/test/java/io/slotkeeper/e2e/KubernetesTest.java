@@ -41,7 +41,7 @@ abstract class KubernetesTest {
                 namespace.dump(Path.of("target", "e2e", namespace.name()));
             } finally {
                 // Waiting for the namespace would take a minute, in proportion to its pods' grace period.
-                namespace.kubectl("delete rdc --all");
+                namespace.kubectl("delete rdc,rdg --all");
                 namespace.kubectl("delete namespace --wait=false " + namespace.name());
             }
         }

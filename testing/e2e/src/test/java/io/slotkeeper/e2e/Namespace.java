@@ -67,7 +67,7 @@ record Namespace(String name) {
         Files.createDirectories(directory);
         Files.writeString(
                 directory.resolve("resources.txt"),
-                kubectl("get rdc,pods,pvc,events -o wide") + kubectl("get rdc -o yaml"));
+                kubectl("get rdc,rdg,pods,pvc,events -o wide") + kubectl("get rdc,rdg -o yaml"));
         for (String pod : list("pods").keySet()) {
             // A container that has not started has no log, and kubectl then fails.
             new ProcessBuilder(command("logs --all-containers --ignore-errors --timestamps " + pod))

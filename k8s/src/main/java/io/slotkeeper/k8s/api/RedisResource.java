@@ -1,0 +1,29 @@
+package io.slotkeeper.k8s.api;
+
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Optional;
+
+/**
+ * A custom resource that the Kubernetes operator reconciles. A {@link RedisGroup} presents itself as a cluster with one
+ * shard, so both kinds share the rendering, the updates, the scaling and the conditions.
+ */
+// Jackson would otherwise prefer the untyped deserializer that HasMetadata inherits to that of CustomResource.
+@JsonDeserialize(using = JsonDeserializer.None.class)
+public sealed interface RedisResource extends HasMetadata permits RedisCluster, RedisGroup {
+    /** Returns the desired state, with all defaults. */
+    RedisClusterSpec clusterSpec();
+
+    /** Returns the status, which is {@linkplain RedisClusterStatus#empty empty} before the first reconciliation. */
+    RedisClusterStatus clusterStatus();
+
+    /** Replaces the status of this object, without calling the API server. */
+    void replaceStatus(RedisClusterStatus status);
+
+    /** Returns a resource of the same kind that has only this one's status, for a server-side apply. */
+    RedisResource statusOnly();
+
+    /** Returns the name of the group for agents and Sentinel clients; empty if the servers run in cluster mode. */
+    Optional<String> masterName();
+}
