@@ -1,5 +1,6 @@
 package io.slotkeeper.core.repair;
 
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
@@ -38,7 +39,9 @@ final class RestartedPrimaries {
     void check(ShardView view) {
         Shard shard = view.shard();
         ObservedNode primary = view.primary();
-        if (!context.isManaging(shard) || shard.state() == ShardState.FORMING
+        // A restart aborts the release of a group, so the group stays Slotkeeper's responsibility.
+        if ((!context.isManaging(shard) && shard.state() != ShardState.RELEASING)
+                || shard.state() == ShardState.FORMING
                 || shard.slots().isEmpty()) {
             initialRunIds.put(shard.id(), primary.runId());
         } else if (primary.isUp()
@@ -64,7 +67,7 @@ final class RestartedPrimaries {
         return lossEvents.ensureCommitted(
                 shard.id(),
                 current.runId(),
-                () -> primary.name() + " has restarted, and shard " + shard.id()
+                () -> primary.name() + " has restarted, and " + ShardNames.of(shard)
                         + " continues with the data from its disk. " + lossText(current, previous));
     }
 

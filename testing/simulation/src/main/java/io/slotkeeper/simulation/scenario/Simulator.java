@@ -4,6 +4,7 @@ import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.loss.Exemptions;
 import io.slotkeeper.simulation.machine.InvariantViolation;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,7 @@ import java.util.Set;
 public final class Simulator {
     private final Set<Flaw> flaws;
     private final boolean withDataFaults;
+    private final boolean standalone;
 
     /**
      * The result of one run.
@@ -58,13 +60,28 @@ public final class Simulator {
      *     and full disks
      */
     public Simulator(Set<Flaw> flaws, boolean withDataFaults) {
+        this(flaws, withDataFaults, false);
+    }
+
+    /**
+     * Creates a simulator for either server mode.
+     *
+     * @param standalone whether to simulate groups of servers without cluster mode instead of a cluster
+     */
+    public Simulator(Set<Flaw> flaws, boolean withDataFaults, boolean standalone) {
         this.flaws = Set.copyOf(flaws);
         this.withDataFaults = withDataFaults;
+        this.standalone = standalone;
+    }
+
+    private Scenario scenario(long seed) {
+        Scenario scenario = Scenario.of(seed, withDataFaults);
+        return standalone ? scenario.standalone() : scenario;
     }
 
     /** Runs the scenario of a seed. */
     public Outcome run(long seed) {
-        return run(Scenario.of(seed, withDataFaults));
+        return run(scenario(seed));
     }
 
     Outcome run(Scenario scenario) {
@@ -85,12 +102,12 @@ public final class Simulator {
 
     /** Returns the trace of a seed's run, and its result. */
     public String trace(long seed) {
-        return trace(Scenario.of(seed, withDataFaults));
+        return trace(scenario(seed));
     }
 
     /** Explains a failing seed with the smallest scenario that was found to fail in the same way, and its trace. */
     public String explain(long seed) {
-        Scenario whole = Scenario.of(seed, withDataFaults);
+        Scenario whole = scenario(seed);
         Optional<String> violation = run(whole).violation();
         if (violation.isEmpty()) {
             return "seed " + seed + " violates nothing";
@@ -128,7 +145,13 @@ public final class Simulator {
     }
 
     private static String text(RuntimeException e) {
-        return e instanceof InvariantViolation ? e.getMessage() : e + " at " + e.getStackTrace()[0];
+        return e instanceof InvariantViolation
+                ? e.getMessage()
+                : e + " at "
+                        + Arrays.stream(e.getStackTrace())
+                                .filter(frame -> !frame.getClassName().startsWith("java."))
+                                .findFirst()
+                                .orElseThrow();
     }
 
     /**
@@ -136,6 +159,6 @@ public final class Simulator {
      */
     static String kind(String violation) {
         int end = violation.indexOf(':');
-        return violation.substring(0, end < 0 ? violation.length() : end).replaceAll("[acs]?\\d+", "#");
+        return violation.substring(0, end < 0 ? violation.length() : end).replaceAll("[acgs]?\\d+", "#");
     }
 }

@@ -14,6 +14,7 @@ import io.slotkeeper.simulation.machine.InvariantViolation;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
@@ -50,19 +51,24 @@ public final class Storm {
     private final Random random;
     private final FakeCluster cluster;
     private final FakeRaft raft;
+    /** The agents that faults can hit. */
     private final List<FakeAgent> agents;
+
     private final List<String> hosts = new ArrayList<>();
     private final List<Runnable> unfinished = new ArrayList<>();
     private boolean calm;
+    private boolean released;
     private long faultsBlockedUntilNanos;
     private long readyNanos;
 
     Storm(Scenario scenario, Set<Flaw> flaws, boolean traced) {
         this.scenario = scenario;
         this.random = new Random(scenario.seed());
-        this.cluster = ReadyCluster.of(scenario.setup(), random, flaws, traced);
+        this.cluster = ReadyCluster.of(scenario.setup(), scenario.groups(), random, flaws, traced);
         this.raft = (FakeRaft) cluster.consensus();
-        this.agents = List.copyOf(cluster.agents());
+        this.agents = cluster.agents().stream()
+                .filter(agent -> !agent.node().group().equals(GroupSetup.BYSTANDER))
+                .toList();
         agents.forEach(agent -> hosts.add(agent.name()));
         cluster.coordinators().forEach(coordinator -> hosts.add(coordinator.name()));
     }
@@ -89,6 +95,8 @@ public final class Storm {
         readyNanos = cluster.nanos();
         cluster.redis().gossipEvery(GOSSIP_MICROS);
         cluster.time().every(WRITE_MICROS, WRITE_MICROS, this::clientsWrite);
+        Optional<GroupRun> groups = scenario.groups().map(setup -> new GroupRun(cluster, scenario));
+        groups.ifPresent(GroupRun::begin);
         applyImpairments();
         for (Fault fault : scenario.faults()) {
             cluster.time().at(readyNanos + fault.atMillis() * 1_000_000, () -> inject(fault));
@@ -103,7 +111,11 @@ public final class Storm {
                                 .orElse(0)
                         / 2);
         endAllFaults();
-        new RecoveryPhase(cluster).run();
+        groups.ifPresent(GroupRun::onCalm);
+        RecoveryPhase recovery = new RecoveryPhase(cluster);
+        recovery.run();
+        groups.ifPresent(run -> run.awaitConvergence(recovery));
+        cluster.dataInvariants().checkEnd();
     }
 
     /**
@@ -184,7 +196,7 @@ public final class Storm {
     /** Registers a fault that hits an agent some time after the next such event, unless the storm is over by then. */
     void onEvent(FaultTriggers.Event event, long micros, Function<FakeAgent, String> action) {
         cluster.faultTriggers().register(event, agent -> cluster.time().after(micros, () -> {
-            String text = calm ? "" : action.apply(agent);
+            String text = calm || !agents.contains(agent) ? "" : action.apply(agent);
             if (!text.isEmpty()) {
                 cluster.trace(() -> "FAULT after a " + event + ": " + text);
             }
@@ -215,7 +227,26 @@ public final class Storm {
     }
 
     private boolean areFaultsBlocked() {
-        return cluster.nanos() < faultsBlockedUntilNanos;
+        return cluster.nanos() < faultsBlockedUntilNanos || (released && isAnyPrimaryUnguarded());
+    }
+
+    /**
+     * Returns whether a group may be released. The agent of a released primary fences nothing, so disruptive faults
+     * are blocked until it has a lease again.
+     */
+    boolean tryAdmitRelease() {
+        boolean admitted = cluster.network().hasNoCuts() && agents.stream().noneMatch(agent -> agent.node().hung);
+        released |= admitted;
+        if (!admitted) {
+            cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT);
+        }
+        return admitted;
+    }
+
+    private boolean isAnyPrimaryUnguarded() {
+        return cluster.map().shards().stream()
+                .anyMatch(group -> !group.state().isManaged()
+                        || !cluster.primaryOf(group.id()).enforcesLease());
     }
 
     /** If the cluster is undisturbed now, blocks disruptive faults for this long and returns true. */
@@ -278,7 +309,7 @@ public final class Storm {
     }
 
     String shard(int number) {
-        return "s" + (1 + number % scenario.setup().shards());
+        return ReadyCluster.shardId(number % scenario.setup().shards(), scenario.groups().isPresent());
     }
 
     FakeAgent primary(int number) {
