@@ -94,6 +94,12 @@ class ChangeBatchTest {
     }
 
     @Test
+    void aCopyChangesOnlyItsDestination() throws Exception {
+        add("COPY a b").add("COPY a DB db 1 REPLACE").add("COPY a c DB 2");
+        assertThat(batch.reread()).containsExactlyInAnyOrder(key(0, "b"), key(1, "DB"));
+    }
+
+    @Test
     void databasesAreDistinguished() throws Exception {
         add("SELECT 1")
                 .add("INCR a")
@@ -102,7 +108,7 @@ class ChangeBatchTest {
                 .add("SELECT 0")
                 .add("MOVE c 1");
         assertThat(batch.reread())
-                .containsExactlyInAnyOrder(key(1, "a"), key(0, "c"), key(1, "c"), key(0, "1"), key(1, "1"));
+                .containsExactlyInAnyOrder(key(1, "a"), key(0, "c"), key(1, "c"));
     }
 
     @Test
