@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -67,7 +67,7 @@ public record PrimaryService(ResourceNames names, Service service) {
 
     /** Selects the pod that is the primary in the given version of the map. */
     public void select(KubernetesClient client, String primary, long version, Instant now) {
-        SortedSet<String> former = new TreeSet<>(formerPrimaries());
+        Set<String> former = new TreeSet<>(formerPrimaries());
         pod().ifPresent(former::add);
         former.remove(primary);
         Map<String, String> selector = new HashMap<>(names.selector(ResourceNames.REDIS));
