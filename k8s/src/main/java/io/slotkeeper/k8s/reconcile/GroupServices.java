@@ -85,7 +85,7 @@ record GroupServices(Reconciliation finished, KubernetesClient client, ClientDis
             disconnector.disconnectClients(
                     address.get(), secrets.get().passwords(), secrets.get().caCertificates());
         } catch (IOException e) {
-            LOG.warn(
+            LOG.info(
                     "Cannot close the client connections of the former primary {}/{}: {}",
                     pod.getMetadata().getNamespace(),
                     name(pod),
