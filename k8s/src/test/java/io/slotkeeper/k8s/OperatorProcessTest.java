@@ -23,6 +23,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -150,7 +151,8 @@ class OperatorProcessTest {
                 waiting.start();
                 first.close();
                 // The mock API server does not replay the events between a list and the following watch.
-                await(() -> api.calls("second").contains(new Call("second", "watch", "", "services")));
+                // Clusters and groups each have a watch of their own.
+                await(() -> Collections.frequency(api.calls(), new Call("second", "watch", "", "services")) >= 2);
                 api.client()
                         .services()
                         .inNamespace("ns")
