@@ -9,6 +9,7 @@ packages=(
   iproute2 procps util-linux # ip and ss, ps, unshare and nsenter: fault injection and diagnosis
   nftables faketime # packet loss and wall clock changes
   curl jq ca-certificates # REST calls from scripts
+  haproxy # the shipped HAProxy configuration for groups
   prometheus # promtool checks the alerts
   chromium chromium-driver # browser tests of the dashboard
   git shellcheck # the previous release is built from git; .ci/lint

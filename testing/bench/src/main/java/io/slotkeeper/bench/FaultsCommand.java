@@ -1,14 +1,19 @@
 package io.slotkeeper.bench;
 
+import io.slotkeeper.bench.cluster.BenchSetup;
 import io.slotkeeper.bench.faults.BenchFault;
 import io.slotkeeper.bench.faults.FaultBench;
 import io.slotkeeper.bench.faults.FaultBench.Contender;
 import io.slotkeeper.cli.config.EnumConverter;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code slotkeeper bench faults}. */
 @Command(
@@ -33,11 +38,17 @@ final class FaultsCommand implements Callable<Integer> {
             names = "--variants",
             paramLabel = "NAME",
             split = ",",
-            defaultValue = "slotkeeper,native-fast,native,sentinel-fast,sentinel",
             converter = VariantConverter.class,
             description =
-                    "Systems to measure. The -fast variants use a 1000 ms timeout, the others their default. Default: ${DEFAULT-VALUE}.")
+                    "Systems to measure. The -fast variants use a 1000 ms timeout, the others their default. Default:"
+                            + " slotkeeper,native-fast,native,sentinel-fast,sentinel.")
     List<Contender> variants;
+
+    @Option(
+            names = "--standalone",
+            description = "Run Slotkeeper on groups of servers without cluster mode, like Sentinel, and omit the native variants."
+                    + " Silence then also counts the acknowledged writes that the partitioned primary loses.")
+    boolean standalone;
 
     @Option(
             names = "--rounds",
@@ -78,12 +89,29 @@ final class FaultsCommand implements Callable<Integer> {
     @Mixin
     OutputOption output;
 
+    @Spec
+    CommandSpec spec;
+
     @Override
     public Integer call() {
+        List<Contender> contenders = contenders();
         return output.measure((session, progress) -> {
             FaultBench.Rounds all = new FaultBench.Rounds(rounds, fastRounds, slowRounds);
-            return new FaultBench(redis.layout(shards, 1), kinds, all, progress).run(session, variants);
+            BenchSetup layout = redis.layout(shards, 1);
+            return new FaultBench(standalone ? layout.withoutClusterMode() : layout, kinds, all, progress)
+                    .run(session, contenders);
         });
+    }
+
+    private List<Contender> contenders() {
+        List<Contender> possible = Stream.of(Contender.values())
+                .filter(each -> !standalone || !each.needsClusterMode())
+                .toList();
+        if (variants != null && !possible.containsAll(variants)) {
+            throw new ParameterException(
+                    spec.commandLine(), "The native variants need cluster mode: remove them from --variants, or omit --standalone.");
+        }
+        return variants == null ? possible : variants;
     }
 
     /** Converts fault labels. */

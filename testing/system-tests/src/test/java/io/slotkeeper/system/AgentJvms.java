@@ -39,6 +39,7 @@ final class AgentJvms implements AutoCloseable {
     private final Map<String, JavaProcess> jvms = new TreeMap<>();
     private final Map<String, RedisServer> servers = new TreeMap<>();
     private final Map<String, RedisServer> added = new TreeMap<>();
+    private final Map<String, String> groups = new TreeMap<>();
 
     /**
      * Creates the fixture without starting any agent.
@@ -67,7 +68,8 @@ final class AgentJvms implements AutoCloseable {
     void startIn(Function<List<String>, JavaProcess> jvm) {
         List<String> all = new ArrayList<>();
         for (int i = 0; i < options.nodes(); i++) {
-            all.addAll(arguments(register(i), i, nodeArguments(redis.server(i))));
+            String name = register(i);
+            all.addAll(arguments(name, i, memberArguments(name, redis.server(i))));
         }
         JavaProcess together = jvm.apply(all);
         servers.keySet().forEach(name -> jvms.put(name, together));
@@ -77,11 +79,20 @@ final class AgentJvms implements AutoCloseable {
     private String register(int index) {
         String name = "a" + (index + 1);
         servers.put(name, redis.server(index));
+        options.groupOf(index).ifPresent(group -> groups.put(name, group));
         return name;
     }
 
     private void start(String name, RedisServer server) {
-        startExtra(name, name, nodeArguments(server));
+        startExtra(name, name, memberArguments(name, server));
+    }
+
+    private List<String> memberArguments(String name, RedisServer server) {
+        List<String> arguments = nodeArguments(server);
+        if (groups.containsKey(name)) {
+            arguments.add("--group=" + groups.get(name));
+        }
+        return arguments;
     }
 
     /** Starts an additional agent, which is stopped together with the cluster. */
@@ -202,6 +213,11 @@ final class AgentJvms implements AutoCloseable {
     /** Returns the nodes that the cluster was started with. */
     List<RedisServer> servers() {
         return List.copyOf(servers.values());
+    }
+
+    /** Returns the agents that were started with the name of this group. */
+    List<String> inGroup(String group) {
+        return groups.keySet().stream().filter(name -> groups.get(name).equals(group)).toList();
     }
 
     /** Returns the node of an agent. */

@@ -167,8 +167,10 @@ final class CoordinatorJvms implements AutoCloseable {
                 "--seeds=" + seeds(),
                 "--peers=" + peersOf(id),
                 "--data-dir=" + dataDir(id),
-                "--shards=" + options.shards(),
                 "--replicas=" + options.replicas()));
+        if (!options.standalone()) {
+            arguments.add("--shards=" + options.shards());
+        }
         if (options.release().equals(Release.THIS)) {
             arguments.add("--topology-port=" + own.topology());
         }

@@ -10,7 +10,6 @@ import io.slotkeeper.testkit.WriteLoad;
 import io.slotkeeper.testkit.WriteLoadOptions;
 import io.slotkeeper.testkit.check.LossCheck;
 import io.slotkeeper.testkit.check.OwnerChanges;
-import io.slotkeeper.testkit.check.ReplicaCheck;
 import io.slotkeeper.testkit.net.HostLoad;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,15 +17,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Writes to a cluster on separate hosts during faults, and finally verifies the acknowledged writes. Each client writes
+ * Writes to a cluster or to groups during faults, and finally verifies the acknowledged writes. Each client writes
  * its own keys. Not thread-safe. There are three kinds of client:
  *
  * <ul>
  *   <li>external clients that follow redirections;
- *   <li>one external client per shard that writes only to the shard's replica;
+ *   <li>one external client per shard that writes only to the shard's replicas;
  *   <li>clients on the hosts of primaries that write only to those primaries.
  * </ul>
  */
@@ -46,21 +47,28 @@ final class FaultWorkload implements AutoCloseable {
     private final List<WriteLoad> queues = new ArrayList<>();
     private final List<History> stopped = new ArrayList<>();
     private final List<LossCheck.Deposed> deposed = new ArrayList<>();
-    private final WriteLoad load;
+    private final List<WriteLoad> loads;
 
     private FaultWorkload(SystemCluster cluster) {
         this.cluster = cluster;
         this.historyStart = cluster.historyEnd();
         rememberPrimaries();
-        this.load = WriteLoad.start(
-                WriteLoadOptions.to(cluster.addresses()).withTimeout(TIMEOUT).withPacing(PACE));
+        this.loads = cluster.mode().loadsOnAllShards(PACE).stream()
+                .map(options -> WriteLoad.start(options.withTimeout(TIMEOUT)))
+                .toList();
     }
 
     /** Starts external writers for all shards, and waits until their writes succeed. */
     static FaultWorkload start(SystemCluster cluster) {
         FaultWorkload watch = new FaultWorkload(cluster);
-        watch.load.awaitMore(200, SystemCluster.SOON);
+        watch.awaitMore(200);
         return watch;
+    }
+
+    /** Waits until the external clients have made this many more writes, in equal shares. */
+    void awaitMore(int writes) {
+        // The loads run at the same time, and are awaited one after the other.
+        loads.forEach(load -> load.awaitMore(Math.max(1, writes / loads.size()), SystemCluster.SOON));
     }
 
     /** Records the current primaries as the primaries before the fault. */
@@ -75,8 +83,8 @@ final class FaultWorkload implements AutoCloseable {
 
     /** Adds external clients with a long timeout that write to the shard. */
     void addClients(String shard, int clients) {
-        WriteLoad queue = WriteLoad.start(WriteLoadOptions.to(cluster.addresses())
-                .withSlot(slot(shard))
+        WriteLoad queue = WriteLoad.start(cluster.mode()
+                .loadOn(shard, cluster.mode().seeds(shard))
                 .withWriters(clients)
                 .withTimeout(LONG_TIMEOUT)
                 .withPacing(PACE_OF_MANY));
@@ -84,36 +92,32 @@ final class FaultWorkload implements AutoCloseable {
         queue.awaitMore(clients * 2L, SystemCluster.SOON);
     }
 
-    /** Adds a client that keeps writing to the shard's replica, to detect when the replica accepts writes. */
+    /** Adds a client that keeps writing to the shard's replicas, to detect when one of them accepts writes. */
     FaultWorkload writeToReplica(String shard) {
-        HostAndPort replica = cluster.server(cluster.replicas(shard).get(0)).address();
-        replicaWriters.put(shard, WriteLoad.start(only(replica, shard)));
+        replicaWriters.put(shard, WriteLoad.start(only(cluster.replicas(shard), shard)));
         return this;
     }
 
     /** Adds a client on the host of the shard's primary that writes to this primary. Waits until its writes succeed. */
     FaultWorkload localWriter(String shard) {
         String primary = primary(shard);
-        WriteLoadOptions options = only(cluster.server(primary).address(), shard);
+        WriteLoadOptions options = only(List.of(primary), shard);
         localWriter.put(shard, HostLoad.start(cluster.host(primary), options));
         return this;
     }
 
-    private WriteLoadOptions only(HostAndPort node, String shard) {
-        return WriteLoadOptions.to(List.of(node))
-                .withSlot(slot(shard))
+    private WriteLoadOptions only(List<String> agents, String shard) {
+        List<HostAndPort> nodes = agents.stream().map(agent -> cluster.server(agent).address()).toList();
+        return cluster.mode()
+                .loadOn(shard, nodes)
                 .withWriters(1)
                 .withoutRedirection()
                 .withTimeout(TIMEOUT)
                 .withPacing(PACE);
     }
 
-    private int slot(String shard) {
-        return cluster.shard(shard).path("slots").path(0).path(0).asInt();
-    }
-
     /**
-     * Waits until the shard's original replica accepts a write sent after the fault, and returns the time since the
+     * Waits until one of the shard's original replicas accepts a write sent after the fault, and returns the time since the
      * fault.
      */
     Duration awaitReplicaWritable(String shard, long fault) {
@@ -150,15 +154,13 @@ final class FaultWorkload implements AutoCloseable {
     }
 
     private Optional<Long> firstAckOfSuccessor(String shard, HostAndPort former, long fault) {
-        JsonNode slots = cluster.shard(shard);
-        return History.of(List.of(
-                        load.history(),
-                        Optional.ofNullable(replicaWriters.get(shard))
-                                .map(WriteLoad::history)
-                                .orElse(new History(List.of(), Map.of()))))
+        Predicate<Ack> inShard = cluster.mode().writesOf(shard);
+        return History.of(Stream.concat(loads.stream(), Stream.ofNullable(replicaWriters.get(shard)))
+                        .map(WriteLoad::history)
+                        .toList())
                 .acks()
                 .stream()
-                .filter(ack -> SystemCluster.inSlots(slots, ack.slot())
+                .filter(ack -> inShard.test(ack)
                         && !ack.node().equals(former)
                         && ack.times().sent() - fault > 0)
                 .map(ack -> ack.times().acked())
@@ -168,7 +170,7 @@ final class FaultWorkload implements AutoCloseable {
     /** Keeps writing for the given time, and fails if the external clients stall. */
     void writeFor(Duration time) {
         for (long end = System.nanoTime() + time.toNanos(); System.nanoTime() - end < 0; ) {
-            load.awaitMore(20, SystemCluster.SOON);
+            awaitMore(20);
         }
     }
 
@@ -183,9 +185,9 @@ final class FaultWorkload implements AutoCloseable {
     /** Heals the cluster, stops all clients, and verifies all acknowledged writes. */
     HistoryChecker.Report verify() {
         cluster.heal();
-        load.awaitMore(100, SystemCluster.SOON);
+        awaitMore(100);
         History history = stop();
-        HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+        HistoryChecker.Report report = cluster.mode().check(history);
         System.out.println("Verified: " + report + ", errors " + history.errors());
         ClusterChecks.assertExplained(history, report, deposed);
         for (String shard : cluster.shards()) {
@@ -196,7 +198,7 @@ final class FaultWorkload implements AutoCloseable {
     }
 
     private History stop() {
-        stopped.add(load.stop());
+        loads.forEach(each -> stopped.add(each.stop()));
         replicaWriters.values().forEach(each -> stopped.add(each.stop()));
         replicaWriters.clear();
         queues.forEach(each -> stopped.add(each.stop()));
@@ -207,9 +209,9 @@ final class FaultWorkload implements AutoCloseable {
     }
 
     private void assertOnePrimaryAtATime(String shard, History history) {
-        JsonNode slots = cluster.shard(shard);
+        Predicate<Ack> inShard = cluster.mode().writesOf(shard);
         OwnerChanges changes = OwnerChanges.of(history.acks().stream()
-                .filter(ack -> SystemCluster.inSlots(slots, ack.slot()) && isChecked(shard, ack))
+                .filter(ack -> inShard.test(ack) && isChecked(shard, ack))
                 .toList());
         assertThat(changes.count())
                 .as(
@@ -224,18 +226,15 @@ final class FaultWorkload implements AutoCloseable {
     }
 
     private void assertReplicasAreEqual(String shard) {
-        HostAndPort primary = cluster.server(cluster.primary(shard)).address();
+        String primary = cluster.primary(shard);
         for (String replica : cluster.replicas(shard)) {
-            Await.asserted(SystemCluster.SOON, () -> assertThat(ReplicaCheck.differences(
-                            primary, cluster.server(replica).address()))
-                    .as("keys in which %s differs from its primary", replica)
-                    .isEmpty());
+            Await.asserted(SystemCluster.SOON, () -> cluster.mode().assertSameData(primary, replica));
         }
     }
 
     @Override
     public void close() {
-        load.close();
+        loads.forEach(WriteLoad::close);
         replicaWriters.values().forEach(WriteLoad::close);
         queues.forEach(WriteLoad::close);
         localWriter.values().forEach(HostLoad::close);

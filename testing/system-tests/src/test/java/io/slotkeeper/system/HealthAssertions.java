@@ -21,7 +21,7 @@ final class HealthAssertions {
         cluster.coordinators()
                 .ids()
                 .forEach(id -> assertHealthy(id, cluster.rest(id).get("/v1/status")));
-        cluster.agents().names().forEach(this::assertKnowsAll);
+        cluster.mode().assertNodesAgree();
         assertThat(cluster.rest().get("/v1/slots").findValues("down"))
                 .as("nodes that the slot map marks as down")
                 .isEmpty();
@@ -64,19 +64,6 @@ final class HealthAssertions {
                         .as("fence of " + agent)
                         .isFalse();
             }
-        }
-    }
-
-    /** Checks that a node sees all others as healthy. Gossip takes a moment to spread that a node is back. */
-    private void assertKnowsAll(String agent) {
-        try (RedisProbe probe = cluster.probe(agent)) {
-            assertThat(probe.clusterInfo("cluster_state"))
-                    .as("cluster_state of " + agent)
-                    .isEqualTo("ok");
-            assertThat(probe.clusterNodes())
-                    .as("CLUSTER NODES of " + agent)
-                    .hasSize(cluster.agents().names().size())
-                    .noneMatch(node -> node.failing());
         }
     }
 }

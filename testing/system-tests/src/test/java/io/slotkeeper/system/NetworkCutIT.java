@@ -37,7 +37,7 @@ class NetworkCutIT {
         assertReplacedAfter(cluster, TestNetwork::cutIn);
     }
 
-    private static void assertReplacedAfter(SystemCluster cluster, BiFunction<TestNetwork, Host, Long> cut) {
+    static void assertReplacedAfter(SystemCluster cluster, BiFunction<TestNetwork, Host, Long> cut) {
         try (FaultWorkload workload =
                 FaultWorkload.start(cluster).writeToReplica("s1").localWriter("s1")) {
             long fault = cut.apply(cluster.network(), cluster.host(workload.primary("s1")));

@@ -39,6 +39,7 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
     private final CoordinatorJvms coordinators;
     private final AgentJvms agents;
     private final HealthAssertions health;
+    private final ServerMode mode;
 
     private SystemCluster(SystemOptions options) {
         this(options, LocalRedisGroup.start(options.binary(), Math.max(1, options.nodes()), options.redisOptions()));
@@ -50,6 +51,7 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
         this.redis = redis;
         this.coordinators = new CoordinatorJvms(options, logs, redis.directory().resolve("coordinator"));
         this.agents = new AgentJvms(options, logs, redis, coordinators::seeds);
+        this.mode = options.standalone() ? new StandaloneMode(this, options.shards()) : new ClusterMode(this);
         this.health = new HealthAssertions(this, options.nodes());
     }
 
@@ -103,6 +105,11 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
     /** Returns the fixture for the nodes and their agents. */
     AgentJvms agents() {
         return agents;
+    }
+
+    /** Returns the loads and checks that depend on whether the servers run in cluster mode. */
+    ServerMode mode() {
+        return mode;
     }
 
     /** Restarts a coordinator or agent with another release, and with arguments in addition to its original ones. */

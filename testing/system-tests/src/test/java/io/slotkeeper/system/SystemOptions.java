@@ -15,6 +15,7 @@ final class SystemOptions implements Cloneable {
     private final String name;
     private final int shards;
     private final int replicas;
+    private List<String> groups = List.of();
     private RedisBinary binary = RedisBinary.find();
     private Optional<String> password = Optional.empty();
     private Optional<Certificates> tls = Optional.empty();
@@ -42,6 +43,11 @@ final class SystemOptions implements Cloneable {
      */
     static SystemOptions of(String name, int shards, int replicas) {
         return new SystemOptions(name, shards, replicas);
+    }
+
+    /** Returns the options for groups of servers without cluster mode. Consecutive agents share a group. */
+    static SystemOptions ofGroups(String name, List<String> groups, int replicas) {
+        return of(name, groups.size(), replicas).with(copy -> copy.groups = List.copyOf(groups));
     }
 
     private SystemOptions with(Consumer<SystemOptions> change) {
@@ -139,6 +145,15 @@ final class SystemOptions implements Cloneable {
         return shards * (1 + replicas);
     }
 
+    boolean standalone() {
+        return !groups.isEmpty();
+    }
+
+    /** Returns the group of the node with this index, from 0; empty in cluster mode. */
+    Optional<String> groupOf(int node) {
+        return standalone() ? Optional.of(groups.get(node / (1 + replicas))) : Optional.empty();
+    }
+
     RedisBinary binary() {
         return binary;
     }
@@ -196,7 +211,8 @@ final class SystemOptions implements Cloneable {
         AtomicInteger agents = new AtomicInteger();
         // Release 0.2.0 does not form a cluster from fenced nodes.
         boolean bootGuard = release.launcher().isEmpty();
-        return defaults -> {
+        return inClusterMode -> {
+            RedisServerOptions defaults = standalone() ? inClusterMode.withoutClusterMode() : inClusterMode;
             RedisServerOptions options = hostLayout
                     .host("a" + agents.incrementAndGet())
                     .map(defaults::withHost)
@@ -212,6 +228,6 @@ final class SystemOptions implements Cloneable {
 
     @Override
     public String toString() {
-        return name + " (" + shards + " shards with " + replicas + " replicas, Redis " + binary.version() + ")";
+        return name + " (" + shards + (standalone() ? " groups" : " shards") + " with " + replicas + " replicas, Redis " + binary.version() + ")";
     }
 }

@@ -70,6 +70,14 @@ public final class HistoryChecker {
         return new Report(history.acks().size(), List.copyOf(lost), List.copyOf(unreadable), view.disputedSlots());
     }
 
+    /** Reads writes back from the primary of a group, which has no slots. They must be in the login's database. */
+    public Report checkOn(HostAndPort primary, List<Ack> acks) {
+        List<Ack> lost = new ArrayList<>();
+        List<Ack> unreadable = new ArrayList<>();
+        read(primary, acks, lost, unreadable);
+        return new Report(acks.size(), List.copyOf(lost), List.copyOf(unreadable), List.of());
+    }
+
     /** Removes every acknowledged key whose slot has a primary now. */
     public void remove(History history) {
         ClusterView view = ClusterView.read(nodes, login);

@@ -10,10 +10,16 @@ import redis.clients.jedis.SslOptions;
  * @param user the ACL user; empty for the default user
  * @param password empty for a node without a password
  * @param tls the TLS options; empty for a node without TLS
+ * @param database the database to select; always 0 in cluster mode
  */
-public record Login(Optional<String> user, Optional<String> password, Optional<SslOptions> tls) {
+public record Login(Optional<String> user, Optional<String> password, Optional<SslOptions> tls, int database) {
     /** The login for nodes without a password. */
     public static final Login NONE = new Login(Optional.empty(), Optional.empty());
+
+    /** Creates a login for database 0. */
+    public Login(Optional<String> user, Optional<String> password, Optional<SslOptions> tls) {
+        this(user, password, tls, 0);
+    }
 
     /** Creates a login for nodes without TLS. */
     public Login(Optional<String> user, Optional<String> password) {
@@ -23,6 +29,11 @@ public record Login(Optional<String> user, Optional<String> password, Optional<S
     /** Returns a login for the default user, with an optional password. */
     public static Login withPassword(Optional<String> password) {
         return new Login(Optional.empty(), password);
+    }
+
+    /** Returns a copy that selects another database. */
+    public Login withDatabase(int index) {
+        return new Login(user, password, tls, index);
     }
 
     /** Omits the password. */

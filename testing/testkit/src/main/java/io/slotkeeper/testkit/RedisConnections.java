@@ -19,6 +19,7 @@ public final class RedisConnections {
         DefaultJedisClientConfig.Builder config = DefaultJedisClientConfig.builder()
                 .resp2()
                 .timeoutMillis(timeoutMillis)
+                .database(login.database())
                 .clientSetInfoConfig(ClientSetInfoConfig.DISABLED);
         login.user().ifPresent(config::user);
         login.password().ifPresent(config::password);

@@ -12,16 +12,23 @@ import java.util.List;
  * @param replicas per shard, 1 or more
  * @param highPriority whether coordinators and agents run with a raised priority; false when Slotkeeper is compared with
  *     other systems
+ * @param standalone whether Slotkeeper manages each shard as a group of servers without cluster mode; only
+ *     {@link GroupContender} supports this
  */
-public record BenchSetup(RedisBinary binary, int shards, int replicas, boolean highPriority) {
+public record BenchSetup(RedisBinary binary, int shards, int replicas, boolean highPriority, boolean standalone) {
     /** Creates a setup with normal priority, which the other systems have too. */
     public BenchSetup(RedisBinary binary, int shards, int replicas) {
-        this(binary, shards, replicas, false);
+        this(binary, shards, replicas, false, false);
     }
 
     /** Returns a copy in which coordinators and agents run with a raised priority, as the launcher starts them. */
     public BenchSetup withHighPriority() {
-        return new BenchSetup(binary, shards, replicas, true);
+        return new BenchSetup(binary, shards, replicas, true, standalone);
+    }
+
+    /** Returns a copy in which Slotkeeper manages groups instead of a cluster. */
+    public BenchSetup withoutClusterMode() {
+        return new BenchSetup(binary, shards, replicas, highPriority, true);
     }
 
     /** Returns the prefix for the command line of a coordinator or an agent. */

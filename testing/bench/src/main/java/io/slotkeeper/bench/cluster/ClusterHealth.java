@@ -14,9 +14,9 @@ import redis.clients.jedis.exceptions.JedisException;
  * @param nodes all nodes
  * @param shards the expected number of primaries
  */
-record ClusterHealth(List<HostAndPort> nodes, int shards) {
-    /** Returns the first problem found; empty if the cluster is healthy. */
-    Optional<String> findProblem() {
+record ClusterHealth(List<HostAndPort> nodes, int shards) implements NodeHealth {
+    @Override
+    public Optional<String> findProblem() {
         return nodes.stream().flatMap(node -> findProblemAt(node).stream()).findFirst();
     }
 

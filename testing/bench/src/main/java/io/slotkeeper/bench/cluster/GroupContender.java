@@ -7,9 +7,10 @@ import io.slotkeeper.testkit.RedisServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import redis.clients.jedis.HostAndPort;
 
 /**
- * A production-like Slotkeeper cluster with three coordinators. Each coordinator and each agent runs in its own JVM on
+ * A production-like Slotkeeper cluster, or set of groups, with three coordinators. Each coordinator and each agent runs in its own JVM on
  * a host of a {@link Site}. Thread-safe as far as {@link MeasuredCluster} requires.
  */
 public final class GroupContender extends SlotkeeperContender implements OwnServers {
@@ -29,15 +30,17 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
             BenchDirectory directory,
             CoordinatorJvms coordinators,
             List<RedisServer> servers) {
-        super(
-                coordinators.addresses(),
-                servers.stream().map(RedisServer::address).toList(),
-                layout.shards());
+        super(coordinators.addresses(), health(layout, servers));
         this.site = site;
 
         this.directory = directory;
         this.coordinators = coordinators;
         this.servers = servers;
+    }
+
+    private static NodeHealth health(BenchSetup layout, List<RedisServer> servers) {
+        List<HostAndPort> nodes = servers.stream().map(RedisServer::address).toList();
+        return layout.standalone() ? new StandaloneNodes(nodes, layout.shards()) : new ClusterHealth(nodes, layout.shards());
     }
 
     /** Starts the cluster and waits until it is healthy. */
@@ -48,19 +51,17 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
         List<RedisServer> servers = new ArrayList<>();
         for (int i = 0; i < layout.nodes(); i++) {
             int port = FreePorts.reserve();
+            RedisServerOptions options = RedisServerOptions.in(directory.path().resolve("redis-" + port), port)
+                    .withBootGuard(true);
             servers.add(new RedisServer(
-                    layout.binary(),
-                    site.place(
-                            RedisServerOptions.in(directory.path().resolve("redis-" + port), port)
-                                    .withBootGuard(true),
-                            i)));
+                    layout.binary(), site.place(layout.standalone() ? options.withoutClusterMode() : options, i)));
         }
         GroupContender contender = new GroupContender(layout, site, directory, coordinators, servers);
         try {
             servers.forEach(RedisServer::start);
             servers.forEach(server -> server.awaitAnswering(NODE_TIMEOUT));
             coordinators.start();
-            contender.startAgents();
+            contender.startAgents(layout);
             contender.awaitHealthy();
             return contender;
         } catch (RuntimeException e) {
@@ -69,21 +70,20 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
         }
     }
 
-    private synchronized void startAgents() {
+    private synchronized void startAgents(BenchSetup layout) {
         for (int i = 0; i < servers.size(); i++) {
-            agents.add(ChildJvm.start(
-                    site.enterNode(i),
-                    "agent-a" + i,
-                    directory.path(),
-                    LauncherOptions.AGENT,
-                    List.of(
-                            "agent",
-                            "--name=a" + i,
-                            "--host=" + site.node(i),
-                            "--redis=" + servers.get(i).address(),
-                            "--zone=" + site.zone(i),
-                            "--cluster-port=" + FreePorts.reserve(),
-                            "--seeds=" + coordinators.seeds())));
+            List<String> arguments = new ArrayList<>(List.of(
+                    "agent",
+                    "--name=a" + i,
+                    "--host=" + site.node(i),
+                    "--redis=" + servers.get(i).address(),
+                    "--zone=" + site.zone(i),
+                    "--cluster-port=" + FreePorts.reserve(),
+                    "--seeds=" + coordinators.seeds()));
+            if (layout.standalone()) {
+                arguments.add("--group=s" + i % layout.shards());
+            }
+            agents.add(ChildJvm.start(site.enterNode(i), "agent-a" + i, directory.path(), LauncherOptions.AGENT, arguments));
         }
     }
 

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -76,7 +75,7 @@ public final class SentinelGroup implements AutoCloseable {
             try (RedisProbe probe = new RedisProbe(address)) {
                 List<?> fields = (List<?>) probe.command("SENTINEL", "MASTER", "s" + shard);
                 HostAndPort named = new HostAndPort(field(fields, "ip"), Integer.parseInt(field(fields, "port")));
-                if (!named.equals(primaryOf(shard).orElse(null))) {
+                if (!named.equals(nodes().primaryOf(shard).orElse(null))) {
                     return Optional.of(address + " reports " + named + " as the primary of shard " + shard);
                 }
                 if (!field(fields, "flags").equals("master")) {
@@ -155,25 +154,9 @@ public final class SentinelGroup implements AutoCloseable {
         return servers;
     }
 
-    /**
-     * Returns the node of a shard that reports itself as the primary with all the shard's replicas; empty if there is
-     * none.
-     */
-    public Optional<HostAndPort> primaryOf(int shard) {
-        return IntStream.iterate(shard, i -> i < servers.size(), i -> i + layout.shards())
-                .mapToObj(i -> servers.get(i).address())
-                .filter(this::leadsAllReplicas)
-                .findFirst();
-    }
-
-    private boolean leadsAllReplicas(HostAndPort node) {
-        try (RedisProbe probe = new RedisProbe(node)) {
-            RedisProbe.Role role = probe.role();
-            return role.primary() && role.replicas() == layout.replicas();
-        } catch (JedisException e) {
-            // A node that is down is not the primary.
-            return false;
-        }
+    /** Returns the nodes by shard. */
+    public StandaloneNodes nodes() {
+        return new StandaloneNodes(servers.stream().map(RedisServer::address).toList(), layout.shards());
     }
 
     /** Sends SIGKILL to one Sentinel. Any will do, because Sentinels elect a leader only for a failover. */
@@ -192,10 +175,11 @@ public final class SentinelGroup implements AutoCloseable {
     }
 
     private Optional<String> findProblem() {
+        return nodes().findProblem().or(this::findSentinelProblem);
+    }
+
+    private Optional<String> findSentinelProblem() {
         for (int shard = 0; shard < layout.shards(); shard++) {
-            if (primaryOf(shard).isEmpty()) {
-                return Optional.of("shard " + shard + " has no primary with all its replicas");
-            }
             for (Sentinel sentinel : sentinels) {
                 Optional<String> problem = sentinel.findProblem(shard);
                 if (problem.isPresent()) {
@@ -203,17 +187,7 @@ public final class SentinelGroup implements AutoCloseable {
                 }
             }
         }
-        return servers.stream().flatMap(server -> unlinked(server).stream()).findFirst();
-    }
-
-    private static Optional<String> unlinked(RedisServer server) {
-        try (RedisProbe probe = new RedisProbe(server.address())) {
-            return probe.role().linkUp()
-                    ? Optional.empty()
-                    : Optional.of(server.address() + " is not in sync with its primary");
-        } catch (JedisException e) {
-            return Optional.of(server.address() + " does not answer (" + e.getMessage() + ")");
-        }
+        return Optional.empty();
     }
 
     @Override

@@ -95,6 +95,11 @@ public final class Site implements Disposable {
         return network.map(hosts -> hosts.host(host).enter()).orElse(List.of());
     }
 
+    /** Returns the host of a node. The site must have a network. */
+    public Host hostOf(int node) {
+        return network.orElseThrow().host("n" + node);
+    }
+
     /** Returns the options that run a node on its host. */
     RedisServerOptions place(RedisServerOptions options, int index) {
         return network.map(hosts -> options.withHost(hosts.host("n" + index))).orElse(options);

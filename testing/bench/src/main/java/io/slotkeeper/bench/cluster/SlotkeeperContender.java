@@ -21,21 +21,22 @@ public abstract class SlotkeeperContender implements MeasuredCluster {
 
     private final CoordinatorClient client;
     private final List<CoordinatorClient> perCoordinator;
-    private final ClusterHealth health;
+    private final NodeHealth health;
 
     SlotkeeperContender(BenchPorts ports, BenchSetup layout) {
         this(
                 List.of(URI.create("http://" + HOST + ":" + ports.http())),
-                IntStream.range(0, layout.nodes())
-                        .mapToObj(i -> new HostAndPort(HOST, ports.redis() + i))
-                        .toList(),
-                layout.shards());
+                new ClusterHealth(
+                        IntStream.range(0, layout.nodes())
+                                .mapToObj(i -> new HostAndPort(HOST, ports.redis() + i))
+                                .toList(),
+                        layout.shards()));
     }
 
-    SlotkeeperContender(List<URI> coordinators, List<HostAndPort> nodes, int shards) {
+    SlotkeeperContender(List<URI> coordinators, NodeHealth health) {
         this.client = new CoordinatorClient(coordinators);
         this.perCoordinator = client.perCoordinator();
-        this.health = new ClusterHealth(nodes, shards);
+        this.health = health;
     }
 
     /** Returns the client for the REST API. */

@@ -7,6 +7,7 @@ import io.slotkeeper.bench.cluster.GroupContender;
 import io.slotkeeper.bench.cluster.NativeContender;
 import io.slotkeeper.bench.cluster.SentinelGroup;
 import io.slotkeeper.bench.cluster.Site;
+import io.slotkeeper.bench.cluster.StandaloneNodes;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -49,6 +50,11 @@ public final class FaultBench {
         public String label() {
             return label;
         }
+
+        /** Returns whether the system exists only in cluster mode. */
+        public boolean needsClusterMode() {
+            return this == NATIVE || this == NATIVE_FAST;
+        }
     }
 
     /** Creates the benchmark without starting anything. */
@@ -69,7 +75,7 @@ public final class FaultBench {
     }
 
     private Map<BenchFault, FaultResult> measure(BenchSession session, Contender contender) {
-        progress.accept(contender.label() + ": starting " + layout.shards() + " shards with " + layout.replicas()
+        progress.accept(contender.label() + ": starting " + layout.shards() + (layout.standalone() ? " groups" : " shards") + " with " + layout.replicas()
                 + " replica(s) each");
         try {
             return session.with(
@@ -84,7 +90,7 @@ public final class FaultBench {
 
     private Map<BenchFault, FaultResult> measure(Contender contender, FaultTarget target, Site site) {
         Map<BenchFault, FaultResult> results = new EnumMap<>(BenchFault.class);
-        FaultRun run = new FaultRun(target, site, layout.shards(), progress);
+        FaultRun run = new FaultRun(target, site, layout.shards(), layout.standalone(), progress);
         for (BenchFault kind : kinds) {
             results.put(
                     kind,
@@ -115,7 +121,9 @@ public final class FaultBench {
         return switch (contender) {
             case SLOTKEEPER -> {
                 GroupContender group = GroupContender.start(layout, site);
-                yield new ClusterFaultTarget(group, group.servers(), layout.shards());
+                yield layout.standalone()
+                        ? new StandaloneFaultTarget(group, new StandaloneNodes(group.addresses(), layout.shards()))
+                        : new ClusterFaultTarget(group, group.servers(), layout.shards());
             }
             case NATIVE_FAST -> nativeCluster(site, Duration.ofSeconds(1));
             case NATIVE -> nativeCluster(site, Duration.ofSeconds(15));
@@ -131,6 +139,6 @@ public final class FaultBench {
 
     private FaultTarget sentinels(Contender contender, Site site, Duration downAfter) {
         return new SentinelFaultTarget(
-                SentinelGroup.start(layout, site, downAfter), contender.label(), layout.shards());
+                SentinelGroup.start(layout, site, downAfter), contender.label());
     }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.function.ToLongFunction;
 
 /**
  * The results of one run of the fault benchmark.
@@ -30,7 +31,7 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
         kinds = List.copyOf(kinds);
     }
 
-    /** Returns whether Slotkeeper recovered from every measured fault. */
+    /** Returns whether Slotkeeper recovered from every measured fault, without split-brain. */
     @Override
     public boolean clean() {
         return results.getOrDefault(OURS, Map.of()).values().stream().allMatch(FaultResult::clean);
@@ -88,6 +89,7 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
             table.row(cells.toArray(Cell[]::new));
         });
         terminal.block(table.render(terminal.ansi()));
+        printLosses(terminal);
         results.forEach((name, byKind) -> kinds.forEach(kind -> {
             FaultResult each = byKind.get(kind);
             each.skipReason()
@@ -99,6 +101,26 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
         kinds.forEach(kind ->
                 ratio(kind).ifPresent(value -> terminal.line("ratio for " + kind.label() + ": " + Ratio.text(value))));
         ratio().ifPresent(value -> terminal.line("ratio " + Ratio.text(value)));
+    }
+
+    private void printLosses(Terminal terminal) {
+        Map<String, List<PartitionLoss>> losses = new LinkedHashMap<>();
+        results.forEach((name, byKind) -> byKind.values().stream()
+                .filter(each -> !each.losses().isEmpty())
+                .forEach(each -> losses.put(name, each.losses())));
+        if (losses.isEmpty()) {
+            return;
+        }
+        terminal.line("silence: acknowledged writes of one client beside the partitioned primary, per round: p50 (min-max)");
+        Table table = new Table("VARIANT", "LOST>", "ACCEPTED AFTER THE SUCCESSOR'S FIRST WRITE>");
+        losses.forEach((name, rounds) -> table.row(
+                Cell.of(name), counts(rounds, PartitionLoss::lost), counts(rounds, PartitionLoss::splitBrain)));
+        terminal.block(table.render(terminal.ansi()));
+    }
+
+    private static Cell counts(List<PartitionLoss> rounds, ToLongFunction<PartitionLoss> count) {
+        long[] sorted = rounds.stream().mapToLong(count).sorted().toArray();
+        return Cell.of(sorted[(sorted.length - 1) / 2] + " (" + sorted[0] + "-" + sorted[sorted.length - 1] + ")");
     }
 
     private static Cell cell(FaultResult each) {
@@ -136,6 +158,10 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
             json.put("recovery", Distribution.ofNanos(each.recoveryNanos()).json());
         }
         json.put("unrecovered", each.unrecovered());
+        if (!each.losses().isEmpty()) {
+            json.put("lostWrites", each.losses().stream().map(PartitionLoss::lost).toList());
+            json.put("splitBrainWrites", each.losses().stream().map(PartitionLoss::splitBrain).toList());
+        }
         each.skipReason().ifPresent(reason -> json.put("notMeasured", reason));
         each.failure().ifPresent(reason -> json.put("failure", reason));
         return json;

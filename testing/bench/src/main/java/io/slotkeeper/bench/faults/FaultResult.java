@@ -10,18 +10,20 @@ import java.util.Optional;
  * @param unrecovered the number of rounds without such a write before the timeout
  * @param failure why the run stopped early; empty if it did not
  * @param skipReason why the fault was not measured; empty if it was
+ * @param losses what a client beside the partitioned primary lost in each round; empty if there was no such client
  */
-record FaultResult(List<Long> recoveryNanos, int unrecovered, Optional<String> failure, Optional<String> skipReason) {
+record FaultResult(List<Long> recoveryNanos, int unrecovered, Optional<String> failure, Optional<String> skipReason, List<PartitionLoss> losses) {
     FaultResult {
         recoveryNanos = List.copyOf(recoveryNanos);
+        losses = List.copyOf(losses);
     }
 
     FaultResult(List<Long> recoveryNanos, int unrecovered, Optional<String> failure) {
-        this(recoveryNanos, unrecovered, failure, Optional.empty());
+        this(recoveryNanos, unrecovered, failure, Optional.empty(), List.of());
     }
 
     static FaultResult notMeasured(String reason) {
-        return new FaultResult(List.of(), 0, Optional.empty(), Optional.of(reason));
+        return new FaultResult(List.of(), 0, Optional.empty(), Optional.of(reason), List.of());
     }
 
     static FaultResult failed(String reason) {
@@ -29,6 +31,6 @@ record FaultResult(List<Long> recoveryNanos, int unrecovered, Optional<String> f
     }
 
     boolean clean() {
-        return unrecovered == 0 && failure.isEmpty();
+        return unrecovered == 0 && failure.isEmpty() && losses.stream().allMatch(loss -> loss.splitBrain() == 0);
     }
 }

@@ -9,6 +9,8 @@ import io.slotkeeper.local.RedisProcessException;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.WriteLoad;
 import io.slotkeeper.testkit.WriteLoadOptions;
+import io.slotkeeper.testkit.net.HostLoad;
+import io.slotkeeper.testkit.net.NetworkException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +36,11 @@ import redis.clients.jedis.exceptions.JedisException;
  * </ol>
  *
  * <p>Not thread-safe.
+ *
+ * @param countsLoss whether silence also has a writer on the primary's host; see {@link PartitionLoss}. Needs servers
+ *     without cluster mode
  */
-record FaultRun(FaultTarget target, Site site, int shards, Consumer<String> progress) {
+record FaultRun(FaultTarget target, Site site, int shards, boolean countsLoss, Consumer<String> progress) {
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(100);
     private static final Duration WRITES_TIMEOUT = Duration.ofSeconds(30);
@@ -48,24 +53,30 @@ record FaultRun(FaultTarget target, Site site, int shards, Consumer<String> prog
     /** Runs all rounds. A cluster that does not recover is reported in the result, not by an exception. */
     FaultResult run(BenchFault kind, int rounds) {
         List<Long> recoveries = new ArrayList<>();
+        List<PartitionLoss> losses = new ArrayList<>();
         int unrecovered = 0;
+        Optional<String> failure = Optional.empty();
         try {
             for (int round = 0; round < rounds; round++) {
-                Optional<Long> recovery = runRound(kind, round, rounds);
+                Optional<Long> recovery = runRound(kind, round, rounds, losses::add);
                 recovery.ifPresent(recoveries::add);
                 unrecovered += recovery.isPresent() ? 0 : 1;
             }
-            return new FaultResult(recoveries, unrecovered, Optional.empty());
-        } catch (BenchFailure | RedisProcessException | CommandFailure | JedisException e) {
-            return new FaultResult(recoveries, unrecovered, Optional.of(e.getMessage() + " " + target.outputTail()));
+        } catch (BenchFailure | RedisProcessException | CommandFailure | JedisException | NetworkException e) {
+            failure = Optional.of(e.getMessage() + " " + target.outputTail());
         }
+        return new FaultResult(recoveries, unrecovered, failure, Optional.empty(), losses);
     }
 
-    private Optional<Long> runRound(BenchFault kind, int round, int rounds) {
+    private Optional<Long> runRound(BenchFault kind, int round, int rounds, Consumer<PartitionLoss> losses) {
         target.awaitHealthy();
         List<HostAndPort> primaries =
                 IntStream.range(0, shards).mapToObj(target::primaryOf).toList();
         List<WriteLoad> loads = new ArrayList<>();
+        int shardHit = round % shards;
+        Optional<HostLoad> inside = countsLoss && kind == BenchFault.SILENCE
+                ? Optional.of(startInside(primaries.get(shardHit)))
+                : Optional.empty();
         try {
             for (int shard = 0; shard < shards; shard++) {
                 loads.add(WriteLoad.start(load(shard)));
@@ -73,18 +84,32 @@ record FaultRun(FaultTarget target, Site site, int shards, Consumer<String> prog
             loads.forEach(load -> load.awaitMore(WARM_WRITES, WRITES_TIMEOUT));
             // Inject the fault at a random point between two heartbeats.
             LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_OFFSET_NANOS));
-            Hit hit = inject(kind, round, primaries);
+            Hit hit = inject(kind, shardHit, primaries);
             Optional<Long> recovery = recovery(hit, primaries, loads);
             progress.accept(target.name() + ", " + kind.label() + " " + (round + 1) + " of " + rounds + ": "
                     + recovery.map(nanos -> Distribution.text(nanos / 1e6) + " ms")
                             .orElseGet(() -> unrecovered(loads)));
             undo(kind, hit, primaries);
+            if (inside.isPresent() && recovery.isPresent()) {
+                // The writer continues until the old primary is a replica, which is when its writes are discarded.
+                target.awaitHealthy();
+                losses.accept(PartitionLoss.of(
+                        inside.get().stop(), hit.atNanos() + recovery.get(), target.primaryOf(shardHit)));
+            }
             return recovery;
         } catch (AssertionError e) {
             throw new BenchFailure(target.name() + ": " + e.getMessage(), e);
         } finally {
             loads.forEach(WriteLoad::close);
+            inside.ifPresent(HostLoad::close);
         }
+    }
+
+    /** Starts a writer on the primary's host, which stays connected to the primary during the partition. */
+    private HostLoad startInside(HostAndPort primary) {
+        return HostLoad.start(
+                site.hostOf(indexOf(primary)),
+                WriteLoadOptions.to(List.of(primary)).withWriters(1).withPacing(PAUSE));
     }
 
     /** Describes a failed recovery. Call this before the fault is undone, while the cause is still visible. */
@@ -113,8 +138,7 @@ record FaultRun(FaultTarget target, Site site, int shards, Consumer<String> prog
      */
     private record Hit(long atNanos, List<Integer> shards) {}
 
-    private Hit inject(BenchFault kind, int round, List<HostAndPort> primaries) {
-        int shard = round % shards;
+    private Hit inject(BenchFault kind, int shard, List<HostAndPort> primaries) {
         int node = indexOf(primaries.get(shard));
         RedisServer server = target.servers().get(node);
         return switch (kind) {

@@ -4,7 +4,6 @@ import io.slotkeeper.bench.cluster.BenchFailure;
 import io.slotkeeper.bench.cluster.SentinelGroup;
 import io.slotkeeper.testkit.RedisServer;
 import java.util.List;
-import java.util.stream.IntStream;
 import redis.clients.jedis.HostAndPort;
 
 /**
@@ -12,9 +11,8 @@ import redis.clients.jedis.HostAndPort;
  *
  * @param group the nodes and Sentinels
  * @param name the name shown in the table
- * @param shards the number of shards
  */
-record SentinelFaultTarget(SentinelGroup group, String name, int shards) implements FaultTarget {
+record SentinelFaultTarget(SentinelGroup group, String name) implements FaultTarget {
     @Override
     public List<RedisServer> servers() {
         return group.servers();
@@ -22,14 +20,12 @@ record SentinelFaultTarget(SentinelGroup group, String name, int shards) impleme
 
     @Override
     public List<HostAndPort> nodesOf(int shard) {
-        return IntStream.iterate(shard, i -> i < servers().size(), i -> i + shards)
-                .mapToObj(i -> servers().get(i).address())
-                .toList();
+        return group.nodes().of(shard);
     }
 
     @Override
     public HostAndPort primaryOf(int shard) {
-        return group.primaryOf(shard)
+        return group.nodes().primaryOf(shard)
                 .orElseThrow(() -> new BenchFailure(name + ": shard " + shard + " has no primary now."));
     }
 

@@ -1,0 +1,286 @@
+package io.slotkeeper.system;
+
+import static io.slotkeeper.system.ClusterRestView.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slotkeeper.local.RedisConf;
+import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.History;
+import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
+import io.slotkeeper.testkit.WriteLoad;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import redis.clients.jedis.HostAndPort;
+
+/** Injects faults into one of two groups that share a coordinator. The servers have a password and no persistence. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(PrintLogs.class)
+class StandaloneIT implements PrintLogs.Source {
+    private static final String GROUP = "orders";
+    private static final String OTHER = "sessions";
+    private static final String PASSWORD = "standalone-secret";
+
+    /** A server checks once a second whether a full sync can start. */
+    private static final Duration LONGER_THAN_A_SYNC = Duration.ofMillis(1_500);
+
+    private final Map<String, RedisServerOptions> original = new HashMap<>();
+    private SystemCluster cluster;
+
+    @BeforeAll
+    void start() {
+        cluster = SystemCluster.start(SystemOptions.ofGroups("standalone", List.of(GROUP, OTHER), 2)
+                .withPassword(PASSWORD)
+                .withSeparateAgents());
+        cluster.agents().names().forEach(agent -> original.put(agent, cluster.server(agent).options()));
+    }
+
+    @AfterAll
+    void stop() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Override
+    public SystemCluster cluster() {
+        return cluster;
+    }
+
+    @BeforeEach
+    void heal() {
+        cluster.heal();
+        cluster.shards().forEach(cluster::awaitReplicated);
+    }
+
+    @Test
+    void aCrashedPrimaryIsReplacedAndRejoinsAsAReplica() {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica(GROUP)) {
+            String former = workload.primary(GROUP);
+            long fault = cluster.server(former).kill9();
+
+            Duration writable = workload.awaitReplicaWritable(GROUP, fault);
+            FaultTimings.add("standalone primary killed: writable", writable, Duration.ofMillis(50));
+            workload.allowLoss(GROUP, fault);
+            restartEmpty(former);
+            workload.verify();
+
+            assertThat(cluster.replicas(GROUP)).contains(former);
+            assertThat(workload.elections(OTHER)).isEmpty();
+            assertThat(sentinelLookup()).isEqualTo(cluster.server(cluster.primary(GROUP)).address());
+        }
+    }
+
+    @Test
+    void aFrozenPrimaryIsKilledAndReplaced() {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica(GROUP)) {
+            RedisServer primary = cluster.server(workload.primary(GROUP));
+            long fault = System.nanoTime();
+            primary.sigstop();
+
+            workload.awaitReplicaWritable(GROUP, fault);
+            Await.until(SOON, () -> "the agent has killed the frozen primary", () -> !primary.isAlive());
+            workload.allowLoss(GROUP, fault);
+            workload.verify();
+        }
+    }
+
+    @Test
+    void switchoversLoseNothing() {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica(GROUP)) {
+            for (String target : Stream.concat(cluster.replicas(GROUP).stream(), Stream.of(workload.primary(GROUP))).toList()) {
+                Promote.bySwitchover(cluster.rest(), GROUP, target);
+                workload.awaitMore(50);
+                assertThat(cluster.primary(GROUP)).isEqualTo(target);
+            }
+
+            assertThat(workload.verify().lost()).isEmpty();
+            assertThat(workload.elections(OTHER)).isEmpty();
+        }
+    }
+
+    @Test
+    void subscribersAndBlockedClientsMoveToTheNewPrimary() {
+        try (WaitingClient subscriber = WaitingClient.subscribe(this::sentinelLookup, cluster.login(), "news");
+                WaitingClient consumer = WaitingClient.pop(this::sentinelLookup, cluster.login(), "jobs")) {
+            awaitWaitingClients();
+            Promote.bySwitchover(cluster.rest(), GROUP);
+            awaitWaitingClients();
+
+            try (RedisProbe primary = cluster.probe(cluster.primary(GROUP))) {
+                primary.command("PUBLISH", "news", "hello");
+                primary.command("RPUSH", "jobs", "work");
+            }
+            Await.asserted(SOON, () -> assertThat(subscriber.received()).containsExactly("hello"));
+            Await.asserted(SOON, () -> assertThat(consumer.received()).containsExactly("work"));
+        }
+    }
+
+    private void awaitWaitingClients() {
+        Await.asserted(SOON, () -> {
+            try (RedisProbe primary = cluster.probe(cluster.primary(GROUP))) {
+                assertThat(primary.command("PUBSUB", "NUMSUB", "news")).isEqualTo(List.of("news", 1L));
+                assertThat(primary.info("blocked_clients")).isEqualTo("1");
+            }
+        });
+    }
+
+    @Test
+    void aPrimaryThatRestartsEmptyIsReplaced() {
+        History history = write();
+        String former = cluster.primary(GROUP);
+
+        restartEmpty(former);
+
+        assertReplaced(former, history);
+    }
+
+    @Test
+    void aPrimaryThatRestartsEmptyWipesNoReplicaWhileItsAgentIsDown() {
+        History history = write();
+        String former = cluster.primary(GROUP);
+        Map<String, String> digests = replicaDigests();
+
+        cluster.agent(former).kill9();
+        restartEmpty(former);
+
+        assertRejectsWrites(former);
+        assertKeepData(digests);
+        assertReplaced(former, history);
+    }
+
+    @Test
+    void aPrimaryThatRestartsEmptyWipesNoReplicaWhileAllCoordinatorsAreDown() {
+        History history = write();
+        String former = cluster.primary(GROUP);
+        Map<String, String> digests = replicaDigests();
+
+        cluster.coordinator().kill9();
+        restartEmpty(former);
+
+        try (RedisProbe probe = cluster.probe(former)) {
+            Await.asserted(SOON, () -> assertThat(probe.info("connected_slaves")).isEqualTo("2"));
+            assertKeepData(digests);
+            assertThat(probe.config("repl-diskless-sync-delay")).isEqualTo(Integer.toString(RedisConf.SYNC_GUARD_SECONDS));
+        }
+        assertRejectsWrites(former);
+        assertReplaced(former, history);
+    }
+
+    /** The line was right before a failover. Now the primary restarts as a replica of its own replica. */
+    @Test
+    void aPrimaryThatRestartsWithAnOutdatedReplicaofLineIsReplaced() {
+        History history = write();
+        String former = cluster.primary(GROUP);
+        String replica = cluster.replicas(GROUP).get(0);
+
+        // Without the coordinator, no failover comes before the restart.
+        cluster.coordinator().kill9();
+        restartEmptyAsReplicaOf(former, replica);
+
+        assertReplaced(former, history);
+    }
+
+    @Test
+    void aReplicaThatRestartsWithAnOutdatedReplicaofLineFollowsThePrimary() {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica(GROUP)) {
+            List<String> replicas = cluster.replicas(GROUP);
+
+            restartEmptyAsReplicaOf(replicas.get(0), replicas.get(1));
+
+            workload.verify();
+            assertThat(workload.elections(GROUP)).isEmpty();
+        }
+    }
+
+    /** Without a {@code replicaof} line, the server starts as a primary. Any write that it accepted would be lost. */
+    @Test
+    void aReplicaThatRestartsAsAPrimaryAcceptsNoWrite() {
+        try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica(GROUP)) {
+            restartEmpty(cluster.replicas(GROUP).get(0));
+
+            workload.verify();
+            assertThat(workload.elections(GROUP)).isEmpty();
+        }
+    }
+
+    @Test
+    void thePasswordAppearsInNoLogOrResponse() throws IOException {
+        assertThat(cluster.rest().get("/v1/status").toString()).contains(GROUP).doesNotContain(PASSWORD);
+        assertThat(cluster.history(0).toString()).doesNotContain(PASSWORD);
+        try (Stream<Path> logs = Files.list(cluster.logs())) {
+            assertThat(logs).isNotEmpty().allSatisfy(log -> assertThat(log).content().doesNotContain(PASSWORD));
+        }
+    }
+
+    private HostAndPort sentinelLookup() {
+        try (RedisProbe sentinel = new RedisProbe(cluster.coordinators().topology("c1"))) {
+            List<?> address = (List<?>) sentinel.command("SENTINEL", "GET-MASTER-ADDR-BY-NAME", GROUP);
+            return new HostAndPort((String) address.get(0), Integer.parseInt((String) address.get(1)));
+        }
+    }
+
+    private void restartEmpty(String agent) {
+        cluster.agents().restartEmpty(agent, current -> original.get(agent)).awaitAnswering(SOON);
+    }
+
+    private void restartEmptyAsReplicaOf(String agent, String other) {
+        HostAndPort address = cluster.server(other).address();
+        cluster.agents()
+                .restartEmpty(agent, current -> original.get(agent).withReplicaOf(address.getHost(), address.getPort()))
+                .awaitAnswering(SOON);
+    }
+
+    /** Writes to all groups, and waits until the replicas have every write. */
+    private History write() {
+        List<WriteLoad> loads = cluster.mode().loadsOnAllShards(Duration.ofMillis(1)).stream().map(WriteLoad::start).toList();
+        try {
+            loads.forEach(load -> load.awaitMore(20, SOON));
+            History history = History.of(loads.stream().map(WriteLoad::stop).toList());
+            cluster.shards().forEach(cluster::awaitReplicated);
+            return history;
+        } finally {
+            loads.forEach(WriteLoad::close);
+        }
+    }
+
+    private Map<String, String> replicaDigests() {
+        Map<String, String> digests = new HashMap<>();
+        cluster.replicas(GROUP).forEach(replica -> digests.put(replica, StandaloneMode.digest(cluster, replica)));
+        return digests;
+    }
+
+    private void assertKeepData(Map<String, String> digests) {
+        Await.throughout(LONGER_THAN_A_SYNC, () -> digests.forEach((agent, before) ->
+                assertThat(StandaloneMode.digest(cluster, agent)).as("digest of " + agent).isEqualTo(before)));
+    }
+
+    private void assertRejectsWrites(String agent) {
+        try (RedisProbe probe = cluster.probe(agent)) {
+            assertThatThrownBy(() -> probe.command("SET", "key", "value")).hasMessageContaining("NOREPLICAS");
+        }
+    }
+
+    private void assertReplaced(String former, History history) {
+        cluster.heal();
+        assertThat(cluster.replicas(GROUP)).contains(former);
+        HistoryChecker.Report report = cluster.mode().check(history);
+        assertThat(report.clean()).as(report.toString()).isTrue();
+        String primary = cluster.primary(GROUP);
+        Await.asserted(SOON, () -> cluster.replicas(GROUP).forEach(replica -> cluster.mode().assertSameData(primary, replica)));
+    }
+}
