@@ -61,6 +61,35 @@ class FaultReportTest {
                 .isCloseTo(20, within(1e-9));
     }
 
+    @Test
+    void lostWritesAreShownOnlyIfTheyWereCounted() {
+        FaultReport report = partitions(new PartitionLoss(410, 0));
+
+        assertThat(print(report)).containsPattern("slotkeeper +410 \\(410-410\\) +0 \\(0-0\\)");
+        assertThat(print(report)).containsPattern("sentinel +4000 \\(4000-4000\\) +3000 \\(3000-3000\\)");
+        assertThat(Json.parse(report.json()).path("variants").path("sentinel").path("silence").path("lostWrites").path(0).asInt())
+                .isEqualTo(4000);
+        assertThat(print(report(OURS_CRASH, OURS_ZONE))).doesNotContain("LOST");
+    }
+
+    @Test
+    void onlySplitBrainUnderSlotkeeperIsNotClean() {
+        assertThat(partitions(new PartitionLoss(410, 0)).clean()).isTrue();
+        assertThat(partitions(new PartitionLoss(410, 1)).clean()).isFalse();
+    }
+
+    private static FaultReport partitions(PartitionLoss ours) {
+        return new FaultReport(
+                List.of(BenchFault.SILENCE),
+                Map.of("slotkeeper", silence(ours), "sentinel", silence(new PartitionLoss(4000, 3000))));
+    }
+
+    private static Map<BenchFault, FaultResult> silence(PartitionLoss loss) {
+        return Map.of(
+                BenchFault.SILENCE,
+                new FaultResult(List.of(1_000_000_000L), 0, Optional.empty(), Optional.empty(), List.of(loss)));
+    }
+
     private static FaultReport report(FaultResult oursCrash, FaultResult oursZone) {
         Map<String, Map<BenchFault, FaultResult>> results = new LinkedHashMap<>();
         results.put(
