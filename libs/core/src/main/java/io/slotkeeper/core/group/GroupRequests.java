@@ -1,35 +1,42 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.request.ManagementRequest;
-import io.slotkeeper.core.request.RefusedException;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.request.RefusalCode;
-import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.declare.Declarations;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.record.GroupChanged;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.ManagementResult;
+import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.RefusedException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.Map;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.record.GroupChanged;
-import io.slotkeeper.core.map.SlotMap;
-import io.slotkeeper.core.adopt.ReleaseCheck;
+
 /** Checks the requests to adopt and release a group, and proposes the change. {@link Groups} has the table of transitions. */
-record GroupRequests(LoopContext context, GroupRecords records) {
+record GroupRequests(LoopContext context, GroupRecords records, Declarations declarations) {
     void onRequest(long id, ManagementRequest request) {
-        try {
+        refuseOnFailure(id, () -> {
             SlotMap map = context.state().map();
             if (!map.shards().isEmpty() && !map.isStandalone()) {
                 throw new RefusedException(RefusalCode.WRONG_STATE, "these coordinators manage a cluster, which has no groups");
             }
             switch (request.wish()) {
                 case OBSERVE -> answer(id, "Slotkeeper observes every group that it does not manage, without a request.");
-                case ADOPT -> adopt(id, select(request, false), request.dryRun());
+                case ADOPT -> adoptIfSettingsFit(id, request);
                 case RELEASE -> release(id, select(request, true), request.dryRun());
             }
+        });
+    }
+
+    private void refuseOnFailure(long id, Runnable action) {
+        try {
+            action.run();
         } catch (RefusedException refused) {
             context.refuse(id, refused.code(), refused.getMessage());
         }
@@ -85,7 +92,17 @@ record GroupRequests(LoopContext context, GroupRecords records) {
                 "an agent of group " + nodes.name() + " has just started, or its server does not answer; try again in a few seconds");
     }
 
-    private void adopt(long id, Shard group, boolean dryRun) {
+    /** The memory check asks the primary, so the group is selected and checked again when the answer arrives. */
+    private void adoptIfSettingsFit(long id, ManagementRequest request) {
+        Shard group = select(request, false);
+        checkAdoptable(group);
+        declarations.findMemoryRisk(group, risk -> refuseOnFailure(id, () -> {
+            refuseIfAny(RefusalCode.ADOPTION_REFUSED, "group " + group.id() + " cannot be adopted: ", risk.stream().toList());
+            adopt(id, context.state().map().shard(group.id()).orElseThrow(() -> unpublished(Optional.of(group.id()))), request.dryRun());
+        }));
+    }
+
+    private GroupAdoptionCheck checkAdoptable(Shard group) {
         if (group.state() != ShardState.OBSERVED) {
             throw new RefusedException(RefusalCode.ALREADY_IN_CHARGE, "group " + group.id() + " is " + group.state().label() + "; there is nothing to adopt");
         }
@@ -95,7 +112,15 @@ record GroupRequests(LoopContext context, GroupRecords records) {
         if (!nodes.isKnown()) {
             throw stillListening(nodes);
         }
-        String roles = GroupRecords.describe(group) + check.bootGuardWarning();
+        return check;
+    }
+
+    private void adopt(long id, Shard group, boolean dryRun) {
+        GroupAdoptionCheck check = checkAdoptable(group);
+        GroupNodes nodes = check.nodes();
+        String roles = GroupRecords.describe(group)
+                + (context.state().maintenance().declared().values().isEmpty() ? "" : " The managed users, settings and functions apply to it too.")
+                + check.bootGuardWarning();
         String sentinels = String.join(", ", nodes.sentinels());
         if (dryRun) {
             answer(id, "Slotkeeper would manage group " + group.id() + ", with " + roles
@@ -127,7 +152,8 @@ record GroupRequests(LoopContext context, GroupRecords records) {
                     RefusalCode.OPERATION_IN_PROGRESS, "an operation on group " + group.id() + " is running; wait for it to finish, or abort it");
         }
         ShardView view = context.view(group);
-        if (view.nodes().allMatch(ObservedNode::agentLost)) {
+        // A leader that was stalled reads the waiting heartbeats before its probe of the primary ends.
+        if (view.nodes().allMatch(ObservedNode::agentLost) && view.primary().reachable().isPresent()) {
             String text = " removed from the map, because none of its agents is running. Its servers are not changed.";
             answerOrPropose(id, dryRun, "Group " + group.id() + " would be" + text, records.removal(group, "Group " + group.id() + " is" + text));
             return;
@@ -138,7 +164,7 @@ record GroupRequests(LoopContext context, GroupRecords records) {
         if (group.state() != ShardState.ACTIVE) {
             throw new RefusedException(RefusalCode.OPERATION_IN_PROGRESS, "group " + group.id() + " is " + group.state().label() + "; wait until it is active");
         }
-        refuseIfAny(RefusalCode.CLUSTER_NOT_HEALTHY, "group " + group.id() + " cannot be released: ", ReleaseCheck.problems(List.of(view)));
+        refuseIfAny(RefusalCode.CLUSTER_NOT_HEALTHY, "group " + group.id() + " cannot be released: ", GroupReleaseCheck.problems(view));
         answerOrPropose(
                 id,
                 dryRun,

@@ -100,6 +100,11 @@ public final class FakeAgent {
         return nodeState.keys() == 0 || dataMemory().mayHaveLostData(nodeState.runId());
     }
 
+    /** Returns whether the agent fences its node when the lease expires. */
+    public boolean enforcesLease() {
+        return guard.guards();
+    }
+
     DataTracker dataMemory() {
         return data.dataTracker();
     }
@@ -177,6 +182,9 @@ public final class FakeAgent {
                 identity.port(),
                 identity.busPort());
         cluster.registerAddresses(this);
+        if (node.isStandalone()) {
+            node.standalone().listeningSinceNanos = time.nanos();
+        }
     }
 
     /** Returns whether a periodic heartbeat is due, and if so schedules the next one. */
@@ -206,7 +214,8 @@ public final class FakeAgent {
                 condition,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                node.isStandalone() ? Optional.of(redis.standalone().report(node)) : Optional.empty());
     }
 
     /** Returns whether the agent has read a replication history that must not wait for the next periodic heartbeat. */
