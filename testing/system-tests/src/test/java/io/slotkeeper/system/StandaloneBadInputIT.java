@@ -74,6 +74,7 @@ class StandaloneBadInputIT implements PrintLogs.Source {
             assertThat(node.path("problemText").asText()).contains("cluster-enabled no");
         });
 
+        awaitFinding("MIXED_MODES", "clustered");
         assertThat(cluster.replicas("good")).doesNotContain("clustered");
         assertHolds("clustered", "clustered");
     }
@@ -81,6 +82,7 @@ class StandaloneBadInputIT implements PrintLogs.Source {
     @Test
     void twoPrimariesWithDataAreNotAdopted() {
         assertAdoptionRefused("twins", "twin1", "twin2", "primaries");
+        awaitFinding("GROUP_CONFLICT", "twin1", "twin2");
 
         assertHolds("twin1", "twin1");
         assertHolds("twin2", "twin2");
@@ -101,17 +103,14 @@ class StandaloneBadInputIT implements PrintLogs.Source {
     void aMissingBootGuardIsReportedAtAdoptionAndInTheStatus() {
         assertThat(adopt("unguarded").toString()).contains("boot guard", "bare1", "bare2");
 
-        Await.asserted(SOON, () -> assertThat(cluster.rest().get("/v1/status").findParents("code"))
-                .filteredOn(finding -> finding.path("code").asText().equals("BOOT_GUARD_MISSING"))
-                .anySatisfy(finding -> assertThat(finding.path("text").asText()).contains("bare1", "--min-replicas-to-write 255")));
+        awaitFinding("BOOT_GUARD_MISSING", "bare1", "--min-replicas-to-write 255");
         assertHolds("bare2", "bare1");
     }
 
     /** Two installations often use the same name, such as {@code mymaster}. */
     @Test
     void anotherDataSetWithTheNameOfAManagedGroupIsReportedAndKept() {
-        Await.asserted(SOON, () -> assertThat(cluster.rest().get("/v1/status").findValuesAsText("text"))
-                .anySatisfy(text -> assertThat(text).contains("stranger", "good", "keys")));
+        awaitFinding("GROUP_CONFLICT", "stranger", "group good", "--group");
 
         Await.throughout(Duration.ofSeconds(1), () -> assertHolds("stranger", "stranger"));
         assertThat(cluster.replicas("good")).doesNotContain("stranger");
@@ -136,6 +135,12 @@ class StandaloneBadInputIT implements PrintLogs.Source {
         try (RedisProbe replica = cluster.probe(cluster.replicas("good").get(0))) {
             assertThat(replica.get(KEY)).contains("good");
         }
+    }
+
+    private void awaitFinding(String code, String... explanation) {
+        Await.asserted(SOON, () -> assertThat(cluster.rest().get("/v1/status").findParents("code"))
+                .filteredOn(finding -> finding.path("code").asText().equals(code))
+                .anySatisfy(finding -> assertThat(finding.path("text").asText()).contains(explanation)));
     }
 
     private void assertAdoptionRefused(String group, String... explanation) {

@@ -260,13 +260,20 @@ class StandaloneIT implements PrintLogs.Source {
 
     private Map<String, String> replicaDigests() {
         Map<String, String> digests = new HashMap<>();
-        cluster.replicas(GROUP).forEach(replica -> digests.put(replica, StandaloneMode.digest(cluster, replica)));
+        cluster.replicas(GROUP).forEach(replica -> digests.put(replica, digest(replica)));
         return digests;
     }
 
     private void assertKeepData(Map<String, String> digests) {
         Await.throughout(LONGER_THAN_A_SYNC, () -> digests.forEach((agent, before) ->
-                assertThat(StandaloneMode.digest(cluster, agent)).as("digest of " + agent).isEqualTo(before)));
+                assertThat(digest(agent)).as("digest of " + agent).isEqualTo(before)));
+    }
+
+    /** Returns a hash of all keys and values in all databases. */
+    private String digest(String agent) {
+        try (RedisProbe probe = cluster.probe(agent)) {
+            return (String) probe.command("DEBUG", "DIGEST");
+        }
     }
 
     private void assertRejectsWrites(String agent) {

@@ -7,6 +7,7 @@ import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.WriteLoadOptions;
+import io.slotkeeper.testkit.check.ReplicaCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,13 +74,13 @@ record StandaloneMode(SystemCluster cluster, int groups) implements ServerMode {
 
     @Override
     public void assertSameData(String primary, String replica) {
-        assertThat(digest(cluster, replica)).as("digest of %s, a replica of %s", replica, primary).isEqualTo(digest(cluster, primary));
-    }
-
-    /** Returns a hash of all keys and values in all databases of an agent's node. */
-    static String digest(SystemCluster cluster, String agent) {
-        try (RedisProbe probe = cluster.probe(agent)) {
-            return (String) probe.command("DEBUG", "DIGEST");
+        for (int database : DATABASES) {
+            assertThat(ReplicaCheck.differences(
+                            cluster.server(primary).address(),
+                            cluster.server(replica).address(),
+                            cluster.login().withDatabase(database)))
+                    .as("keys in database %d in which %s differs from its primary", database, replica)
+                    .isEmpty();
         }
     }
 

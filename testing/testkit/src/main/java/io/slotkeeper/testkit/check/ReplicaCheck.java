@@ -1,5 +1,6 @@
 package io.slotkeeper.testkit.check;
 
+import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.RedisProbe;
 import java.util.HashMap;
 import java.util.List;
@@ -9,8 +10,7 @@ import java.util.TreeSet;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Compares all keys of a replica with those of its primary. The nodes must be idle, have only string values and need no
- * password.
+ * Compares all keys of a replica with those of its primary. The nodes must be idle and have only string values.
  */
 public final class ReplicaCheck {
     private static final String BATCH = "1000";
@@ -19,18 +19,25 @@ public final class ReplicaCheck {
 
     /** Returns the sorted keys that are missing on one node or have different values. */
     public static List<String> differences(HostAndPort primary, HostAndPort replica) {
-        Map<String, Object> onPrimary = content(primary);
-        Map<String, Object> onReplica = content(replica);
+        return differences(primary, replica, Login.NONE);
+    }
+
+    /** Returns the differences in the login's database. */
+    public static List<String> differences(HostAndPort primary, HostAndPort replica, Login login) {
+        Map<String, Object> onPrimary = content(primary, login);
+        Map<String, Object> onReplica = content(replica, login);
         TreeSet<String> different = new TreeSet<>(onPrimary.keySet());
         different.addAll(onReplica.keySet());
         different.removeIf(key -> Objects.equals(onPrimary.get(key), onReplica.get(key)));
         return List.copyOf(different);
     }
 
-    private static Map<String, Object> content(HostAndPort node) {
+    private static Map<String, Object> content(HostAndPort node, Login login) {
         Map<String, Object> content = new HashMap<>();
-        try (RedisProbe probe = new RedisProbe(node)) {
-            probe.command("READONLY");
+        try (RedisProbe probe = new RedisProbe(node, login)) {
+            if (probe.info("cluster_enabled").equals("1")) {
+                probe.command("READONLY");
+            }
             String cursor = "0";
             do {
                 List<?> page = (List<?>) probe.command("SCAN", cursor, "COUNT", BATCH);
