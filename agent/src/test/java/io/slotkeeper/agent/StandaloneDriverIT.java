@@ -1,5 +1,6 @@
 package io.slotkeeper.agent;
 
+import java.net.InetAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -77,8 +78,8 @@ class StandaloneDriverIT {
     private static void switchOver(GroupHarness group) throws IOException {
         AgentHarness harness = group.harness;
         RedisProbe observer = group.client(0);
-        try (Socket writer = new Socket("127.0.0.1", harness.endpoint(0).port());
-                Socket subscriber = new Socket("127.0.0.1", harness.endpoint(0).port())) {
+        try (Socket writer = new Socket(InetAddress.getLoopbackAddress(), harness.endpoint(0).port());
+                Socket subscriber = new Socket(InetAddress.getLoopbackAddress(), harness.endpoint(0).port())) {
             writer.setSoTimeout(15_000);
             subscriber.setSoTimeout(15_000);
             subscriber.getOutputStream().write("SUBSCRIBE news\r\n".getBytes(StandardCharsets.US_ASCII));

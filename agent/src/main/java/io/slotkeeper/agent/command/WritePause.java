@@ -138,6 +138,11 @@ final class WritePause implements ClientPause {
      * is fenced or has a lease, because a replica may have been promoted.
      */
     void endLingeringPause(ReportedNodeState nodeState) {
+        if (confirmed && !isActive()) {
+            // A fence that precedes the deadline leaves the pause in place.
+            confirmed = false;
+            mayLinger = true;
+        }
         if (mayLinger && (nodeState.role() == NodeRole.REPLICA || nodeState.fenced() || writeGuard.isLeased())) {
             mayLinger = false;
             trackUnpause(node.run(UNPAUSE));

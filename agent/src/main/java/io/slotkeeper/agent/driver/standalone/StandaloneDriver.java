@@ -82,7 +82,7 @@ public final class StandaloneDriver implements NodeDriver {
                 options.group().orElse(""),
                 sentinels.active(now),
                 now - hellos.sinceNanos().orElse(now) >= SentinelHellos.WINDOW_NANOS,
-                replication().connectedReplicas()));
+                replication().connectedReplicas(), sentinels.choice(now)));
     }
 
     @Override

@@ -93,7 +93,8 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
     }
 
     /**
-     * Returns the node that is clearly the primary: the only one with that role, or else the only one that a replica is
+     * Returns the node that is clearly the primary: the one that the Sentinels announce, or else the only one
+     * with that role, or else the only one that a replica is
      * connected to, or else the only one with keys.
      *
      * @param published the primary in the map. Only a node that others follow, or that has keys and accepts
@@ -101,9 +102,17 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
      */
     Optional<Node> primary(Optional<Node> published) {
         Predicate<ObservedNode> hasData = node -> hasKeys(node) && (published.isEmpty() || !node.reportedState().orElseThrow().fenced());
-        return only(node -> published.isEmpty() || isFollowed(node) || hasData.test(node))
+        return choiceOfSentinels().or(() -> only(node -> published.isEmpty() || isFollowed(node) || hasData.test(node)))
                 .or(() -> only(this::isFollowed))
                 .or(() -> only(hasData));
+    }
+
+    /** Returns the primary that the Sentinels announce. After a failover, they leave its predecessor a primary for seconds. */
+    public Optional<Node> choiceOfSentinels() {
+        return reports.values().stream()
+                .flatMap(report -> report.sentinelChoice().stream())
+                .max(Comparator.comparingLong(GroupReport.SentinelChoice::epoch).thenComparing(GroupReport.SentinelChoice::address))
+                .flatMap(choice -> only(node -> NodeId.ofAddress(node.node().host(), node.node().port()).equals(choice.address())));
     }
 
     /** Returns the primary for unused nodes. Replication that the user has set up is kept. */

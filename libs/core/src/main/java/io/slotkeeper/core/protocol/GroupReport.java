@@ -1,5 +1,7 @@
 package io.slotkeeper.core.protocol;
 
+import io.slotkeeper.core.map.NodeId;
+import java.util.Optional;
 import java.util.List;
 import java.util.regex.Pattern;
 /**
@@ -9,8 +11,9 @@ import java.util.regex.Pattern;
  * @param sentinels the {@code host:port} of each Sentinel whose hello has arrived in the last {@link #HELLO_WINDOW_MILLIS}, sorted
  * @param listened whether the agent has been subscribed to the hellos for that long, so that an empty list means none
  * @param connectedReplicas the number of replicas that are connected to the node, without backups and imports
+ * @param sentinelChoice the primary in the hello with the highest epoch; empty if no Sentinel watches the node
  */
-public record GroupReport(String group, List<String> sentinels, boolean listened, int connectedReplicas) {
+public record GroupReport(String group, List<String> sentinels, boolean listened, int connectedReplicas, Optional<SentinelChoice> sentinelChoice) {
     /** The valid group names. Sentinel accepts the same characters. */
     public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
@@ -28,6 +31,19 @@ public record GroupReport(String group, List<String> sentinels, boolean listened
                     "a group name has 1 to 64 letters, digits, dots, dashes and underscores, and starts with a letter or digit");
         }
         sentinels = List.copyOf(sentinels);
+    }
+
+    /**
+     * The primary that a Sentinel announces.
+     *
+     * @param address its {@link NodeId#ofAddress}
+     * @param epoch the configuration epoch, which rises with each failover by the Sentinels
+     */
+    public record SentinelChoice(NodeId address, long epoch) {}
+
+    /** Creates a section without a primary from a hello. */
+    public GroupReport(String group, List<String> sentinels, boolean listened, int connectedReplicas) {
+        this(group, sentinels, listened, connectedReplicas, Optional.empty());
     }
 
     /** Returns the name of the node's group. */

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.group;
 
+import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.map.NodeId;
 import static io.slotkeeper.core.fixture.FakeGroups.adopt;
 import static io.slotkeeper.core.fixture.FakeGroups.release;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -106,6 +108,25 @@ class GroupsTest {
         assertThat(groups.group("jobs").state()).isEqualTo(ShardState.OBSERVED);
         assertThat(groups.server("a1").commands).last().isInstanceOf(AgentCommand.Release.class);
         assertThat(groups.server("b1").commands).isEmpty();
+    }
+
+    @Test
+    void anObservedGroupFollowsTheSentinelsWhileTheOldPrimaryStillHasItsRole() {
+        groups.observe("jobs", "a1", "a2");
+        FakeServer promoted = groups.server("a2");
+        promoted.primary = Optional.empty();
+        groups.settle();
+        assertThat(groups.members("jobs")).containsExactly("a1", "a2");
+
+        groups.server("a1").sentinelChoice = choice(groups.server("a1"), 0);
+        promoted.sentinelChoice = choice(promoted, 1);
+        groups.settle();
+
+        assertThat(groups.members("jobs")).containsExactly("a2", "a1");
+    }
+
+    private static Optional<GroupReport.SentinelChoice> choice(FakeServer primary, long epoch) {
+        return Optional.of(new GroupReport.SentinelChoice(NodeId.ofAddress("10.0.0.1", primary.port), epoch));
     }
 
     @Test
