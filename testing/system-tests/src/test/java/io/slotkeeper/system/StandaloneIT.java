@@ -118,8 +118,11 @@ class StandaloneIT implements PrintLogs.Source {
         try (WaitingClient subscriber = WaitingClient.subscribe(this::sentinelLookup, cluster.login(), "news");
                 WaitingClient consumer = WaitingClient.pop(this::sentinelLookup, cluster.login(), "jobs")) {
             awaitWaitingClients();
-            Promote.bySwitchover(cluster.rest(), GROUP);
-            awaitWaitingClients();
+            // The clients reconnect so quickly that the lookup often still returns the old primary.
+            for (int round = 0; round < 3; round++) {
+                Promote.bySwitchover(cluster.rest(), GROUP);
+                awaitWaitingClients();
+            }
 
             try (RedisProbe primary = cluster.probe(cluster.primary(GROUP))) {
                 primary.command("PUBLISH", "news", "hello");

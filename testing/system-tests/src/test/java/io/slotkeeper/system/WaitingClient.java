@@ -16,7 +16,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * again only when its connection fails. Thread-safe.
  */
 final class WaitingClient implements AutoCloseable {
-    private static final Duration RETRY = Duration.ofMillis(10);
+    private static final Duration RETRY = Duration.ofMillis(1);
     private static final int NO_TIMEOUT = 0;
 
     private final List<String> received = new CopyOnWriteArrayList<>();
