@@ -136,7 +136,7 @@ public final class Packages {
                 .forEach((name, text) -> files.add("slotkeeper/systemd/" + name, text));
         files.copy(
                 source("systemd/drain-before-stop"), "slotkeeper/systemd/drain-before-stop", FileTree.EXECUTABLE_MODE);
-        files.copy(source("haproxy/haproxy.cfg"), "slotkeeper/haproxy/haproxy.cfg", FileTree.REGULAR_MODE);
+        files.copy(repository("dist/haproxy/haproxy.cfg"), "slotkeeper/haproxy/haproxy.cfg", FileTree.REGULAR_MODE);
         for (String name : MONITORING) {
             files.copy(repository("dist/monitoring/" + name), "slotkeeper/monitoring/" + name, FileTree.REGULAR_MODE);
         }

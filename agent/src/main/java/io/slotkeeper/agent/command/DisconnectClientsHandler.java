@@ -3,6 +3,7 @@ package io.slotkeeper.agent.command;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.OrdinaryClients;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -25,7 +26,19 @@ final class DisconnectClientsHandler implements CommandHandler<AgentCommand.Disc
 
     @Override
     public Future<Outcome> handle(AgentCommand.DisconnectClients command, Permit permit) {
-        return node.refresh().compose(read -> clients.closeWhile(this::isDemoted)).map(DisconnectClientsHandler::outcome);
+        return node.refresh().compose(read -> clients.closeWhile(this::isDemoted))
+                .compose(result -> closeSubscribers().map(result))
+                .map(DisconnectClientsHandler::outcome);
+    }
+
+    /**
+     * A standalone primary closes its subscribers when it is demoted, but a quick one is back before the successor is
+     * published. A refusal is not reported here, because the ordinary clients have met the same one.
+     */
+    private Future<Void> closeSubscribers() {
+        return isDemoted() && node.state().nodeState().orElseThrow().isStandalone()
+                ? node.run(NodeRequests.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes")).mapEmpty()
+                : Future.succeededFuture();
     }
 
     /** A standalone primary always reports all slots, so for it the fence shows that it does not serve. */

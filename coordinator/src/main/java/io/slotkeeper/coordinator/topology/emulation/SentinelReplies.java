@@ -126,21 +126,14 @@ final class SentinelReplies {
                         + "Not enough available Sentinels to reach the majority and authorize a failover");
     }
 
-    /** Only a cluster needs this: when the primary of a group is demoted, its agent always closes the connections. */
-    private void recordLookup(Shard shard) {
-        if (!shard.isStandalone()) {
-            backend.onSentinelLookup(shard.primary());
-        }
-    }
-
     private Reply address(Shard shard) {
-        recordLookup(shard);
+        backend.onSentinelLookup(shard.primary());
         Address address = topology.addressOf(shard.primary());
         return Reply.texts(List.of(address.host(), Integer.toString(address.port())));
     }
 
     private Reply master(Shard shard) {
-        recordLookup(shard);
+        backend.onSentinelLookup(shard.primary());
         return SentinelFields.master(shard, topology);
     }
 

@@ -147,7 +147,7 @@ final class ReadyCluster {
 
     /** Starts a node with its agent. */
     private Node place(String shard, String zone) {
-        long firstReportMicros = 1 + random.nextInt(HEARTBEAT_MICROS);
+        long firstReportMicros = 1L + random.nextInt(HEARTBEAT_MICROS);
         FakeAgent agent = groups.isPresent()
                 ? FakeGroups.addAgent(cluster, shard, zone, firstReportMicros)
                 : addClusterAgent(zone, firstReportMicros);
