@@ -89,10 +89,7 @@ final class GroupFaults {
         });
     }
 
-    /**
-     * Makes a replica replicate from its sibling, as an operator might by mistake. Its link then outlives the primary's
-     * process. The fault is skipped if the primary would copy that replica at its next start, which nothing can prevent.
-     */
+    /** Makes a replica replicate from its sibling, as an operator might by mistake. */
     static String chain(Storm storm, Fault fault) {
         FakeCluster cluster = storm.cluster();
         FakeNode primary = storm.primary(fault.first()).node();
@@ -103,9 +100,6 @@ final class GroupFaults {
         }
         FakeNode lower = replicas.get(fault.second() % 2);
         FakeNode upper = replicas.get(1 - fault.second() % 2);
-        if (!lower.syncHeld && primary.standalone().configuredPrimary.equals(Optional.of(lower))) {
-            return "";
-        }
         cluster.redis().standalone().replicaOf(lower, upper);
         return "the operator makes " + cluster.nameOf(lower) + " a replica of " + cluster.nameOf(upper);
     }
