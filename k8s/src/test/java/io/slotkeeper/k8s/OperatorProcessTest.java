@@ -23,6 +23,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,7 @@ class OperatorProcessTest {
      */
     private static final List<String> NOT_EXERCISED = List.of(
             "update redisclusters/finalizers",
+            "update redisgroups/finalizers",
             "delete statefulsets",
             "delete services",
             "delete serviceaccounts",
@@ -87,6 +89,9 @@ class OperatorProcessTest {
                         .list()
                         .getItems()
                         .isEmpty());
+                api.client().resource(Clusters.group("demo", "{}")).create();
+                await(() -> statefulSets(api) == 6);
+                await(() -> api.calls("operator").contains(new Call("operator", "patch", "slotkeeper.io", "redisgroups/status")));
             }
             Set<Call> calls = api.calls("operator");
             List<PolicyRule> rules = Stream.concat(
@@ -97,6 +102,23 @@ class OperatorProcessTest {
                     .as(call + " must be permitted by a rule")
                     .anyMatch(call::isAllowedBy));
             assertThat(unused(rules, calls)).containsExactlyElementsOf(NOT_EXERCISED);
+        }
+    }
+
+    /** Helm installs no CRD during an upgrade. */
+    @Test
+    void managesClustersWithoutTheCrdOfGroupsAndNoticesItsInstallation() {
+        try (ApiServer api = new ApiServer();
+                OperatorProcess operator = new OperatorProcess(api.newClient("operator"), options(Optional.empty()), FAST)) {
+            prepare(api);
+            api.refuse("GET", "/redisgroups", 404, "the server could not find the requested resource");
+            operator.start();
+            create(api, "{}");
+            await(() -> statefulSets(api) == 4);
+            assertThat(operator.groupsInstalled()).isNotDone();
+
+            api.refuseNothing();
+            await(() -> operator.groupsInstalled().isDone());
         }
     }
 
@@ -129,7 +151,8 @@ class OperatorProcessTest {
                 waiting.start();
                 first.close();
                 // The mock API server does not replay the events between a list and the following watch.
-                await(() -> api.calls("second").contains(new Call("second", "watch", "", "services")));
+                // Clusters and groups each have a watch of their own.
+                await(() -> Collections.frequency(api.calls(), new Call("second", "watch", "", "services")) >= 2);
                 api.client()
                         .services()
                         .inNamespace("ns")
