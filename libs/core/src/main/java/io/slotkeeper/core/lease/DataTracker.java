@@ -46,6 +46,9 @@ public final class DataTracker {
     private boolean startedFromUnknownData;
     /** Whether the current process has rejected writes at every probe, beginning with the delay after its start. */
     private boolean untouched;
+
+    /** Whether the current process has been in sync with a primary. */
+    private boolean hasSynced;
     /** The latest election after which a leader accepted the node's data as authoritative. */
     private long election;
     /** The latest election of another node after which a leader kept this node as the primary. */
@@ -64,8 +67,9 @@ public final class DataTracker {
         // A cluster node rejects writes for 2 s after its start. A standalone server does so only with the boot guard.
         boolean startsClosed = nodeState.isStandalone() ? nodeState.fenced() : !nodeState.clusterOk();
         untouched = nodeState.isUnverified() && (known ? untouched && nodeState.refusesWrites() : startsClosed);
+        hasSynced = nodeState.synced() || (known && hasSynced);
         lastWrite.onOffset(nodeState.replicationId(), nodeState.offset());
-        if (lastState
+ if (lastState
                 .filter(before -> !before.runId().equals(nodeState.runId()))
                 .isPresent()) {
             startedFromOlderRdb = lacksWritesOf(nodeState, lastState.get());
@@ -232,6 +236,11 @@ public final class DataTracker {
         return newest.flatMap(DataReport::history)
                 .map(ReplicationHistory::newestElection)
                 .orElse(0L);
+    }
+
+    /** Returns whether a probe has found the current process in sync with a primary. */
+    public boolean hasSynced() {
+        return hasSynced;
     }
 
     /** Returns the latest data report. */

@@ -20,6 +20,8 @@ import java.util.Optional;
  *   <li>its node replicates from another primary, or from none;
  *   <li>its node has data from a later election than the requesting primary;
  *   <li>its node may have writes that the file of a restarted primary lacks;
+ *   <li>its node is standalone and has not synced since it started, so its role may come from an outdated
+ *       {@code replicaof} line;
  *   <li>it has recently received a promote command.
  * </ul>
  *
@@ -71,6 +73,9 @@ public final class PeerLeaseGranter {
         }
         if (request.restart().filter(data::mayHoldMoreThan).isPresent()) {
             return "the node may have writes that the primary lost in its restart";
+        }
+        if (nodeState.filter(ReportedNodeState::isStandalone).isPresent() && !data.hasSynced()) {
+            return "the node has not synced since it started";
         }
         if (refuses && now - refusesUntilNanos < 0) {
             return "the leader has requested a promotion of the node";

@@ -76,6 +76,18 @@ class GroupFailoverScenarioTest {
     }
 
     @Test
+    void aNodeThatHasNotSyncedSinceItsStartGrantsNoPeerLease() {
+        second.node().standalone().configuredPrimary = Optional.of(first.node());
+        cluster.stopCoordinators();
+        cluster.crash(second);
+        first.node().syncHeld = true;
+
+        cluster.start(second, true);
+
+        assertThat(cluster.runUntil(() -> !cluster.acceptsWrites(first), 3000)).isTrue();
+    }
+
+    @Test
     void peerLeasesKeepThePrimaryWritableWithoutCoordinators() {
         cluster.stopCoordinators();
 
