@@ -134,13 +134,35 @@ public record AgentOptions(
     /** Returns a copy with the given credentials. */
     public AgentOptions withCredentials(Credentials other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, Optional.of(other), tls, timing, endpoints, drills, group, roleHook);
+                name,
+                redis,
+                announce,
+                outside,
+                zone,
+                Optional.of(other),
+                tls,
+                timing,
+                endpoints,
+                drills,
+                group,
+                roleHook);
     }
 
     /** Returns a copy that uses TLS for connections to nodes. */
     public AgentOptions withTls(RedisTls other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, credentials, Optional.of(other), timing, endpoints, drills, group, roleHook);
+                name,
+                redis,
+                announce,
+                outside,
+                zone,
+                credentials,
+                Optional.of(other),
+                timing,
+                endpoints,
+                drills,
+                group,
+                roleHook);
     }
 
     /** Returns a copy that serves HTTP on the given port. */
@@ -162,21 +184,47 @@ public record AgentOptions(
 
     /** Returns a copy with the given intervals and timeouts. */
     public AgentOptions withTiming(AgentTiming other) {
-        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, other, endpoints, drills, group, roleHook);
+        return new AgentOptions(
+                name, redis, announce, outside, zone, credentials, tls, other, endpoints, drills, group, roleHook);
     }
 
     /** Returns a copy with the given drill permission. */
     public AgentOptions withDrills(DrillPermission other) {
-        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, endpoints, other, group, roleHook);
+        return new AgentOptions(
+                name, redis, announce, outside, zone, credentials, tls, timing, endpoints, other, group, roleHook);
     }
 
     /** Returns a copy for a server without cluster mode in the given group. */
     public AgentOptions withGroup(String other) {
-        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, endpoints, drills, Optional.of(other), roleHook);
+        return new AgentOptions(
+                name,
+                redis,
+                announce,
+                outside,
+                zone,
+                credentials,
+                tls,
+                timing,
+                endpoints,
+                drills,
+                Optional.of(other),
+                roleHook);
     }
 
     /** Returns a copy that runs the given hook when the node's role changes. */
     public AgentOptions withRoleHook(RoleHook other) {
-        return new AgentOptions(name, redis, announce, outside, zone, credentials, tls, timing, endpoints, drills, group, Optional.of(other));
+        return new AgentOptions(
+                name,
+                redis,
+                announce,
+                outside,
+                zone,
+                credentials,
+                tls,
+                timing,
+                endpoints,
+                drills,
+                group,
+                Optional.of(other));
     }
 }

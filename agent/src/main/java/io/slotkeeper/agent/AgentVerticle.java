@@ -223,7 +223,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
             return Future.succeededFuture();
         }
         return Access.open(vertx, options.endpoints().access()).compose(access -> {
-            HealthServer server = new HealthServer(vertx, options.host(), access, this::notReadyReason, this::servingRole, this::scrape);
+            HealthServer server = new HealthServer(
+                    vertx, options.host(), access, this::notReadyReason, this::servingRole, this::scrape);
             health = Optional.of(server);
             return server.start(options.endpoints().healthPort());
         });

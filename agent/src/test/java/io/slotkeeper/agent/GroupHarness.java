@@ -27,7 +27,9 @@ final class GroupHarness implements AutoCloseable {
     /** Starts the servers, with the boot guard unless {@code change} removes it, but no agent. */
     GroupHarness(RedisBinary binary, int nodes, UnaryOperator<RedisServerOptions> change) {
         harness = new AgentHarness(
-                binary, nodes, options -> change.apply(options.withoutClusterMode().withBootGuard(true)));
+                binary,
+                nodes,
+                options -> change.apply(options.withoutClusterMode().withBootGuard(true)));
     }
 
     /** Returns the active group {@code jobs}, with node 0 as its primary. */
@@ -77,8 +79,8 @@ final class GroupHarness implements AutoCloseable {
 
     /** Pauses the primary, and returns the command that promotes a replica which has all its writes. */
     AgentCommand.Promote pause(int primary) {
-        long offset =
-                harness.expectDone(primary, new AgentCommand.PauseWrites(10_000)).offset();
+        long offset = harness.expectDone(primary, new AgentCommand.PauseWrites(10_000))
+                .offset();
         ReportedNodeState paused = harness.state(primary);
         return new AgentCommand.Promote(
                 SlotSet.all(),

@@ -23,7 +23,8 @@ class ServerModeIT {
             AgentHarness harness = group.harness;
             harness.grantingLeases = false;
             harness.startAgent(harness.options(0));
-            String first = harness.awaitState(0, ReportedNodeState::isStandalone).runId();
+            String first =
+                    harness.awaitState(0, ReportedNodeState::isStandalone).runId();
             harness.restart(0);
             assertThat(harness.awaitState(0, state -> !state.runId().equals(first)))
                     .matches(state -> !state.fenced() && !state.fullSyncBlocked() && !state.configured());
@@ -32,10 +33,13 @@ class ServerModeIT {
             client.command("CONFIG", "SET", "min-replicas-to-write", "255");
             String delay = client.config(SyncGuard.SETTING);
 
-            GroupHarness.await(() -> client.command("PUBLISH", "__sentinel__:hello", "not a hello").equals(1L));
+            GroupHarness.await(() -> client.command("PUBLISH", "__sentinel__:hello", "not a hello")
+                    .equals(1L));
             client.command("PUBLISH", "__sentinel__:hello", "127.0.0.1,26379,id,0,mymaster,127.0.0.1,6379,0");
-            harness.awaitHeartbeat(0, beat -> beat.group().orElseThrow().sentinels().equals(List.of("127.0.0.1:26379")));
-            harness.awaitHeartbeat(0, beat -> beat.group().equals(Optional.of(new GroupReport("", List.of(), true, 0))));
+            harness.awaitHeartbeat(
+                    0, beat -> beat.group().orElseThrow().sentinels().equals(List.of("127.0.0.1:26379")));
+            harness.awaitHeartbeat(
+                    0, beat -> beat.group().equals(Optional.of(new GroupReport("", List.of(), true, 0))));
 
             assertThat(harness.state(0).fenced()).isTrue();
             assertThat(client.config(SyncGuard.SETTING)).isEqualTo(delay);
@@ -49,12 +53,14 @@ class ServerModeIT {
             AgentHarness harness = group.harness;
             harness.grantingLeases = false;
             harness.startAgent(harness.options(0));
-            harness.startAgent(AgentOptions.of("named", harness.options(0).redis()).withGroup("jobs"));
+            harness.startAgent(
+                    AgentOptions.of("named", harness.options(0).redis()).withGroup("jobs"));
             harness.awaitState(0, ReportedNodeState::isStandalone);
             RedisServer standalone = harness.redis.server(0);
             standalone.kill9();
 
-            try (RedisServer cluster = new RedisServer(RedisBinary.find(), standalone.options().withLine("cluster-enabled yes"))) {
+            try (RedisServer cluster =
+                    new RedisServer(RedisBinary.find(), standalone.options().withLine("cluster-enabled yes"))) {
                 cluster.start();
                 harness.awaitState(0, state -> !state.isStandalone());
                 assertThat(harness.lastReport(0).identity().busPort()).isEqualTo(standalone.port() + 10_000);

@@ -68,7 +68,8 @@ class StableAddressIT {
                 awaitWrite(writer, reader, harness, 1);
 
                 harness.redis.server(1).kill9();
-                assertThat(harness.promote(2, harness.state(1).runId()).result()).isEqualTo(CommandReply.Result.DONE);
+                assertThat(harness.promote(2, harness.state(1).runId()).result())
+                        .isEqualTo(CommandReply.Result.DONE);
                 group.replicate(0, 2);
                 harness.restart(1);
                 awaitWrite(writer, reader, harness, 2);
@@ -89,7 +90,8 @@ class StableAddressIT {
         GroupHarness.await(() -> writer.info("run_id").equals(runId)
                 && writer.command("CLIENT", "SETNAME", "writer").equals("OK")
                 && writer.command("SET", "primary", runId).equals("OK"));
-        GroupHarness.await(() -> !reader.role().primary() && reader.get("primary").equals(Optional.of(runId)));
+        GroupHarness.await(
+                () -> !reader.role().primary() && reader.get("primary").equals(Optional.of(runId)));
     }
 
     /** Writes the shipped file with this test's addresses. */
@@ -99,7 +101,8 @@ class StableAddressIT {
                 .replace("bind :6381", "bind 127.0.0.1:" + ports.get(NODES + 1));
         for (int i = 0; i < NODES; i++) {
             text = text.replace(
-                    "192.0.2." + (i + 1) + ":6379", "127.0.0.1:" + harness.endpoint(i).port() + " port " + ports.get(i));
+                    "192.0.2." + (i + 1) + ":6379",
+                    "127.0.0.1:" + harness.endpoint(i).port() + " port " + ports.get(i));
         }
         assertThat(text).doesNotContain("192.0.2.", "bind :");
         return Files.writeString(directory.resolve("haproxy.cfg"), text).toString();
@@ -114,7 +117,10 @@ class StableAddressIT {
         try (GroupHarness group = new GroupHarness(RedisBinary.find(), 2, options -> options.withSyncGuard(false))) {
             AgentHarness harness = group.harness;
             harness.grantingLeases = false;
-            harness.startAgent(harness.options(0).withGroup("jobs").withHealthPort(ports.get(0)).withRoleHook(hook));
+            harness.startAgent(harness.options(0)
+                    .withGroup("jobs")
+                    .withHealthPort(ports.get(0))
+                    .withRoleHook(hook));
             harness.startAgent(harness.options(1).withGroup("jobs").withHealthPort(ports.get(1)));
             harness.awaitState(0, state -> !state.fenced());
             assertThat(status("GET", 0, "/primary")).isEqualTo(503);
@@ -124,8 +130,10 @@ class StableAddressIT {
             group.form();
             GroupHarness.await(() -> lastCall.call().equals("primary jobs a0"));
             for (String method : List.of("GET", "HEAD", "OPTIONS")) {
-                assertThat(List.of(status(method, 0, "/primary"), status(method, 0, "/replica"))).containsExactly(200, 503);
-                assertThat(List.of(status(method, 1, "/primary"), status(method, 1, "/replica"))).containsExactly(503, 200);
+                assertThat(List.of(status(method, 0, "/primary"), status(method, 0, "/replica")))
+                        .containsExactly(200, 503);
+                assertThat(List.of(status(method, 1, "/primary"), status(method, 1, "/replica")))
+                        .containsExactly(503, 200);
             }
             assertThat(status("POST", 0, "/primary")).isEqualTo(405);
 
@@ -146,6 +154,8 @@ class StableAddressIT {
                 .version(HttpClient.Version.HTTP_1_1)
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .build();
-        return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        return HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.discarding())
+                .statusCode();
     }
 }

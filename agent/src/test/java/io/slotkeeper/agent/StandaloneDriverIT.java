@@ -1,6 +1,5 @@
 package io.slotkeeper.agent;
 
-import java.net.InetAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -52,15 +52,18 @@ class StandaloneDriverIT {
 
             ReportedNodeState replica = harness.awaitState(1, state -> state.keys() == 2);
             assertThat(replica.id()).isEqualTo(NodeId.ofAgent("a1"));
-            assertThat(replica.primary()).contains(NodeId.ofAddress("127.0.0.1", harness.endpoint(0).port()));
+            assertThat(replica.primary())
+                    .contains(NodeId.ofAddress("127.0.0.1", harness.endpoint(0).port()));
             assertThat(replica.slots()).isEqualTo(SlotSet.empty());
             assertThat(harness.state(0).slots()).isEqualTo(SlotSet.all());
             assertThat(harness.endpoint(0).busPort()).isZero();
             harness.awaitHeartbeat(0, beat -> beat.group().orElseThrow().connectedReplicas() == 1);
             assertThat(writer.config("cluster-replica-no-failover")).isEqualTo("no");
-            assertThat(harness.execute(0, new SlotCommand.AssignSlots(SlotSet.all(), 1)).text())
+            assertThat(harness.execute(0, new SlotCommand.AssignSlots(SlotSet.all(), 1))
+                            .text())
                     .contains("has no slots");
-            assertThat(Presence.fromStats(harness.expectDone(0, new AgentCommand.ProbeNode(harness.endpoint(1))).stats()))
+            assertThat(Presence.fromStats(harness.expectDone(0, new AgentCommand.ProbeNode(harness.endpoint(1)))
+                            .stats()))
                     .contains(Presence.SOMEBODY);
 
             switchOver(group);
@@ -78,8 +81,10 @@ class StandaloneDriverIT {
     private static void switchOver(GroupHarness group) throws IOException {
         AgentHarness harness = group.harness;
         RedisProbe observer = group.client(0);
-        try (Socket writer = new Socket(InetAddress.getLoopbackAddress(), harness.endpoint(0).port());
-                Socket subscriber = new Socket(InetAddress.getLoopbackAddress(), harness.endpoint(0).port())) {
+        try (Socket writer = new Socket(
+                        InetAddress.getLoopbackAddress(), harness.endpoint(0).port());
+                Socket subscriber = new Socket(
+                        InetAddress.getLoopbackAddress(), harness.endpoint(0).port())) {
             writer.setSoTimeout(15_000);
             subscriber.setSoTimeout(15_000);
             subscriber.getOutputStream().write("SUBSCRIBE news\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -118,7 +123,8 @@ class StandaloneDriverIT {
             harness.restart(1);
             harness.awaitState(1, ReportedNodeState::isUnverified);
 
-            assertThat(harness.execute(1, new AgentCommand.Replicate(harness.endpoint(0), before)).text())
+            assertThat(harness.execute(1, new AgentCommand.Replicate(harness.endpoint(0), before))
+                            .text())
                     .contains("has restarted");
             assertThat(harness.promote(1, promote).text()).contains("only because it has restarted");
             assertThat(harness.promote(1, harness.state(0).runId()).text()).contains("only because it has restarted");
@@ -130,9 +136,10 @@ class StandaloneDriverIT {
 
     @Test
     void aLoadingProcessKeepsItsBootFence() {
-        try (GroupHarness group = GroupHarness.formed(RedisBinary.find(), 2, options -> options.withLine("key-load-delay 20000")
-                .withLine("loading-process-events-interval-bytes 1024")
-                .withLine("rdbcompression no"))) {
+        try (GroupHarness group =
+                GroupHarness.formed(RedisBinary.find(), 2, options -> options.withLine("key-load-delay 20000")
+                        .withLine("loading-process-events-interval-bytes 1024")
+                        .withLine("rdbcompression no"))) {
             AgentHarness harness = group.harness;
             RedisProbe primary = group.client(0);
             primary.command("EVAL", "for i = 1, 100 do redis.call('SET', i, string.rep('x', 1024)) end", "0");
@@ -152,8 +159,8 @@ class StandaloneDriverIT {
 
     @Test
     void aServerThatRestartsWithoutTheBootGuardIsFenced() {
-        try (GroupHarness group = GroupHarness.formed(
-                RedisBinary.find(), 2, options -> options.withSyncGuard(false).withLine("repl-diskless-sync-delay 0"))) {
+        try (GroupHarness group = GroupHarness.formed(RedisBinary.find(), 2, options -> options.withSyncGuard(false)
+                .withLine("repl-diskless-sync-delay 0"))) {
             AgentHarness harness = group.harness;
             harness.grantingLeases = false;
             String before = harness.state(1).runId();
@@ -173,7 +180,8 @@ class StandaloneDriverIT {
     void peerLeasesKeepThePrimaryServingAndAFenceDisconnectsItsWriters() {
         try (GroupHarness group = GroupHarness.formed(RedisBinary.find(), 2, UnaryOperator.identity())) {
             AgentHarness harness = group.harness;
-            harness.await(0, report -> report.guardStatus().peersDigest() == ViewDigest.ofNodes(List.of(harness.id(1))));
+            harness.await(
+                    0, report -> report.guardStatus().peersDigest() == ViewDigest.ofNodes(List.of(harness.id(1))));
             harness.grantingLeases = false;
             long twoLeasesLater = System.nanoTime() + 2 * harness.lease.leaseNanos();
             harness.await(0, report -> report.sentNanos() > twoLeasesLater);

@@ -47,16 +47,17 @@ record GroupAvailability(KubernetesClient client, Set<String> namespaces) {
 
     /** Repeats the check in the background until it succeeds and completes the future, or the future is cancelled. */
     void completeWhenAvailable(CompletableFuture<Void> available, Duration interval) {
-        CompletableFuture.delayedExecutor(interval.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
-            if (available.isDone()) {
-                return;
-            }
-            if (checkQuietly()) {
-                available.complete(null);
-            } else {
-                completeWhenAvailable(available, interval);
-            }
-        });
+        CompletableFuture.delayedExecutor(interval.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    if (available.isDone()) {
+                        return;
+                    }
+                    if (checkQuietly()) {
+                        available.complete(null);
+                    } else {
+                        completeWhenAvailable(available, interval);
+                    }
+                });
     }
 
     private boolean checkQuietly() {

@@ -7,7 +7,6 @@ import io.javaoperatorsdk.operator.RuntimeInfo;
 import io.javaoperatorsdk.operator.api.config.ConfigurationServiceOverrider;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
-import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.coordinators.PodAddresses;
 import io.slotkeeper.k8s.reconcile.ClusterReconciler;
 import io.slotkeeper.k8s.reconcile.GroupReconciler;
@@ -104,8 +103,7 @@ public final class OperatorProcess implements AutoCloseable {
         }
     }
 
-    private static void configureNamespaces(
-            ControllerConfigurationOverrider<?> settings, OperatorOptions options) {
+    private static void configureNamespaces(ControllerConfigurationOverrider<?> settings, OperatorOptions options) {
         settings.withFieldManager(ResourceNames.MANAGER);
         if (options.namespaces().isEmpty()) {
             settings.watchingAllNamespaces();

@@ -67,7 +67,9 @@ public final class FakeCoordinators implements CoordinatorApi {
         FakeCoordinators coordinators = new FakeCoordinators(name + "-group", 0, 0);
         coordinators.shards.put(
                 "mymaster",
-                IntStream.range(0, pods).mapToObj(i -> name + "-group-" + i).collect(Collectors.toCollection(ArrayList::new)));
+                IntStream.range(0, pods)
+                        .mapToObj(i -> name + "-group-" + i)
+                        .collect(Collectors.toCollection(ArrayList::new)));
         return coordinators;
     }
 

@@ -91,7 +91,8 @@ class OperatorProcessTest {
                         .isEmpty());
                 api.client().resource(Clusters.group("demo", "{}")).create();
                 await(() -> statefulSets(api) == 6);
-                await(() -> api.calls("operator").contains(new Call("operator", "patch", "slotkeeper.io", "redisgroups/status")));
+                await(() -> api.calls("operator")
+                        .contains(new Call("operator", "patch", "slotkeeper.io", "redisgroups/status")));
             }
             Set<Call> calls = api.calls("operator");
             List<PolicyRule> rules = Stream.concat(
@@ -109,7 +110,8 @@ class OperatorProcessTest {
     @Test
     void managesClustersWithoutTheCrdOfGroupsAndNoticesItsInstallation() {
         try (ApiServer api = new ApiServer();
-                OperatorProcess operator = new OperatorProcess(api.newClient("operator"), options(Optional.empty()), FAST)) {
+                OperatorProcess operator =
+                        new OperatorProcess(api.newClient("operator"), options(Optional.empty()), FAST)) {
             prepare(api);
             api.refuse("GET", "/redisgroups", 404, "the server could not find the requested resource");
             operator.start();

@@ -26,7 +26,8 @@ final class DisconnectClientsHandler implements CommandHandler<AgentCommand.Disc
 
     @Override
     public Future<Outcome> handle(AgentCommand.DisconnectClients command, Permit permit) {
-        return node.refresh().compose(read -> clients.closeWhile(this::isDemoted))
+        return node.refresh()
+                .compose(read -> clients.closeWhile(this::isDemoted))
                 .compose(result -> closeSubscribers().map(result))
                 .map(DisconnectClientsHandler::outcome);
     }
@@ -37,7 +38,8 @@ final class DisconnectClientsHandler implements CommandHandler<AgentCommand.Disc
      */
     private Future<Void> closeSubscribers() {
         return isDemoted() && node.state().nodeState().orElseThrow().isStandalone()
-                ? node.run(NodeRequests.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes")).mapEmpty()
+                ? node.run(NodeRequests.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"))
+                        .mapEmpty()
                 : Future.succeededFuture();
     }
 

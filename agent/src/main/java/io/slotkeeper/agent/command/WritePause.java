@@ -74,30 +74,28 @@ final class WritePause implements ClientPause {
         if (couldOverwriteSuccessor()) {
             requests.add(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.FENCED.value()));
         }
-        return node.runAndRefresh(requests)
-                .compose(replies -> {
-                    InfoReply info = InfoReply.parse(replies.get(1).text());
-                    if (replies.get(0).isError()) {
-                        return failed("the node refused to pause writes: "
-                                + replies.get(0).error());
-                    }
-                    if (!info.isPrimary()) {
-                        return failed("the node is a replica; only a primary's writes can be paused");
-                    }
-                    if (pauseGeneration != generation) {
-                        return failed("writes were resumed before the node had confirmed the pause");
-                    }
-                    if (System.nanoTime() - sentNanos <= nanos / LATE_REPLY_DIVISOR) {
-                        endsAt = sentNanos + nanos;
-                        confirmed = true;
-                        writeGuard.onWritesPaused(endsAt, grace, () -> endGrace(pauseGeneration));
-                        return Future.succeededFuture(
-                                Outcome.doneAt(info.offset()).markFresh());
-                    }
-                    return System.nanoTime() - deadlineNanos < 0
-                            ? pause(command, pauseGeneration, deadlineNanos)
-                            : failTooLate();
-                });
+        return node.runAndRefresh(requests).compose(replies -> {
+            InfoReply info = InfoReply.parse(replies.get(1).text());
+            if (replies.get(0).isError()) {
+                return failed(
+                        "the node refused to pause writes: " + replies.get(0).error());
+            }
+            if (!info.isPrimary()) {
+                return failed("the node is a replica; only a primary's writes can be paused");
+            }
+            if (pauseGeneration != generation) {
+                return failed("writes were resumed before the node had confirmed the pause");
+            }
+            if (System.nanoTime() - sentNanos <= nanos / LATE_REPLY_DIVISOR) {
+                endsAt = sentNanos + nanos;
+                confirmed = true;
+                writeGuard.onWritesPaused(endsAt, grace, () -> endGrace(pauseGeneration));
+                return Future.succeededFuture(Outcome.doneAt(info.offset()).markFresh());
+            }
+            return System.nanoTime() - deadlineNanos < 0
+                    ? pause(command, pauseGeneration, deadlineNanos)
+                    : failTooLate();
+        });
     }
 
     /**

@@ -22,18 +22,17 @@ public final class Erasure {
     public static Outcome outcome(List<NodeReply> replies) {
         List<String> problems = new ArrayList<>();
         // Redis 6.2 has no functions and rejects the command.
-        if (replies.get(0).isError()
-                && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
+        if (replies.get(0).isError() && InfoReply.parse(replies.get(3).text()).number("number_of_libraries", 0) > 0) {
             problems.add("its functions were not deleted (FUNCTION FLUSH: "
                     + replies.get(0).error() + ")");
         }
         if (replies.get(1).isError()) {
-            problems.add("its AOF may still hold keys (FLUSHALL: "
-                    + replies.get(1).error() + ")");
+            problems.add(
+                    "its AOF may still hold keys (FLUSHALL: " + replies.get(1).error() + ")");
         }
         if (replies.get(2).isError()) {
-            problems.add("its RDB file may still hold keys (SAVE: "
-                    + replies.get(2).error() + ")");
+            problems.add(
+                    "its RDB file may still hold keys (SAVE: " + replies.get(2).error() + ")");
         }
         return problems.isEmpty()
                 ? Outcome.DONE.markFresh()

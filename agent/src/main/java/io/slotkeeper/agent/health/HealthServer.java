@@ -40,7 +40,12 @@ public final class HealthServer {
      * @param scrape supplies all metrics in the Prometheus text format
      */
     public HealthServer(
-            Vertx vertx, String host, Access access, Supplier<Optional<String>> notReady, Supplier<ServingRole> role, Supplier<String> scrape) {
+            Vertx vertx,
+            String host,
+            Access access,
+            Supplier<Optional<String>> notReady,
+            Supplier<ServingRole> role,
+            Supplier<String> scrape) {
         this.host = host;
         this.access = access;
         this.notReady = notReady;
@@ -77,7 +82,10 @@ public final class HealthServer {
             case "/replica" -> checkRole(request, ServingRole.REPLICA);
             case "/metrics" -> metrics(request);
             default ->
-                text(request, 404, "not found; the available paths are /health/live, /health/ready, /primary, /replica and /metrics");
+                text(
+                        request,
+                        404,
+                        "not found; the available paths are /health/live, /health/ready, /primary, /replica and /metrics");
         }
     }
 

@@ -122,7 +122,8 @@ public final class LoadReporter {
         // A replica counts its primary among its clients.
         long others = OWN_CONNECTIONS + (InfoReply.parse(replies.get(4).text()).linkUp() ? 1 : 0);
         // The agent of a standalone server also subscribes to the hellos of Sentinels.
-        others += node.state().nodeState().filter(ReportedNodeState::isStandalone).isPresent() ? 1 : 0;
+        others +=
+                node.state().nodeState().filter(ReportedNodeState::isStandalone).isPresent() ? 1 : 0;
         values.put(NodeLoad.CLIENTS, Math.max(0, clients.number("connected_clients", 0) - others));
         values.put(NodeLoad.SLOWEST_ANSWER_MICROS, slowestNanos / 1000);
         slowestNanos = 0;

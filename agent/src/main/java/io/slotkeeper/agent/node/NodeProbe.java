@@ -240,7 +240,9 @@ public final class NodeProbe {
         }
         List<NodeReply> details = requests.processDetails(replies);
         if (!details.isEmpty()) {
-            start.onInitialProbe(InfoReply.parse(details.get(0).text()), InfoReply.parse(details.get(1).text()));
+            start.onInitialProbe(
+                    InfoReply.parse(details.get(0).text()),
+                    InfoReply.parse(details.get(1).text()));
             identified = true;
             unusable = serverProblem().or(() -> configProblem(requests.settings(replies)));
         }

@@ -68,7 +68,8 @@ public final class Subscription {
     }
 
     private Future<Void> subscribe(NodeSockets sockets, NetSocket socket) {
-        ReplyDecoder decoder = new ReplyDecoder(MAX_MESSAGE_BYTES, () -> Long.MAX_VALUE, reply -> onReply(sockets, reply));
+        ReplyDecoder decoder =
+                new ReplyDecoder(MAX_MESSAGE_BYTES, () -> Long.MAX_VALUE, reply -> onReply(sockets, reply));
         socket.closeHandler(closed -> end(sockets));
         socket.exceptionHandler(failure -> end(sockets));
         socket.handler(chunk -> {
@@ -79,7 +80,8 @@ public final class Subscription {
                 end(sockets);
             }
         });
-        List<Request> requests = new ArrayList<>(NodeRequests.login(options.credentials()).stream().toList());
+        List<Request> requests = new ArrayList<>(
+                NodeRequests.login(options.credentials()).stream().toList());
         requests.add(NodeRequests.SET_NAME);
         requests.add(NodeRequests.of("SUBSCRIBE", channel));
         loginReplies = requests.size() - 1;

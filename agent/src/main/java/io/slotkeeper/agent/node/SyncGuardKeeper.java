@@ -30,7 +30,8 @@ final class SyncGuardKeeper {
     /** The run ID of the process if it has accepted writes since it became a primary; otherwise empty. */
     private String servingRunId = "";
 
-    SyncGuardKeeper(NodeCommands node, RedisAddress address, Supplier<List<Request>> fence, BooleanSupplier confirmedPrimary) {
+    SyncGuardKeeper(
+            NodeCommands node, RedisAddress address, Supplier<List<Request>> fence, BooleanSupplier confirmedPrimary) {
         this.node = node;
         this.address = address;
         this.fence = fence;
@@ -96,7 +97,10 @@ final class SyncGuardKeeper {
         }
         if (guard == SyncGuard.FENCED && !nodeState.fenced()) {
             if (isCurrent(nodeState, nodeState.role() == NodeRole.PRIMARY, nodeState.linkUp())) {
-                change(nodeState, SyncGuard.OPEN, (info, fenced) -> !fenced && isCurrent(nodeState, info.isPrimary(), info.linkUp()));
+                change(
+                        nodeState,
+                        SyncGuard.OPEN,
+                        (info, fenced) -> !fenced && isCurrent(nodeState, info.isPrimary(), info.linkUp()));
             }
         } else if (guard == SyncGuard.OPEN && nodeState.fenced() && mayHaveSuccessor(nodeState)) {
             // A fenced primary may have been replaced and still win through gossip. Its successor then becomes its

@@ -63,7 +63,8 @@ class HealthServerIT {
     }
 
     private HealthServer server(String host, AccessOptions guard) throws Exception {
-        return new HealthServer(vertx, host, await(Access.open(vertx, guard)), Optional::empty, () -> ServingRole.NONE, () -> "");
+        return new HealthServer(
+                vertx, host, await(Access.open(vertx, guard)), Optional::empty, () -> ServingRole.NONE, () -> "");
     }
 
     private static <T> T await(Future<T> future) throws Exception {

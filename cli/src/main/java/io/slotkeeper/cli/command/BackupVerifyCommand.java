@@ -90,7 +90,9 @@ public final class BackupVerifyCommand implements Callable<Integer> {
                 + ", " + Units.bytes(manifest.bytes())
                 + (Objects.toString(manifest.begun(), "").isEmpty() ? "." : ", taken at " + manifest.begun() + "."));
         terminal.line("It also holds " + Units.count(contents.expired(), "expired key") + ", "
-                + (group.isPresent() ? "" : Units.count(contents.otherDatabases(), "key") + " in databases other than 0, ")
+                + (group.isPresent()
+                        ? ""
+                        : Units.count(contents.otherDatabases(), "key") + " in databases other than 0, ")
                 + Units.count(contents.libraryCount(), "function library", "function libraries") + ", "
                 + Units.count(declared.users().size(), "user") + " and "
                 + Units.count(declared.settings().size(), "setting") + ".");

@@ -121,7 +121,9 @@ public final class DataBackupCommand extends ClientCommand {
             return;
         }
         try {
-            terminal.message("Backups" + series.group().map(name -> " of group " + name).orElse("") + " in " + series.folder() + ": " + series.prune(start, keep) + ".");
+            terminal.message(
+                    "Backups" + series.group().map(name -> " of group " + name).orElse("") + " in " + series.folder()
+                            + ": " + series.prune(start, keep) + ".");
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
@@ -143,12 +145,14 @@ public final class DataBackupCommand extends ClientCommand {
         }
         contents.incompleteDataWarnings().forEach(terminal::message);
         if (contents.otherDatabases() > 0 && manifest.groupName().isEmpty()) {
-            terminal.message("Warning: " + contents.otherDatabases()
-                    + " keys are in databases other than 0. They are saved, but `restore` cannot restore them into a cluster.");
+            terminal.message(
+                    "Warning: " + contents.otherDatabases()
+                            + " keys are in databases other than 0. They are saved, but `restore` cannot restore them into a cluster.");
         }
         String keys = " with " + Units.count(contents.keys(), "key");
         String saved = manifest.groupName()
-                .map(name -> "group " + name + keys + " in " + Units.count(contents.databases().size(), "database"))
+                .map(name -> "group " + name + keys + " in "
+                        + Units.count(contents.databases().size(), "database"))
                 .orElse(Units.count(manifest.dumps().size(), "shard") + keys);
         terminal.message("Saved " + saved + ", " + Units.bytes(manifest.bytes()) + ", to " + location + ".");
         return contents;

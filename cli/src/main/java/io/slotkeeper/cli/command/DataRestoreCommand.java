@@ -96,7 +96,8 @@ public final class DataRestoreCommand extends ClientCommand {
     @Option(
             names = "--change-other-groups",
             fallbackValue = "true",
-            description = "Applies the backup's managed users, settings and functions although other groups share them.")
+            description =
+                    "Applies the backup's managed users, settings and functions although other groups share them.")
     boolean changeOtherGroups;
 
     @Option(
@@ -155,7 +156,8 @@ public final class DataRestoreCommand extends ClientCommand {
         if (selected.isGroup() && (slots != null || !shards.isEmpty())) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "Nothing was restored: " + selected + " has no shards or slots, so --shard and --slots do not apply."
+                    "Nothing was restored: " + selected
+                            + " has no shards or slots, so --shard and --slots do not apply."
                             + " Name a group with --group, and choose keys with --match.");
         }
         return selected;

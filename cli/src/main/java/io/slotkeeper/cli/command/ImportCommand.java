@@ -78,8 +78,9 @@ public final class ImportCommand extends ClientCommand {
     @Option(
             names = "--database",
             paramLabel = "NUMBER[=PREFIX]",
-            description = "Source database to import, with an optional prefix for its key names; repeatable."
-                    + " Default: 0, and all others must be empty. A group takes no prefix, and by default all databases.")
+            description =
+                    "Source database to import, with an optional prefix for its key names; repeatable."
+                            + " Default: 0, and all others must be empty. A group takes no prefix, and by default all databases.")
     List<String> databases = List.of();
 
     @Option(

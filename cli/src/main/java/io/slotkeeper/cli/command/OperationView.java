@@ -174,7 +174,8 @@ final class OperationView {
             cells.add(Cell.of(state(operation), style(state(operation))));
             if (!groups) {
                 Stream.of("slots", "slotsDone", "keys")
-                        .forEach(name -> cells.add(Cell.of(Json.text(operation.path("progress").path(name)))));
+                        .forEach(name -> cells.add(
+                                Cell.of(Json.text(operation.path("progress").path(name)))));
             }
             cells.add(Cell.of(Json.text(operation.path("startedAt"))));
             cells.add(Cell.of(Json.text(operation.path("reason"))));

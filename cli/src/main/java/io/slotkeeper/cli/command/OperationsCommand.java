@@ -56,8 +56,11 @@ public final class OperationsCommand extends ClientCommand {
                     spec.commandLine(), "Missing operation ID. `slotkeeper operations` lists the IDs.");
         }
         if (id == null) {
-            output.print(terminal, () -> client.get("/v1/operations"), (screen, answer) ->
-                    OperationView.printAll(screen, answer, StatusView.hasGroups(Json.parse(client.get("/v1/slots")))));
+            output.print(
+                    terminal,
+                    () -> client.get("/v1/operations"),
+                    (screen, answer) -> OperationView.printAll(
+                            screen, answer, StatusView.hasGroups(Json.parse(client.get("/v1/slots")))));
         } else {
             output.print(terminal, () -> sendRequest(client, terminal), OperationView::print);
         }

@@ -58,8 +58,8 @@ public final class StatusView {
                 ? new Table("GROUP", "STATE", "EPOCH>", "PRIMARY", "REPLICAS", "LAG>", "FINDINGS")
                 : new Table("SHARD", "STATE", "EPOCH>", "SLOTS>", "PRIMARY", "REPLICAS", "LAG>", "FINDINGS");
         for (JsonNode shard : status.path("shards")) {
-            List<Cell> cells = new ArrayList<>(
-                    List.of(Cell.of(Json.text(shard.path("id"))), state(shard), Cell.of(Json.text(shard.path("epoch")))));
+            List<Cell> cells = new ArrayList<>(List.of(
+                    Cell.of(Json.text(shard.path("id"))), state(shard), Cell.of(Json.text(shard.path("epoch")))));
             if (!groups) {
                 cells.add(Cell.of(Json.slotCount(shard.path("slots"))));
             }

@@ -20,14 +20,20 @@ import java.nio.file.StandardCopyOption;
  * @param formed whether the cluster has ever been writable. Until then, an interrupted start may have left incomplete
  *     files
  */
-record QuickstartManifest(int shards, int replicas, int redisPort, int coordinators, boolean standalone, boolean formed) {
+record QuickstartManifest(
+        int shards, int replicas, int redisPort, int coordinators, boolean standalone, boolean formed) {
     /** The manifest's file name. */
     static final String FILE = "quickstart.yaml";
 
     static QuickstartManifest of(QuickstartSettings settings) {
         Topology topology = settings.topology();
         return new QuickstartManifest(
-                topology.shards(), topology.replicas(), topology.redisPort(), settings.coordinators(), topology.standalone(), false);
+                topology.shards(),
+                topology.replicas(),
+                topology.redisPort(),
+                settings.coordinators(),
+                topology.standalone(),
+                false);
     }
 
     QuickstartManifest asFormed() {

@@ -65,7 +65,8 @@ record UsageHints(QuickstartSettings settings, List<Integer> sentinelPorts) {
                 .map(port -> QuickstartSettings.HOST + ":" + port)
                 .collect(Collectors.joining(","));
         return List.of(
-                "redis-cli -p " + sentinelPorts.get(0) + " SENTINEL GET-MASTER-ADDR-BY-NAME " + GroupReport.DEFAULT_NAME,
+                "redis-cli -p " + sentinelPorts.get(0) + " SENTINEL GET-MASTER-ADDR-BY-NAME "
+                        + GroupReport.DEFAULT_NAME,
                 "any Sentinel client works: Sentinel address " + addresses + ", master name "
                         + GroupReport.DEFAULT_NAME);
     }

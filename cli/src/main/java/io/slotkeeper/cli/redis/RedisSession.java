@@ -75,9 +75,7 @@ public final class RedisSession implements AutoCloseable {
             String message =
                     Objects.requireNonNullElse(cause.getMessage(), "no reply within " + timeout.toMillis() + " ms");
             throw new RedisCallException(
-                    errorReply ? message.split(" ", 2)[0] : RedisCallException.CONNECTION,
-                    message,
-                    cause);
+                    errorReply ? message.split(" ", 2)[0] : RedisCallException.CONNECTION, message, cause);
         }
     }
 

@@ -30,7 +30,12 @@ record Endpoint(NodeAddress address, NodeAccess access) {
             RedisAccess login = access.login();
             if (login.password().isPresent()) {
                 ServerReply reply = login.user().isPresent()
-                        ? exchange(socket, replies, "AUTH", login.user().get(), login.password().get())
+                        ? exchange(
+                                socket,
+                                replies,
+                                "AUTH",
+                                login.user().get(),
+                                login.password().get())
                         : exchange(socket, replies, "AUTH", login.password().get());
                 // Other errors mean that no password is needed, or recur in the command. They may quote the password.
                 if (reply.errorCode().equals("WRONGPASS")) {

@@ -143,8 +143,8 @@ public final class GroupRelease {
                     .filter(each -> each.name().equals(name))
                     .findFirst();
             // A follower may not have applied the request yet. A release and its abort each add a version.
-            long newVersions =
-                    status.path("version").asLong() - statusBefore.path("version").asLong();
+            long newVersions = status.path("version").asLong()
+                    - statusBefore.path("version").asLong();
             if (group.isEmpty() ? newVersions > 0 : group.get().isIn(ShardState.OBSERVED)) {
                 return group;
             }

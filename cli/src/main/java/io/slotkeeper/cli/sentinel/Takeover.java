@@ -90,7 +90,8 @@ public final class Takeover {
         try {
             if (group.isIn(ShardState.RELEASING)) {
                 throw new CommandFailure(
-                        ExitCode.FAILED, "Group " + group.name() + " is being released. Try again when it is observed.");
+                        ExitCode.FAILED,
+                        "Group " + group.name() + " is being released. Try again when it is observed.");
             }
             SentinelSurvey survey = new SentinelSurvey(group, logins.sentinels());
             List<Watcher> watchers = survey.findWatchers(given);

@@ -39,8 +39,9 @@ record TakeoverPlan(Group group, List<Watcher> watchers, List<SentinelClient> cl
         }
         terminal.line("Group " + group.name() + " is monitored by the Sentinels " + sentinels() + ".\n");
         Table settings = new Table("SENTINEL SETTING", "VALUE", "IN SLOTKEEPER");
-        settings().forEach((name, values) ->
-                settings.row(Cell.of(name), Cell.of(String.join(", ", values)), Cell.of(EQUIVALENTS.get(name))));
+        settings()
+                .forEach((name, values) -> settings.row(
+                        Cell.of(name), Cell.of(String.join(", ", values)), Cell.of(EQUIVALENTS.get(name))));
         terminal.line(settings.render(terminal.ansi()));
         printClients(terminal);
     }
@@ -50,7 +51,8 @@ record TakeoverPlan(Group group, List<Watcher> watchers, List<SentinelClient> cl
                 + " any more, so they fail at their next reconnect or failover. Change their Sentinel address to the"
                 + " coordinators' topology port.\n";
         if (clients.isEmpty()) {
-            terminal.line("No client is connected to the Sentinels now. Clients that connect only briefly" + consequence);
+            terminal.line(
+                    "No client is connected to the Sentinels now. Clients that connect only briefly" + consequence);
             return;
         }
         terminal.line("These clients still use the old Sentinels:");

@@ -49,7 +49,8 @@ class GroupBackupVerifyTest {
 
     @Test
     void aManifestWithoutItsGroupIsDamaged() throws IOException {
-        assertThat(verify(copyGolden("damaged", "\"group\"", "\"other\""), "-ohuman").err())
+        assertThat(verify(copyGolden("damaged", "\"group\"", "\"other\""), "-ohuman")
+                        .err())
                 .contains("its group does not match its format");
     }
 }

@@ -16,7 +16,8 @@ class GroupCommandsTest {
     @ValueSource(strings = {"status", "nodes"})
     void tablesShowGroupsWithoutSlots(String command) throws IOException {
         try (FakeCoordinator coordinator = new FakeCoordinator(status("active"))) {
-            assertThat(CommandRun.of(command, "--coordinator", coordinator.url()).out())
+            assertThat(CommandRun.of(command, "--coordinator", coordinator.url())
+                            .out())
                     .contains("GROUP", "orders")
                     .doesNotContain("SLOTS", "SHARD");
         }

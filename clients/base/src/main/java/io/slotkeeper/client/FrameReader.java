@@ -102,7 +102,8 @@ final class FrameReader {
                 default -> json.skipChildren();
             }
         });
-        return new Shard(shard.id, shard.epoch, shard.slots, shard.state, shard.primary, shard.replicas, down, shard.mode);
+        return new Shard(
+                shard.id, shard.epoch, shard.slots, shard.state, shard.primary, shard.replicas, down, shard.mode);
     }
 
     /** Parses a node, and adds its ID to the set if it is down. */

@@ -53,7 +53,9 @@ final class ClusterEndpoints {
             SlotMap map = operations.state().map();
             Shard shard = map.shard(id)
                     .orElseThrow(() -> new ApiException(
-                            RefusalCode.UNKNOWN_SHARD, "there is no " + (map.isStandalone() ? "group" : "shard") + " '" + id + "'; see /v1/shards"));
+                            RefusalCode.UNKNOWN_SHARD,
+                            "there is no " + (map.isStandalone() ? "group" : "shard") + " '" + id
+                                    + "'; see /v1/shards"));
             return ApiJson.shard(shard, ApiJson.statusOf(id, overview), map);
         });
     }

@@ -141,7 +141,8 @@ enum RequestCodec {
 
         @Override
         Request<?> readRequest(JsonObject json) {
-            return super.readRequest(json.copy().put("wish", json.getString("wish").replace(ON_GROUP, "")));
+            return super.readRequest(
+                    json.copy().put("wish", json.getString("wish").replace(ON_GROUP, "")));
         }
 
         @Override

@@ -34,7 +34,8 @@ final class CoordinatorBackend implements SessionBackend {
     /** The nodes whose lookups the leader has not recorded yet. */
     private final Set<NodeId> unrecorded = new HashSet<>();
 
-    CoordinatorBackend(Vertx vertx, CoordinatorOperations operations, Address advertisedAddress, ConnectedClients clients) {
+    CoordinatorBackend(
+            Vertx vertx, CoordinatorOperations operations, Address advertisedAddress, ConnectedClients clients) {
         this.clients = clients;
         this.vertx = vertx;
         this.operations = operations;

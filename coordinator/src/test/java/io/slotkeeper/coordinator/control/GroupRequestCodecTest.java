@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 class GroupRequestCodecTest {
     @Test
     void aRequestWithoutAGroupHasExactlyTheReleasedFields() {
-        assertThat(RequestCodec.CUSTODY.write(new ManagementRequest(ManagementAction.ADOPT, true)).encode())
+        assertThat(RequestCodec.CUSTODY
+                        .write(new ManagementRequest(ManagementAction.ADOPT, true))
+                        .encode())
                 .isEqualTo("{\"wish\":\"ADOPT\",\"dryRun\":true}");
     }
 

@@ -34,7 +34,9 @@ final class GroupPort implements AutoCloseable {
     void markDown(String group, int... ports) {
         api.operations.apply(new DownNodesChanged(
                 group,
-                Arrays.stream(ports).mapToObj(each -> FakeServers.node(each).id()).toList()));
+                Arrays.stream(ports)
+                        .mapToObj(each -> FakeServers.node(each).id())
+                        .toList()));
     }
 
     /** Applies the records of a failover after a crash of the primary. */

@@ -75,7 +75,8 @@ final class RawClient implements AutoCloseable {
         }
         int size = Integer.parseInt(rest);
         if (type == '$' || type == '=') {
-            return new Value(type, new String(in.readNBytes(size + 2), 0, size, StandardCharsets.ISO_8859_1), List.of());
+            return new Value(
+                    type, new String(in.readNBytes(size + 2), 0, size, StandardCharsets.ISO_8859_1), List.of());
         }
         List<Value> items = new ArrayList<>();
         while (items.size() < (type == '%' ? 2 * size : size)) {

@@ -171,7 +171,9 @@ public final class InstallFiles {
 
     /** Returns all CRDs as one file, so that one command upgrades them. */
     private static String crds() {
-        return CrdManifest.KINDS.stream().map(kind -> yaml(CrdManifest.load(kind))).collect(Collectors.joining());
+        return CrdManifest.KINDS.stream()
+                .map(kind -> yaml(CrdManifest.load(kind)))
+                .collect(Collectors.joining());
     }
 
     private static String fileName(HasMetadata resource) {
@@ -186,6 +188,7 @@ public final class InstallFiles {
 
     /** Returns the names of the sample files, which are not generated. */
     static List<String> samples() {
-        return List.of("minimal.yaml", "production.yaml", "cache.yaml", "s3-backup.yaml", "autoscaling.yaml", "group.yaml");
+        return List.of(
+                "minimal.yaml", "production.yaml", "cache.yaml", "s3-backup.yaml", "autoscaling.yaml", "group.yaml");
     }
 }

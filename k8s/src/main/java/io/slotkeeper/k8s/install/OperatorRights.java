@@ -56,7 +56,13 @@ public final class OperatorRights {
     static List<PolicyRule> viewRules() {
         return List.of(rule(
                 "slotkeeper.io",
-                List.of("redisclusters", "redisclusters/status", "redisclusters/scale", "redisgroups", "redisgroups/status", "redisgroups/scale"),
+                List.of(
+                        "redisclusters",
+                        "redisclusters/status",
+                        "redisclusters/scale",
+                        "redisgroups",
+                        "redisgroups/status",
+                        "redisgroups/scale"),
                 "get",
                 "list",
                 "watch"));

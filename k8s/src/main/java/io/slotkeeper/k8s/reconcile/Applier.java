@@ -211,11 +211,8 @@ public final class Applier {
      * the next apply of the annotations would remove the label.
      */
     void label(Pod pod, String label, String value) {
-        Map<String, Object> metadata = Map.of(
-                "resourceVersion",
-                pod.getMetadata().getResourceVersion(),
-                "labels",
-                Map.of(label, value));
+        Map<String, Object> metadata =
+                Map.of("resourceVersion", pod.getMetadata().getResourceVersion(), "labels", Map.of(label, value));
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         tryUnlessChanged(() -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
     }

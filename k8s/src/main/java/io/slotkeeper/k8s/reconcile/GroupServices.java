@@ -45,16 +45,15 @@ record GroupServices(Reconciliation finished, KubernetesClient client, ClientDis
      * @param service the read-write Service, as it was before the reconciliation
      */
     boolean update(PrimaryService service) {
-        Optional<CoordinatorsView> leaderView = finished.view().filter(view -> view.leader().isPresent());
+        Optional<CoordinatorsView> leaderView =
+                finished.view().filter(view -> view.leader().isPresent());
         if (leaderView.isEmpty()) {
             return false;
         }
         CoordinatorsView view = leaderView.get();
         Instant now = finished.actions().report().now();
-        Optional<String> primary = view.nodes().stream()
-                .filter(Node::primary)
-                .map(Node::agent)
-                .findFirst();
+        Optional<String> primary =
+                view.nodes().stream().filter(Node::primary).map(Node::agent).findFirst();
         if (primary.isPresent() && (!primary.equals(service.pod()) || view.version() < service.mapVersion())) {
             service.select(client, primary.get(), view.version(), now);
             return true;
@@ -71,7 +70,8 @@ record GroupServices(Reconciliation finished, KubernetesClient client, ClientDis
             }
         }
         pods.forEach(pod -> label(pod, former.contains(name(pod)) ? NONE : role(pod, view)));
-        return !former.isEmpty() || pods.stream().anyMatch(pod -> role(pod, view).equals(NONE));
+        return !former.isEmpty()
+                || pods.stream().anyMatch(pod -> role(pod, view).equals(NONE));
     }
 
     /** A server that is down or unreachable loses its clients when it restarts, or when its agent demotes it. */

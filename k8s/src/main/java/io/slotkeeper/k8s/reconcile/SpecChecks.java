@@ -33,7 +33,8 @@ final class SpecChecks {
                     + " lower-case letters, digits and dashes, beginning with a letter");
         }
         if (standalone && cluster.clusterSpec().coordinators().bridgePort() == Ports.TOPOLOGY) {
-            return Optional.of("coordinators.bridgePort: " + Ports.TOPOLOGY + " is the Sentinel port; choose another one");
+            return Optional.of(
+                    "coordinators.bridgePort: " + Ports.TOPOLOGY + " is the Sentinel port; choose another one");
         }
         Optional<String> backup =
                 Optional.ofNullable(cluster.clusterSpec().backup()).flatMap(SpecChecks::problem);
@@ -73,7 +74,9 @@ final class SpecChecks {
         Optional<String> argument = RedisSpec.argument(value).filter(text -> !text.contains("\n"));
         return argument.isEmpty()
                 ? Optional.of("'" + directive + "' must be a single-line string, a number, yes or no")
-                : (standalone ? UnsafeValues.reasonInGroup(directive, argument.get()) : UnsafeValues.reason(directive, argument.get()))
+                : (standalone
+                                ? UnsafeValues.reasonInGroup(directive, argument.get())
+                                : UnsafeValues.reason(directive, argument.get()))
                         .map(reason -> "'" + directive + "' must not be '" + argument.get() + "': " + reason);
     }
 }

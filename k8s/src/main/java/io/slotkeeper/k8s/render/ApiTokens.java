@@ -53,7 +53,9 @@ public final class ApiTokens {
     /** Returns whether the Kubernetes operator has created this Secret for a resource of the other kind. */
     public static boolean belongsToOtherKind(Secret secret, ResourceNames names) {
         return isCreatedByOperator(secret)
-                && secret.getMetadata().getLabels().containsKey(names.standalone() ? ResourceNames.CLUSTER : ResourceNames.GROUP);
+                && secret.getMetadata()
+                        .getLabels()
+                        .containsKey(names.standalone() ? ResourceNames.CLUSTER : ResourceNames.GROUP);
     }
 
     /** Returns the keys that a Secret needs in order to be usable, but lacks. */

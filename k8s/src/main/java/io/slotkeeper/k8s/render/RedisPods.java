@@ -330,6 +330,8 @@ final class RedisPods {
 
     private List<PersistentVolumeClaim> claims() {
         StorageSpec storage = spec.storage();
-        return storage == null ? List.of() : List.of(Pods.claim(names.dataVolume(), request.claimSize(), storage.storageClassName()));
+        return storage == null
+                ? List.of()
+                : List.of(Pods.claim(names.dataVolume(), request.claimSize(), storage.storageClassName()));
     }
 }

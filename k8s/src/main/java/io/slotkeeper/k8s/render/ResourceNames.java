@@ -2,7 +2,6 @@ package io.slotkeeper.k8s.render;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.api.RedisResource;
 import java.util.List;
@@ -162,7 +161,8 @@ public record ResourceNames(String namespace, String cluster, boolean standalone
         if (standalone) {
             return set.equals(prefix()) ? Optional.of(0) : Optional.empty();
         }
-        Matcher name = Pattern.compile(Pattern.quote(cluster) + "-shard-([0-9]{1,4})").matcher(set);
+        Matcher name =
+                Pattern.compile(Pattern.quote(cluster) + "-shard-([0-9]{1,4})").matcher(set);
         return name.matches() ? Optional.of(Integer.parseInt(name.group(1))) : Optional.empty();
     }
 

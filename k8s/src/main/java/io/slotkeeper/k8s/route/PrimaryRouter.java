@@ -139,7 +139,11 @@ public final class PrimaryRouter implements AutoCloseable {
     private void tryUpdate(PrimaryService service, List<Pod> coordinators) {
         ResourceNames names = service.names();
         try {
-            update(service, subscriptions.computeIfAbsent(names, absent -> subscribe(names, coordinators)).feed());
+            update(
+                    service,
+                    subscriptions
+                            .computeIfAbsent(names, absent -> subscribe(names, coordinators))
+                            .feed());
             failing.remove(names);
         } catch (RuntimeException e) {
             if (failing.add(names) && !closed) {

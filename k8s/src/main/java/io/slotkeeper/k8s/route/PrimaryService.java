@@ -61,7 +61,9 @@ public record PrimaryService(ResourceNames names, Service service) {
     /** Returns the pods that were selected before, and that may still have clients of this Service. */
     public List<String> formerPrimaries() {
         return annotation(FORMER_PRIMARIES)
-                .map(pods -> Stream.of(pods.split(",", -1)).filter(pod -> !pod.isEmpty()).toList())
+                .map(pods -> Stream.of(pods.split(",", -1))
+                        .filter(pod -> !pod.isEmpty())
+                        .toList())
                 .orElse(List.of());
     }
 
@@ -73,7 +75,12 @@ public record PrimaryService(ResourceNames names, Service service) {
         Map<String, String> selector = new HashMap<>(names.selector(ResourceNames.REDIS));
         selector.put(POD_NAME, primary);
         Map<String, String> annotations = Map.of(
-                MAP_VERSION, Long.toString(version), MOVED_AT, now.toString(), FORMER_PRIMARIES, String.join(",", former));
+                MAP_VERSION,
+                Long.toString(version),
+                MOVED_AT,
+                now.toString(),
+                FORMER_PRIMARIES,
+                String.join(",", former));
         if (patch(client, annotations, Map.of("selector", selector))) {
             LOG.info(
                     "Service {}/{} now selects {}, the primary in map version {}.",

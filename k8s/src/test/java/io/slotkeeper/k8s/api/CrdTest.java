@@ -109,7 +109,8 @@ class CrdTest {
                 paused: true
                 """;
         assertThat(Clusters.group("demo", shared + "replicas: 4").clusterSpec())
-                .isEqualTo(Clusters.of("demo", shared + "shards: 1\nreplicasPerShard: 4").getSpec());
+                .isEqualTo(Clusters.of("demo", shared + "shards: 1\nreplicasPerShard: 4")
+                        .getSpec());
     }
 
     private static void compare(String path, JSONSchemaProps schema, JsonNode value, List<String> differing) {

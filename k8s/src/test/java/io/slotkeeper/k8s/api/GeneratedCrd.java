@@ -67,8 +67,10 @@ final class GeneratedCrd {
                 .forCRDVersions("v1")
                 .inOutputDir(directory.toFile())
                 .detailedGenerate();
-        String file =
-                generated.getCRDInfos(HasMetadata.getFullResourceName(kind)).get("v1").getFilePath();
+        String file = generated
+                .getCRDInfos(HasMetadata.getFullResourceName(kind))
+                .get("v1")
+                .getFilePath();
         CustomResourceDefinition crd =
                 Serialization.unmarshal(Files.readString(Path.of(file)), CustomResourceDefinition.class);
         CustomResourceDefinitionVersion version = crd.getSpec().getVersions().get(0);
@@ -145,8 +147,8 @@ final class GeneratedCrd {
     private static void limitName(Class<?> kind, JSONSchemaProps root) {
         int maxLength = ResourceNames.maxNameLength(kind == RedisGroup.class);
         root.setXKubernetesValidations(List.of(new ValidationRuleBuilder()
-                .withRule("has(self.status) || self.metadata.name.matches('^[a-z]([-a-z0-9]{0,"
-                        + (maxLength - 2) + "}[a-z0-9])?$')")
+                .withRule("has(self.status) || self.metadata.name.matches('^[a-z]([-a-z0-9]{0," + (maxLength - 2)
+                        + "}[a-z0-9])?$')")
                 .withMessage("the name of a " + kind.getSimpleName() + " must have at most " + maxLength
                         + " lower-case letters, digits and dashes, beginning with a letter, so that Services and pods can"
                         + " have its name: choose another name")

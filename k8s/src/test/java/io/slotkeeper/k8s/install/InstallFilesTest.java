@@ -141,7 +141,10 @@ class InstallFilesTest {
     private static void add(Map<String, JsonNode> resources, String yaml) throws IOException {
         // The chart has lists that are empty unless the user sets values.
         for (JsonNode resource : documents(yaml.replaceAll(" *[A-Za-z]+: \\[]\n", ""))) {
-            resources.put(resource.path("kind").asText() + "/" + resource.at("/metadata/name").asText(), resource);
+            resources.put(
+                    resource.path("kind").asText() + "/"
+                            + resource.at("/metadata/name").asText(),
+                    resource);
         }
     }
 
@@ -155,9 +158,14 @@ class InstallFilesTest {
         for (String path : InstallFiles.all().keySet()) {
             if (path.startsWith("manifests/") && !path.endsWith("kustomization.yaml")) {
                 for (JsonNode document : documents(file(path))) {
-                    HasMetadata typed = (HasMetadata) Serialization.unmarshal(document.toString(), KubernetesResource.class);
-                    assertThat(YAML.readTree(Serialization.asYaml(typed))).as(path).isEqualTo(document);
-                    assertThat(typed.getClass().getSimpleName()).as("a known kind").isEqualTo(typed.getKind());
+                    HasMetadata typed =
+                            (HasMetadata) Serialization.unmarshal(document.toString(), KubernetesResource.class);
+                    assertThat(YAML.readTree(Serialization.asYaml(typed)))
+                            .as(path)
+                            .isEqualTo(document);
+                    assertThat(typed.getClass().getSimpleName())
+                            .as("a known kind")
+                            .isEqualTo(typed.getKind());
                 }
             }
         }

@@ -52,7 +52,13 @@ class GroupReconcilerTest extends ReconcilerFixture {
         ofGroup.silence("demo-group-2");
         settleGroup(3);
         assertThat(endpoints("demo-ro")).containsExactly("demo-group-0");
-        String former = api.client().pods().inNamespace("ns").withName("demo-group-0").require().getStatus().getPodIP();
+        String former = api.client()
+                .pods()
+                .inNamespace("ns")
+                .withName("demo-group-0")
+                .require()
+                .getStatus()
+                .getPodIP();
         assertThat(disconnected).containsExactly(former, former);
     }
 
@@ -68,7 +74,8 @@ class GroupReconcilerTest extends ReconcilerFixture {
         ofGroup.hasLeader(true);
         settleGroup(1);
         assertThat(endpoints("demo-rw")).containsExactly("demo-group-0");
-        assertThat(PrimaryService.of(service("demo-rw")).orElseThrow().mapVersion()).isEqualTo(7);
+        assertThat(PrimaryService.of(service("demo-rw")).orElseThrow().mapVersion())
+                .isEqualTo(7);
     }
 
     @Test
@@ -109,7 +116,9 @@ class GroupReconcilerTest extends ReconcilerFixture {
                 .run(IMAGES, (running, token) -> Optional.empty());
         applyGroup("{}");
         settleGroup(1);
-        assertThat(degraded()).startsWith("NameTaken: the Secret demo-group-api").contains("RedisGroup");
+        assertThat(degraded())
+                .startsWith("NameTaken: the Secret demo-group-api")
+                .contains("RedisGroup");
     }
 
     @Test
@@ -133,7 +142,8 @@ class GroupReconcilerTest extends ReconcilerFixture {
         settleGroup(2);
         LiveResources live = api.live(group());
         api.client().resource(group()).delete();
-        live.types().forEach(type -> live.all(type).forEach(each -> api.client().resource(each).delete()));
+        live.types().forEach(type -> live.all(type)
+                .forEach(each -> api.client().resource(each).delete()));
 
         applyGroup("masterName: other");
         settleGroup(1);
@@ -144,7 +154,10 @@ class GroupReconcilerTest extends ReconcilerFixture {
     @Test
     void writableReplicasAreRefusedOnlyInAGroup() {
         String spec = "redis: {config: {replica-read-only: no}}";
-        assertThat(SpecChecks.problem(Clusters.group("demo", spec))).get().asString().contains("former primary");
+        assertThat(SpecChecks.problem(Clusters.group("demo", spec)))
+                .get()
+                .asString()
+                .contains("former primary");
         assertThat(SpecChecks.problem(Clusters.of("demo", spec))).isEmpty();
     }
 
@@ -160,7 +173,11 @@ class GroupReconcilerTest extends ReconcilerFixture {
     }
 
     private RedisGroup group() {
-        return api.client().resources(RedisGroup.class).inNamespace("ns").withName("demo").get();
+        return api.client()
+                .resources(RedisGroup.class)
+                .inNamespace("ns")
+                .withName("demo")
+                .get();
     }
 
     private String degraded() {
@@ -194,7 +211,12 @@ class GroupReconcilerTest extends ReconcilerFixture {
         Map<String, String> selector = service(service).getSpec().getSelector();
         List<Pod> selected = selector.isEmpty()
                 ? List.of()
-                : api.client().pods().inNamespace("ns").withLabels(selector).list().getItems();
+                : api.client()
+                        .pods()
+                        .inNamespace("ns")
+                        .withLabels(selector)
+                        .list()
+                        .getItems();
         return selected.stream().map(pod -> pod.getMetadata().getName()).sorted();
     }
 

@@ -29,7 +29,8 @@ class GroupRenderingTest {
         assertThat(files.getData().get("redis.conf").lines().filter(line -> line.contains("cluster")))
                 .containsExactly("cluster-enabled no");
 
-        PodSpec pod = new RedisPods(request).render(0, 3).getSpec().getTemplate().getSpec();
+        PodSpec pod =
+                new RedisPods(request).render(0, 3).getSpec().getTemplate().getSpec();
         assertThat(pod.getContainers().get(0).getEnv()).contains(Pods.env("BOOT_GUARD", "yes"));
         assertThat(pod.getInitContainers().get(0).getArgs())
                 .contains("--group=jobs", "--announce=$(POD_IP):6379", "--redis=127.0.0.1:6379");
@@ -54,7 +55,9 @@ class GroupRenderingTest {
     void noClusterHasTheClaimsOfAGroup() {
         assertThat(claims(Clusters.group("demo", EVERYTHING)))
                 .containsExactly("store-demo-group-coordinator", "store-demo-group");
-        assertThat(claims(Clusters.of("demo-group", EVERYTHING))).isNotEmpty().allMatch(name -> name.startsWith("data-"));
+        assertThat(claims(Clusters.of("demo-group", EVERYTHING)))
+                .isNotEmpty()
+                .allMatch(name -> name.startsWith("data-"));
     }
 
     private static List<String> names(List<HasMetadata> resources) {
@@ -68,7 +71,8 @@ class GroupRenderingTest {
                 .filter(StatefulSet.class::isInstance)
                 .map(StatefulSet.class::cast)
                 .flatMap(set -> set.getSpec().getVolumeClaimTemplates().stream()
-                        .map(claim -> claim.getMetadata().getName() + "-" + set.getMetadata().getName()));
+                        .map(claim -> claim.getMetadata().getName() + "-"
+                                + set.getMetadata().getName()));
     }
 
     private static RenderRequest request(RedisResource resource) {

@@ -20,7 +20,8 @@ public final class Health {
         }
         if (!status.path("ready").asBoolean()) {
             boolean groups = Json.text(status.path("mode")).equals("standalone");
-            return Optional.of((groups ? "the groups are " : "the cluster is ") + Json.text(status.path("phase")) + ": " + Json.text(status.path("text")));
+            return Optional.of((groups ? "the groups are " : "the cluster is ") + Json.text(status.path("phase")) + ": "
+                    + Json.text(status.path("text")));
         }
         if (!status.path("pauses").isEmpty()) {
             return Optional.of("automatic failovers are paused for maintenance");

@@ -138,24 +138,42 @@ public record RedisServerOptions(
 
     /** Returns a copy with another endpoint. */
     public RedisServerOptions withEndpoint(Endpoint other) {
-        return new RedisServerOptions(directory, other, password, tls, persistent, syncGuard, bootGuard, extraLines, clusterMode);
+        return new RedisServerOptions(
+                directory, other, password, tls, persistent, syncGuard, bootGuard, extraLines, clusterMode);
     }
 
     /** Returns a copy that requires this password. */
     public RedisServerOptions withPassword(String secret) {
         return new RedisServerOptions(
-                directory, endpoint, Optional.of(secret), tls, persistent, syncGuard, bootGuard, extraLines, clusterMode);
+                directory,
+                endpoint,
+                Optional.of(secret),
+                tls,
+                persistent,
+                syncGuard,
+                bootGuard,
+                extraLines,
+                clusterMode);
     }
 
     /** Returns a copy that accepts only TLS. */
     public RedisServerOptions withTls(Tls certificates) {
         return new RedisServerOptions(
-                directory, endpoint, password, Optional.of(certificates), persistent, syncGuard, bootGuard, extraLines, clusterMode);
+                directory,
+                endpoint,
+                password,
+                Optional.of(certificates),
+                persistent,
+                syncGuard,
+                bootGuard,
+                extraLines,
+                clusterMode);
     }
 
     /** Returns a copy with the AOF on or off. */
     public RedisServerOptions withPersistence(boolean appendOnly) {
-        return new RedisServerOptions(directory, endpoint, password, tls, appendOnly, syncGuard, bootGuard, extraLines, clusterMode);
+        return new RedisServerOptions(
+                directory, endpoint, password, tls, appendOnly, syncGuard, bootGuard, extraLines, clusterMode);
     }
 
     /** Returns a copy with the sync guard on or off. */
@@ -166,7 +184,8 @@ public record RedisServerOptions(
 
     /** Returns a copy with the boot guard on or off. */
     public RedisServerOptions withBootGuard(boolean guarded) {
-        return new RedisServerOptions(directory, endpoint, password, tls, persistent, syncGuard, guarded, extraLines, clusterMode);
+        return new RedisServerOptions(
+                directory, endpoint, password, tls, persistent, syncGuard, guarded, extraLines, clusterMode);
     }
 
     /**

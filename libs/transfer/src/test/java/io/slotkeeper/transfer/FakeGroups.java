@@ -47,13 +47,20 @@ final class FakeGroups implements AutoCloseable {
         groups.put(
                 name,
                 Map.of(
-                        "id", name,
-                        "mode", "standalone",
-                        "state", state,
-                        "epoch", ++epoch,
-                        "slots", List.of(),
-                        "primary", node(primary),
-                        "replicas", Stream.of(replicas).map(FakeGroups::node).toList()));
+                        "id",
+                        name,
+                        "mode",
+                        "standalone",
+                        "state",
+                        state,
+                        "epoch",
+                        ++epoch,
+                        "slots",
+                        List.of(),
+                        "primary",
+                        node(primary),
+                        "replicas",
+                        Stream.of(replicas).map(FakeGroups::node).toList()));
     }
 
     private static Map<String, Object> node(RedisServer server) {
@@ -61,7 +68,8 @@ final class FakeGroups implements AutoCloseable {
     }
 
     CoordinatorClient client() {
-        return new CoordinatorClient(List.of(URI.create("http://127.0.0.1:" + http.getAddress().getPort())));
+        return new CoordinatorClient(
+                List.of(URI.create("http://127.0.0.1:" + http.getAddress().getPort())));
     }
 
     DataSet select(String name) {

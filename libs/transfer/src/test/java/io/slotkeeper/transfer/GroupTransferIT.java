@@ -82,7 +82,12 @@ class GroupTransferIT {
         temporary = directory;
         messages.clear();
         for (RedisServer server : List.of(source, primary, replica)) {
-            run(server, "ACL SETUSER default +@all", "REPLICAOF NO ONE", "CONFIG SET min-replicas-to-write 0", "FLUSHALL");
+            run(
+                    server,
+                    "ACL SETUSER default +@all",
+                    "REPLICAOF NO ONE",
+                    "CONFIG SET min-replicas-to-write 0",
+                    "FLUSHALL");
         }
         run(source, "SET a 0", "SELECT 3", "SET a 3", "RPUSH list x y");
         coordinator = new FakeGroups();
@@ -119,7 +124,9 @@ class GroupTransferIT {
             StringBuilder contents = new StringBuilder();
             for (int database = 0; database < 8; database++) {
                 probe.command("SELECT", Integer.toString(database));
-                contents.append(probe.dbSize()).append(probe.get("a").map(value -> "=" + value).orElse("")).append(' ');
+                contents.append(probe.dbSize())
+                        .append(probe.get("a").map(value -> "=" + value).orElse(""))
+                        .append(' ');
             }
             return contents.toString().strip();
         }
@@ -161,10 +168,12 @@ class GroupTransferIT {
         FutureTask<Import.Result> result = new FutureTask<>(() -> running.run(new ImportPlan(false, false, true)));
         new Thread(result).start();
         try {
-            await().atMost(SOON).untilAsserted(() -> assertThat(messages).anyMatch(text -> text.contains("copy is complete")));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(messages).anyMatch(text -> text.contains("copy is complete")));
             changes.run();
             running.cutOver();
-            assertThat(result.get(SOON.toSeconds(), TimeUnit.SECONDS).fenced()).containsExactly(source.address().toString());
+            assertThat(result.get(SOON.toSeconds(), TimeUnit.SECONDS).fenced())
+                    .containsExactly(source.address().toString());
         } finally {
             result.cancel(true);
         }
@@ -189,14 +198,16 @@ class GroupTransferIT {
         assertThatThrownBy(() -> restore(backUp())).hasMessageContaining("group new holds 1 keys");
         assertThatThrownBy(() -> importFrom(source.address().toString()).run(ImportPlan.FRESH))
                 .hasMessageContaining("group new holds 1 keys");
-        assertThat(restore(backUp(), Flag.RESUME, Flag.SKIP_OTHER_DATABASES).restored()).isEqualTo(1);
+        assertThat(restore(backUp(), Flag.RESUME, Flag.SKIP_OTHER_DATABASES).restored())
+                .isEqualTo(1);
         assertThat(contents(primary)).isEqualTo("1=0 0 0 0 0 1=mine 0 0");
     }
 
     @Test
     void aDatabaseThatOneNodeLacksIsRefusedFirst() {
         run(source, "SELECT 9", "SET a 9");
-        assertThatThrownBy(() -> restore(backUp(), Flag.FORCE)).hasMessageContainingAll("Nothing was restored", "`databases 10`");
+        assertThatThrownBy(() -> restore(backUp(), Flag.FORCE))
+                .hasMessageContainingAll("Nothing was restored", "`databases 10`");
         assertThatThrownBy(() -> importFrom(source.address().toString()).run(ImportPlan.FRESH))
                 .hasMessageContainingAll("Nothing was imported", "`databases 10`");
         assertThat(contents(primary)).isEqualTo("0 0 0 0 0 0 0 0");
@@ -214,7 +225,8 @@ class GroupTransferIT {
 
     @Test
     void theGroupMustBeClear() {
-        assertThatThrownBy(() -> DataSet.select(coordinator.client(), Optional.empty())).hasMessageContaining("are new, old");
+        assertThatThrownBy(() -> DataSet.select(coordinator.client(), Optional.empty()))
+                .hasMessageContaining("are new, old");
         assertThatThrownBy(() -> coordinator.select("other")).hasMessageContaining("no group 'other'");
         coordinator.publish("third", "active", primary);
         assertThatThrownBy(() -> restore(backUp())).hasMessageContaining("now belongs to group third");
@@ -226,11 +238,16 @@ class GroupTransferIT {
         Path backup = backUp();
         assertThat(restore(backup, Flag.REPLACE, Flag.DRY_RUN).problems()).isEmpty();
         coordinator.declarations = "{}";
-        assertThatThrownBy(() -> restore(backup, Flag.FORCE)).hasMessageContaining("'maxclients' would also change old");
+        assertThatThrownBy(() -> restore(backup, Flag.FORCE))
+                .hasMessageContaining("'maxclients' would also change old");
         assertThat(restore(backup, Flag.SKIP_MANAGED).restored()).isEqualTo(3);
         assertThat(coordinator.declared).isEmpty();
         restore(backup, Flag.RESUME, Flag.FORCE, Flag.CHANGE_OTHER_GROUPS);
-        assertThat(coordinator.declared).singleElement().asString().contains("maxclients").doesNotContain("force");
+        assertThat(coordinator.declared)
+                .singleElement()
+                .asString()
+                .contains("maxclients")
+                .doesNotContain("force");
     }
 
     @Test

@@ -97,19 +97,41 @@ class HeartbeatsTest {
         coordinator().subscribe(AddressNames.REPORTS, message -> reports.add(AgentReport.decode(message)));
         Heartbeats sender = new Heartbeats(agent());
         ReportedNodeState standalone = new ReportedNodeState(
-                NodeId.ofAgent("a1"), "run", "7.0.15", NodeRole.PRIMARY, Optional.empty(), "history", 0, false, false, 0, 0,
-                SlotSet.all(), 0, 0, TopologyAnomalies.NONE, true, false, false, false, NodeConfig.DEFAULTS,
-                new ReplicaRequirement(0, 0), ResumePoint.UNKNOWN);
+                NodeId.ofAgent("a1"),
+                "run",
+                "7.0.15",
+                NodeRole.PRIMARY,
+                Optional.empty(),
+                "history",
+                0,
+                false,
+                false,
+                0,
+                0,
+                SlotSet.all(),
+                0,
+                0,
+                TopologyAnomalies.NONE,
+                true,
+                false,
+                false,
+                false,
+                NodeConfig.DEFAULTS,
+                new ReplicaRequirement(0, 0),
+                ResumePoint.UNKNOWN);
 
         repeat(
                 () -> {
-                    sender.send(heartbeat(FeatureLevel.LATEST, next().report().with(NodeProblem.NONE, Optional.of(standalone))));
-                    sender.send(heartbeat(FeatureLevel.LATEST, next().report().with(NodeProblem.CLUSTER_ENABLED, Optional.empty())));
+                    sender.send(heartbeat(
+                            FeatureLevel.LATEST, next().report().with(NodeProblem.NONE, Optional.of(standalone))));
+                    sender.send(heartbeat(
+                            FeatureLevel.LATEST, next().report().with(NodeProblem.CLUSTER_ENABLED, Optional.empty())));
                 },
                 () -> reports.size() >= 2);
 
         assertThat(reports)
-                .allMatch(report -> report.problem() == NodeProblem.CLUSTER_DISABLED && report.nodeState().isEmpty());
+                .allMatch(report -> report.problem() == NodeProblem.CLUSTER_DISABLED
+                        && report.nodeState().isEmpty());
     }
 
     @Test

@@ -46,8 +46,9 @@ final class FaultsCommand implements Callable<Integer> {
 
     @Option(
             names = "--standalone",
-            description = "Run Slotkeeper on groups of servers without cluster mode, like Sentinel, and omit the native variants."
-                    + " Silence then also counts the acknowledged writes that the partitioned primary loses.")
+            description =
+                    "Run Slotkeeper on groups of servers without cluster mode, like Sentinel, and omit the native variants."
+                            + " Silence then also counts the acknowledged writes that the partitioned primary loses.")
     boolean standalone;
 
     @Option(
@@ -109,7 +110,8 @@ final class FaultsCommand implements Callable<Integer> {
                 .toList();
         if (variants != null && !possible.containsAll(variants)) {
             throw new ParameterException(
-                    spec.commandLine(), "The native variants need cluster mode: remove them from --variants, or omit --standalone.");
+                    spec.commandLine(),
+                    "The native variants need cluster mode: remove them from --variants, or omit --standalone.");
         }
         return variants == null ? possible : variants;
     }

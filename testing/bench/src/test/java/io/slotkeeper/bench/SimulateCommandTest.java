@@ -42,7 +42,8 @@ class SimulateCommandTest {
         assertThat(run("--standalone", "--flaw", "BOOT_GUARD_MISSING", "--seeds", "200", "--threads", "1"))
                 .isZero();
         assertThat(out.toString())
-                .contains("without cluster mode", "again: slotkeeper bench simulate --standalone --seed", "was found by");
+                .contains(
+                        "without cluster mode", "again: slotkeeper bench simulate --standalone --seed", "was found by");
     }
 
     @Test

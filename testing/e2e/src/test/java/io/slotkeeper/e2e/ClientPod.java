@@ -126,7 +126,8 @@ final class ClientPod {
         return cluster.namespace()
                 .command("exec -i " + POD
                         + " -- java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m -Dslf4j.internal.verbosity=ERROR -cp /tmp/* "
-                        + (cluster.standalone() ? GroupClientMain.class : ClientMain.class).getName() + " " + mode + " " + cluster.name());
+                        + (cluster.standalone() ? GroupClientMain.class : ClientMain.class).getName() + " " + mode + " "
+                        + cluster.name());
     }
 
     private static Path location(String className) {

@@ -49,9 +49,7 @@ record Cluster(Namespace namespace, String name, boolean standalone) {
     /** Deletes the resource, and waits until its pods are gone. */
     void delete() {
         namespace.kubectl("delete " + resource());
-        await(
-                "the pods are gone",
-                () -> namespace.list("pods -l " + selector()).isEmpty());
+        await("the pods are gone", () -> namespace.list("pods -l " + selector()).isEmpty());
     }
 
     JsonNode status() {
@@ -148,8 +146,8 @@ record Cluster(Namespace namespace, String name, boolean standalone) {
 
     /** Reads a path of the coordinators' API through the API server. */
     String api(String path) {
-        return namespace.kubectl(
-                "get --raw /api/v1/namespaces/" + namespace.name() + "/services/" + name + (standalone ? "-group" : "") + "-stream:http/proxy" + path);
+        return namespace.kubectl("get --raw /api/v1/namespaces/" + namespace.name() + "/services/" + name
+                + (standalone ? "-group" : "") + "-stream:http/proxy" + path);
     }
 
     List<String> voters() {

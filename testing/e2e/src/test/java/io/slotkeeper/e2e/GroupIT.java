@@ -51,7 +51,8 @@ class GroupIT extends KubernetesTest {
     /** The former primary keeps running, so a client that has reconnected to it too early must be disconnected. */
     private void switchOver() {
         String primary = group.primary();
-        namespace.kubectl("exec demo-group-coordinator-0 -- slotkeeper switchover mymaster --coordinator http://demo-group-stream:8080");
+        namespace.kubectl(
+                "exec demo-group-coordinator-0 -- slotkeeper switchover mymaster --coordinator http://demo-group-stream:8080");
         awaitOtherPrimary(primary);
     }
 
@@ -100,8 +101,10 @@ class GroupIT extends KubernetesTest {
 
     /** Waits until each Service leads to the right pods, and checks what their clients get. */
     private void awaitServices(int replicas) {
-        group.await("there are " + replicas + " replicas", () -> group.status().path("replicas").asInt() == replicas
-                && group.pods("redis").size() == replicas + 1);
+        group.await(
+                "there are " + replicas + " replicas",
+                () -> group.status().path("replicas").asInt() == replicas
+                        && group.pods("redis").size() == replicas + 1);
         group.awaitSettled();
         String primary = group.primary();
         Map<String, JsonNode> pods = group.pods("redis");
@@ -114,7 +117,8 @@ class GroupIT extends KubernetesTest {
         // Kube-proxy applies the endpoints a moment later.
         group.await("the read-only Service refuses writes", () -> shell(primary, "redis-cli -h demo-ro set a 1 || true")
                 .startsWith("READONLY"));
-        assertThat(shell(primary, "redis-cli -h demo-sentinel -p 26379 sentinel get-master-addr-by-name mymaster").lines())
+        assertThat(shell(primary, "redis-cli -h demo-sentinel -p 26379 sentinel get-master-addr-by-name mymaster")
+                        .lines())
                 .containsExactly(pods.get(primary).at("/status/podIP").asText(), "6379");
         if (!histories.isEmpty()) {
             var first = histories.get(0).acks().get(0);

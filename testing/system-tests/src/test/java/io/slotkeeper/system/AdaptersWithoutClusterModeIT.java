@@ -74,7 +74,8 @@ class AdaptersWithoutClusterModeIT {
             RedisOptions options = new RedisOptions().setConnectionString("redis://127.0.0.1:" + port);
             FollowingRedis redis = FollowingRedis.create(vertx, slots, options, RetryPolicy.DEFAULT);
 
-            assertThatThrownBy(() -> redis.send(Request.cmd(Command.GET).arg("key")).await())
+            assertThatThrownBy(() ->
+                            redis.send(Request.cmd(Command.GET).arg("key")).await())
                     .hasMessageContaining("RedisClientType.SENTINEL");
         } finally {
             vertx.close().await();

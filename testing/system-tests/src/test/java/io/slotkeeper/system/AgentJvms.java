@@ -217,7 +217,9 @@ final class AgentJvms implements AutoCloseable {
 
     /** Returns the agents that were started with the name of this group. */
     List<String> inGroup(String group) {
-        return groups.keySet().stream().filter(name -> groups.get(name).equals(group)).toList();
+        return groups.keySet().stream()
+                .filter(name -> groups.get(name).equals(group))
+                .toList();
     }
 
     /** Returns the node of an agent. */

@@ -59,7 +59,10 @@ final class ClientLog {
 
     /** Returns the acknowledged numbers above {@code after}, up to {@code last}. */
     synchronized List<Long> acknowledged(long after, long last) {
-        return acks.stream().map(Event::number).filter(number -> number > after && number <= last).toList();
+        return acks.stream()
+                .map(Event::number)
+                .filter(number -> number > after && number <= last)
+                .toList();
     }
 
     /** Returns the numbers of the jobs that have run. */

@@ -23,7 +23,8 @@ record ClusterMode(SystemCluster cluster) implements ServerMode {
 
     @Override
     public WriteLoadOptions loadOn(String shard, List<HostAndPort> nodes) {
-        return WriteLoadOptions.to(nodes).withSlot(cluster.shard(shard).path("slots").path(0).path(0).asInt());
+        return WriteLoadOptions.to(nodes)
+                .withSlot(cluster.shard(shard).path("slots").path(0).path(0).asInt());
     }
 
     @Override
@@ -44,7 +45,9 @@ record ClusterMode(SystemCluster cluster) implements ServerMode {
 
     @Override
     public void assertSameData(String primary, String replica) {
-        assertThat(ReplicaCheck.differences(cluster.server(primary).address(), cluster.server(replica).address()))
+        assertThat(ReplicaCheck.differences(
+                        cluster.server(primary).address(),
+                        cluster.server(replica).address()))
                 .as("keys in which %s differs from its primary", replica)
                 .isEmpty();
     }

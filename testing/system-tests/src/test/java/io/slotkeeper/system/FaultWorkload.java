@@ -107,7 +107,8 @@ final class FaultWorkload implements AutoCloseable {
     }
 
     private WriteLoadOptions only(List<String> agents, String shard) {
-        List<HostAndPort> nodes = agents.stream().map(agent -> cluster.server(agent).address()).toList();
+        List<HostAndPort> nodes =
+                agents.stream().map(agent -> cluster.server(agent).address()).toList();
         return cluster.mode()
                 .loadOn(shard, nodes)
                 .withWriters(1)

@@ -56,7 +56,8 @@ final class RunningClient implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(PROGRAMS.toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(errorOutput.toFile()));
-        builder.environment().put("SENTINELS", sentinels.stream().map(HostAndPort::toString).collect(Collectors.joining(",")));
+        builder.environment()
+                .put("SENTINELS", sentinels.stream().map(HostAndPort::toString).collect(Collectors.joining(",")));
         builder.environment().put("NODE_PATH", SentinelClient.installed("node_modules"));
         builder.environment().put("PYTHONDONTWRITEBYTECODE", "1");
         try {

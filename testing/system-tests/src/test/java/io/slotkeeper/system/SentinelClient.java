@@ -60,7 +60,9 @@ enum SentinelClient {
             RedisSentinelClient jedis = RedisSentinelClient.builder()
                     .masterName(GROUP)
                     .sentinels(Set.copyOf(client.sentinels()))
-                    .clientConfig(DefaultJedisClientConfig.builder().database(DATABASE).build())
+                    .clientConfig(DefaultJedisClientConfig.builder()
+                            .database(DATABASE)
+                            .build())
                     .build();
             client.write(RedisSentinelClient.class, jedis::set, jedis::close);
         }
@@ -68,11 +70,13 @@ enum SentinelClient {
     LETTUCE("Lettuce", false, "") {
         @Override
         void start(RunningClient client) {
-            RedisURI.Builder uri = RedisURI.builder().withSentinelMasterId(GROUP).withDatabase(DATABASE);
+            RedisURI.Builder uri =
+                    RedisURI.builder().withSentinelMasterId(GROUP).withDatabase(DATABASE);
             client.sentinels().forEach(address -> uri.withSentinel(address.getHost(), address.getPort()));
             RedisClient lettuce = RedisClient.create(uri.build());
             RedisCommands<String, String> commands = lettuce.connect().sync();
-            client.write(RedisClient.class, commands::set, () -> lettuce.shutdown(Duration.ZERO, Duration.ofSeconds(2)));
+            client.write(
+                    RedisClient.class, commands::set, () -> lettuce.shutdown(Duration.ZERO, Duration.ofSeconds(2)));
         }
     };
 

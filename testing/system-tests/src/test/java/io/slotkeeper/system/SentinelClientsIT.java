@@ -42,9 +42,12 @@ class SentinelClientsIT {
 
     @BeforeAll
     void runAllFaults() {
-        cluster = SystemCluster.start(
-                SystemOptions.ofGroups("sentinel-clients", List.of(GROUP), 2).withCoordinators(3).inOneJvm());
-        List<HostAndPort> sentinels = cluster.coordinatorIds().stream().map(cluster.coordinators()::topology).toList();
+        cluster = SystemCluster.start(SystemOptions.ofGroups("sentinel-clients", List.of(GROUP), 2)
+                .withCoordinators(3)
+                .inOneJvm());
+        List<HostAndPort> sentinels = cluster.coordinatorIds().stream()
+                .map(cluster.coordinators()::topology)
+                .toList();
         for (SentinelClient library : SentinelClient.values()) {
             if (library.missing().isEmpty()) {
                 clients.put(library, new RunningClient(library, sentinels, cluster.logs()));
@@ -56,7 +59,8 @@ class SentinelClientsIT {
         Map<SentinelClient, List<Long>> duringCrashes = repeat("crash", this::crash);
         acknowledgedDuringSwitchovers = repeat("switchover", () -> Promote.bySwitchover(cluster.rest(), GROUP));
         duringCrashes.forEach((library, numbers) -> System.out.printf(
-                "FIGURE %s: %d of %d lost in crashes%n", library.label(), lost(library, numbers).size(), numbers.size()));
+                "FIGURE %s: %d of %d lost in crashes%n",
+                library.label(), lost(library, numbers).size(), numbers.size()));
     }
 
     @AfterAll
@@ -72,10 +76,14 @@ class SentinelClientsIT {
     void keepsWorkingAndLosesNothingInSwitchovers(SentinelClient library) {
         assumeTrue(library.missing().isEmpty(), () -> library.missing().orElseThrow());
 
-        assertThat(stalls.get(library)).as("the event after which it stalled; see %s", cluster.logs()).isNull();
+        assertThat(stalls.get(library))
+                .as("the event after which it stalled; see %s", cluster.logs())
+                .isNull();
         List<Long> numbers = acknowledgedDuringSwitchovers.get(library);
         assertThat(numbers).hasSizeGreaterThanOrEqualTo(ROUNDS);
-        Await.asserted(REDELIVERY, () -> assertThat(lost(library, numbers)).as("lost writes or jobs").isEmpty());
+        Await.asserted(REDELIVERY, () -> assertThat(lost(library, numbers))
+                .as("lost writes or jobs")
+                .isEmpty());
     }
 
     /** The crashed server stays down until all clients work again, so that its return cannot help them. */
@@ -117,7 +125,11 @@ class SentinelClientsIT {
         latest().forEach((library, number) -> {
             try {
                 // The next number may have been in flight already.
-                Await.until(SOON, library::label, () -> stalls.containsKey(library) || clients.get(library).log().hasPassed(number + 1));
+                Await.until(
+                        SOON,
+                        library::label,
+                        () -> stalls.containsKey(library)
+                                || clients.get(library).log().hasPassed(number + 1));
             } catch (AssertionError timeout) {
                 stalls.put(library, event);
             }

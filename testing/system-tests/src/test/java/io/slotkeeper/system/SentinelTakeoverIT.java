@@ -77,7 +77,8 @@ class SentinelTakeoverIT {
         // The long lease keeps a stall of the shared JVM from failing a write.
         List<String> all = new ArrayList<>(List.of("coordinator", "--lease=5s", "--topology-port=0", seeds));
         all.addAll(List.of("--http-port=" + ports.get(0), "--cluster-port=" + ports.get(1)));
-        all.addAll(List.of("--raft-port=" + ports.get(2), "--data-dir=" + redis.directory().resolve("c1")));
+        all.addAll(List.of(
+                "--raft-port=" + ports.get(2), "--data-dir=" + redis.directory().resolve("c1")));
         for (int i = 0; i < 3; i++) {
             all.addAll(List.of("agent", "--name=a" + (i + 1), "--group=" + GROUP, seeds, redisLogin()));
             all.addAll(List.of("--redis=" + redis.server(i).address(), "--cluster-port=" + ports.get(3 + i)));
@@ -208,13 +209,15 @@ class SentinelTakeoverIT {
     private RedisServer crashPrimary() {
         RedisServer primary = primary();
         Await.asserted(TIMEOUT, () -> assertThat(redis.servers())
-                .allSatisfy(each -> assertThat(command(each, "GET", "counter")).isEqualTo(Long.toString(acknowledged))));
+                .allSatisfy(
+                        each -> assertThat(command(each, "GET", "counter")).isEqualTo(Long.toString(acknowledged))));
         primary.kill9();
         return primary;
     }
 
     private void awaitReplicas(RedisServer primary) {
-        Await.asserted(TIMEOUT, () -> assertThat(command(primary, "INFO", "replication").toString())
+        Await.asserted(TIMEOUT, () -> assertThat(
+                        command(primary, "INFO", "replication").toString())
                 .containsPattern("slave0:.*state=online")
                 .containsPattern("slave1:.*state=online"));
     }

@@ -36,7 +36,8 @@ class StandaloneBadInputIT implements PrintLogs.Source {
 
     @BeforeAll
     void start() {
-        cluster = SystemCluster.start(SystemOptions.ofGroups("standalone-bad-input", List.of("good"), 1).inOneJvm());
+        cluster = SystemCluster.start(SystemOptions.ofGroups("standalone-bad-input", List.of("good"), 1)
+                .inOneJvm());
         try (RedisProbe primary = cluster.probe(cluster.primary("good"))) {
             primary.command("SET", KEY, "good");
         }
@@ -92,7 +93,11 @@ class StandaloneBadInputIT implements PrintLogs.Source {
     void chainedReplicasAreAdoptedOnlyOnceTheyFollowThePrimary() {
         assertAdoptionRefused("chain", "tail", "chained replicas are not supported", "REPLICAOF");
 
-        command("tail", "REPLICAOF", "127.0.0.1", Integer.toString(servers.get("head").port()));
+        command(
+                "tail",
+                "REPLICAOF",
+                "127.0.0.1",
+                Integer.toString(servers.get("head").port()));
         adopt("chain");
 
         assertThat(cluster.primary("chain")).isEqualTo("head");
@@ -180,13 +185,18 @@ class StandaloneBadInputIT implements PrintLogs.Source {
     }
 
     private void replica(String name, String group, String primary) {
-        startServer(name, group, options -> unmanaged(options).withReplicaOf("127.0.0.1", servers.get(primary).port()));
+        startServer(name, group, options -> unmanaged(options)
+                .withReplicaOf("127.0.0.1", servers.get(primary).port()));
         Await.asserted(SOON, () -> assertThat(command(name, "GET", KEY)).isNotNull());
     }
 
     private void clusterNode(String name, String group) {
         startServer(name, group, UnaryOperator.identity());
-        command(name, "CLUSTER", "ADDSLOTS", command(name, "CLUSTER", "KEYSLOT", KEY).toString());
+        command(
+                name,
+                "CLUSTER",
+                "ADDSLOTS",
+                command(name, "CLUSTER", "KEYSLOT", KEY).toString());
         Await.asserted(SOON, () -> command(name, "SET", KEY, name));
     }
 
@@ -196,8 +206,9 @@ class StandaloneBadInputIT implements PrintLogs.Source {
 
     private void startServer(String name, String group, UnaryOperator<RedisServerOptions> change) {
         int port = FreePorts.reserve();
-        RedisServer server =
-                new RedisServer(RedisBinary.find(), change.apply(RedisServerOptions.in(cluster.scratch().resolve(name), port)));
+        RedisServer server = new RedisServer(
+                RedisBinary.find(),
+                change.apply(RedisServerOptions.in(cluster.scratch().resolve(name), port)));
         servers.put(name, server);
         server.start().awaitAnswering(SOON);
         agents.put(name, List.of("--redis=" + server.address(), "--group=" + group));

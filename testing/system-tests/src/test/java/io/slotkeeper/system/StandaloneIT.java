@@ -46,7 +46,9 @@ class StandaloneIT implements PrintLogs.Source {
         cluster = SystemCluster.start(SystemOptions.ofGroups("standalone", List.of(GROUP, OTHER), 2)
                 .withPassword(PASSWORD)
                 .withSeparateAgents());
-        cluster.agents().names().forEach(agent -> original.put(agent, cluster.server(agent).options()));
+        cluster.agents()
+                .names()
+                .forEach(agent -> original.put(agent, cluster.server(agent).options()));
     }
 
     @AfterAll
@@ -81,7 +83,8 @@ class StandaloneIT implements PrintLogs.Source {
 
             assertThat(cluster.replicas(GROUP)).contains(former);
             assertThat(workload.elections(OTHER)).isEmpty();
-            assertThat(sentinelLookup()).isEqualTo(cluster.server(cluster.primary(GROUP)).address());
+            assertThat(sentinelLookup())
+                    .isEqualTo(cluster.server(cluster.primary(GROUP)).address());
         }
     }
 
@@ -102,7 +105,8 @@ class StandaloneIT implements PrintLogs.Source {
     @Test
     void switchoversLoseNothing() {
         try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica(GROUP)) {
-            for (String target : Stream.concat(cluster.replicas(GROUP).stream(), Stream.of(workload.primary(GROUP))).toList()) {
+            for (String target : Stream.concat(cluster.replicas(GROUP).stream(), Stream.of(workload.primary(GROUP)))
+                    .toList()) {
                 Promote.bySwitchover(cluster.rest(), GROUP, target);
                 workload.awaitMore(50);
                 assertThat(cluster.primary(GROUP)).isEqualTo(target);
@@ -176,9 +180,11 @@ class StandaloneIT implements PrintLogs.Source {
         restartEmpty(former);
 
         try (RedisProbe probe = cluster.probe(former)) {
-            Await.asserted(SOON, () -> assertThat(probe.info("connected_slaves")).isEqualTo("2"));
+            Await.asserted(
+                    SOON, () -> assertThat(probe.info("connected_slaves")).isEqualTo("2"));
             assertKeepData(digests);
-            assertThat(probe.config("repl-diskless-sync-delay")).isEqualTo(Integer.toString(RedisConf.SYNC_GUARD_SECONDS));
+            assertThat(probe.config("repl-diskless-sync-delay"))
+                    .isEqualTo(Integer.toString(RedisConf.SYNC_GUARD_SECONDS));
         }
         assertRejectsWrites(former);
         assertReplaced(former, history);
@@ -226,7 +232,9 @@ class StandaloneIT implements PrintLogs.Source {
         assertThat(cluster.rest().get("/v1/status").toString()).contains(GROUP).doesNotContain(PASSWORD);
         assertThat(cluster.history(0).toString()).doesNotContain(PASSWORD);
         try (Stream<Path> logs = Files.list(cluster.logs())) {
-            assertThat(logs).isNotEmpty().allSatisfy(log -> assertThat(log).content().doesNotContain(PASSWORD));
+            assertThat(logs)
+                    .isNotEmpty()
+                    .allSatisfy(log -> assertThat(log).content().doesNotContain(PASSWORD));
         }
     }
 
@@ -250,7 +258,9 @@ class StandaloneIT implements PrintLogs.Source {
 
     /** Writes to all groups, and waits until the replicas have every write. */
     private History write() {
-        List<WriteLoad> loads = cluster.mode().loadsOnAllShards(Duration.ofMillis(1)).stream().map(WriteLoad::start).toList();
+        List<WriteLoad> loads = cluster.mode().loadsOnAllShards(Duration.ofMillis(1)).stream()
+                .map(WriteLoad::start)
+                .toList();
         try {
             loads.forEach(load -> load.awaitMore(20, SOON));
             History history = History.of(loads.stream().map(WriteLoad::stop).toList());
@@ -268,8 +278,10 @@ class StandaloneIT implements PrintLogs.Source {
     }
 
     private void assertKeepData(Map<String, String> digests) {
-        Await.throughout(LONGER_THAN_A_SYNC, () -> digests.forEach((agent, before) ->
-                assertThat(digest(agent)).as("digest of " + agent).isEqualTo(before)));
+        Await.throughout(
+                LONGER_THAN_A_SYNC,
+                () -> digests.forEach((agent, before) ->
+                        assertThat(digest(agent)).as("digest of " + agent).isEqualTo(before)));
     }
 
     /** Returns a hash of all keys and values in all databases. */
@@ -291,6 +303,7 @@ class StandaloneIT implements PrintLogs.Source {
         HistoryChecker.Report report = cluster.mode().check(history);
         assertThat(report.clean()).as(report.toString()).isTrue();
         String primary = cluster.primary(GROUP);
-        Await.asserted(SOON, () -> cluster.replicas(GROUP).forEach(replica -> cluster.mode().assertSameData(primary, replica)));
+        Await.asserted(SOON, () -> cluster.replicas(GROUP)
+                .forEach(replica -> cluster.mode().assertSameData(primary, replica)));
     }
 }

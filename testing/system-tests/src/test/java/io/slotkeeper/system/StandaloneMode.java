@@ -38,12 +38,16 @@ record StandaloneMode(SystemCluster cluster, int groups) implements ServerMode {
     }
 
     private WriteLoadOptions load(List<HostAndPort> nodes, int database) {
-        return WriteLoadOptions.to(nodes).withSlot(database).withLogin(cluster.login().withDatabase(database));
+        return WriteLoadOptions.to(nodes)
+                .withSlot(database)
+                .withLogin(cluster.login().withDatabase(database));
     }
 
     @Override
     public List<HostAndPort> seeds(String group) {
-        return cluster.agents().inGroup(group).stream().map(agent -> cluster.server(agent).address()).toList();
+        return cluster.agents().inGroup(group).stream()
+                .map(agent -> cluster.server(agent).address())
+                .toList();
     }
 
     @Override
@@ -60,7 +64,10 @@ record StandaloneMode(SystemCluster cluster, int groups) implements ServerMode {
         for (String group : cluster.shards()) {
             HostAndPort primary = cluster.server(cluster.primary(group)).address();
             for (int database : DATABASES) {
-                List<Ack> acks = history.acks().stream().filter(writesOf(group)).filter(ack -> ack.slot() == database).toList();
+                List<Ack> acks = history.acks().stream()
+                        .filter(writesOf(group))
+                        .filter(ack -> ack.slot() == database)
+                        .toList();
                 HistoryChecker.Report part =
                         new HistoryChecker(seeds(group), cluster.login().withDatabase(database)).checkOn(primary, acks);
                 lost.addAll(part.lost());
@@ -68,7 +75,9 @@ record StandaloneMode(SystemCluster cluster, int groups) implements ServerMode {
                 checked += part.acknowledged();
             }
         }
-        assertThat(checked).as("writes that were read back").isEqualTo(history.acks().size());
+        assertThat(checked)
+                .as("writes that were read back")
+                .isEqualTo(history.acks().size());
         return new HistoryChecker.Report(checked, lost, unreadable, List.of());
     }
 
@@ -92,7 +101,9 @@ record StandaloneMode(SystemCluster cluster, int groups) implements ServerMode {
     }
 
     private void assertReplicating(String group) {
-        assertThat(cluster.shard(group).path("state").asText()).as("state of " + group).isEqualTo("active");
+        assertThat(cluster.shard(group).path("state").asText())
+                .as("state of " + group)
+                .isEqualTo("active");
         String primary = cluster.primary(group);
         List<String> replicas = cluster.replicas(group);
         assertThat(cluster.agents().inGroup(group))

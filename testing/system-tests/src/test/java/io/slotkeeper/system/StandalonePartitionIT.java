@@ -34,7 +34,8 @@ class StandalonePartitionIT implements PrintLogs.Source {
     void aPartitionedPrimaryIsFencedBeforeItsSuccessorAcceptsAWrite() {
         assumeThat(TestNetwork.missing()).as("test networks").isEmpty();
         HostLayout hosts = HostLayout.on(TestNetwork.create(List.of("c1", "a1", "a2")));
-        cluster = SystemCluster.start(SystemOptions.ofGroups("standalone-hosts", List.of("s1"), 1).withHostLayout(hosts));
+        cluster = SystemCluster.start(
+                SystemOptions.ofGroups("standalone-hosts", List.of("s1"), 1).withHostLayout(hosts));
 
         NetworkCutIT.assertReplacedAfter(cluster, (network, host) -> network.cut(host));
     }

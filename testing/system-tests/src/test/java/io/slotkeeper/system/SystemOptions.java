@@ -228,6 +228,7 @@ final class SystemOptions implements Cloneable {
 
     @Override
     public String toString() {
-        return name + " (" + shards + (standalone() ? " groups" : " shards") + " with " + replicas + " replicas, Redis " + binary.version() + ")";
+        return name + " (" + shards + (standalone() ? " groups" : " shards") + " with " + replicas + " replicas, Redis "
+                + binary.version() + ")";
     }
 }

@@ -125,7 +125,10 @@ public final class ClusterDriver implements NodeDriver {
         ForgetHandler forget = new ForgetHandler(node);
         registry.on(CommandType.FOLLOW, AgentCommand.Follow.class, follow);
         registry.on(CommandType.MEET, AgentCommand.Meet.class, meet);
-        registry.on(CommandType.LOOK, AgentCommand.ProbeNode.class, new ProbeAddressHandler(addressProbe::identifyRepeatedly));
+        registry.on(
+                CommandType.LOOK,
+                AgentCommand.ProbeNode.class,
+                new ProbeAddressHandler(addressProbe::identifyRepeatedly));
         registry.on(CommandType.SURVEY, AgentCommand.CheckMembers.class, forget::survey);
         registry.on(CommandType.FORGET, AgentCommand.Forget.class, forget);
         registry.on(CommandType.YIELD, AgentCommand.Yield.class, new YieldHandler(node, unfenced));

@@ -46,9 +46,10 @@ final class DetachHandler implements CommandHandler<AgentCommand.Retire> {
             return Optional.of("the node is not serving commands: it is busy, loading or unusable");
         }
         if (nodeState.get().role() == NodeRole.PRIMARY && nodeState.get().keys() > 0) {
-            return Optional.of("the node is a primary and holds " + nodeState.get().keys()
-                    + " keys; inspect them, and delete them with FLUSHALL if they are not needed"
-                    + (nodeState.get().fenced() ? ", after CONFIG SET min-replicas-to-write 0" : ""));
+            return Optional.of(
+                    "the node is a primary and holds " + nodeState.get().keys()
+                            + " keys; inspect them, and delete them with FLUSHALL if they are not needed"
+                            + (nodeState.get().fenced() ? ", after CONFIG SET min-replicas-to-write 0" : ""));
         }
         return replication.get().hasReplicas()
                 ? Optional.of("the node has replicas, which would lose their keys too")
@@ -57,8 +58,8 @@ final class DetachHandler implements CommandHandler<AgentCommand.Retire> {
 
     /** Uses one pipeline, so that no client writes between the steps. */
     private Future<Outcome> detach() {
-        List<Request> requests = new ArrayList<>(List.of(
-                StandalonePromotion.STOP_REPLICATING, NodeRequests.configSet(NodeSettings.MIN_REPLICAS, "0")));
+        List<Request> requests = new ArrayList<>(
+                List.of(StandalonePromotion.STOP_REPLICATING, NodeRequests.configSet(NodeSettings.MIN_REPLICAS, "0")));
         int first = requests.size();
         requests.addAll(Erasure.COMMANDS);
         requests.addAll(fence.get());

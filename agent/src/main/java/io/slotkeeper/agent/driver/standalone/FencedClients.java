@@ -74,7 +74,9 @@ final class FencedClients {
         rejected = count.find() ? Long.parseLong(count.group(1)) : 0;
         return before == UNKNOWN || rejected <= before
                 ? Future.succeededFuture()
-                : clients.closeWhile(this::isFencedPrimary).onSuccess(this::logOnce).mapEmpty();
+                : clients.closeWhile(this::isFencedPrimary)
+                        .onSuccess(this::logOnce)
+                        .mapEmpty();
     }
 
     private void logOnce(OrdinaryClients.Result result) {

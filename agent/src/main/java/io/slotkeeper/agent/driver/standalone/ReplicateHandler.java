@@ -43,9 +43,8 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
     @Override
     public Future<Outcome> handle(AgentCommand.Replicate command, Permit permit) {
         return node.refresh().compose(read -> {
-            Optional<Outcome> refusal = permit.refusal()
-                    .map(Outcome::refused)
-                    .or(() -> obstacle(command).map(Outcome::failed));
+            Optional<Outcome> refusal = permit.refusal().map(Outcome::refused).or(() -> obstacle(command)
+                    .map(Outcome::failed));
             return refusal.isPresent()
                     ? Future.succeededFuture(refusal.get().markFresh())
                     : replicate(command.primary(), permit);
@@ -60,7 +59,8 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
         if (nodeState.get().id().equals(command.primary().id())) {
             return Optional.of("the node cannot be a replica of itself; choose another primary");
         }
-        return command.runId().isEmpty() || command.runId().equals(nodeState.get().runId())
+        return command.runId().isEmpty()
+                        || command.runId().equals(nodeState.get().runId())
                 ? Optional.empty()
                 : Optional.of("the node has restarted since its data was compared");
     }
@@ -73,7 +73,8 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
         }
         return node.runAndRefresh(requests).compose(replies -> {
             if (!follows(primary)) {
-                return Future.succeededFuture(notFollowing(primary, replies.get(0)).markFresh());
+                return Future.succeededFuture(
+                        notFollowing(primary, replies.get(0)).markFresh());
             }
             replies.stream()
                     .filter(NodeReply::isError)

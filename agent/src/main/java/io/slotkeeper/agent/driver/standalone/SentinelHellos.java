@@ -1,12 +1,12 @@
 package io.slotkeeper.agent.driver.standalone;
 
-import java.util.Comparator;
 import io.slotkeeper.core.map.NodeId;
-import java.util.Optional;
-import io.slotkeeper.core.protocol.GroupReport.SentinelChoice;
 import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.protocol.GroupReport.SentinelChoice;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +18,8 @@ final class SentinelHellos {
     static final String CHANNEL = "__sentinel__:hello";
     static final long WINDOW_NANOS = GroupReport.HELLO_WINDOW_MILLIS * 1_000_000;
 
-    private static final Pattern HELLO = Pattern.compile("([\\w.:%-]{1,253}),([0-9]{1,5})(?:,[^,]*){3},([^,]*),([0-9]{1,5}),([0-9]{1,18})");
+    private static final Pattern HELLO =
+            Pattern.compile("([\\w.:%-]{1,253}),([0-9]{1,5})(?:,[^,]*){3},([^,]*),([0-9]{1,5}),([0-9]{1,18})");
     /** Limits the size of a heartbeat, because any client may publish on the channel. */
     private static final int MAX_SENTINELS = 32;
 
@@ -32,8 +33,8 @@ final class SentinelHellos {
             String host = hello.group(1);
             String address = (host.contains(":") ? "[" + host + "]" : host) + ":" + hello.group(2);
             if (active(now).size() < MAX_SENTINELS || lastHellos.containsKey(address)) {
- NodeId primary = NodeId.ofAddress(hello.group(3), Integer.parseInt(hello.group(4)));
- lastHellos.put(address, new Hello(now, new SentinelChoice(primary, Long.parseLong(hello.group(5)))));
+                NodeId primary = NodeId.ofAddress(hello.group(3), Integer.parseInt(hello.group(4)));
+                lastHellos.put(address, new Hello(now, new SentinelChoice(primary, Long.parseLong(hello.group(5)))));
             }
         }
     }
@@ -41,7 +42,7 @@ final class SentinelHellos {
     /** Returns the addresses of the Sentinels that still send hellos, sorted. */
     List<String> active(long now) {
         expire(now);
- return List.copyOf(lastHellos.keySet());
+        return List.copyOf(lastHellos.keySet());
     }
 
     /** Returns the primary with the highest epoch among those that active Sentinels announce. */

@@ -46,7 +46,8 @@ public final class StandaloneDriver implements NodeDriver {
         this.options = options;
         this.settings = settings;
         this.node = node;
-        this.addressId = NodeId.ofAddress(options.announced().host(), options.announced().port());
+        this.addressId =
+                NodeId.ofAddress(options.announced().host(), options.announced().port());
         this.hellos = new Subscription(
                 vertx, options, SentinelHellos.CHANNEL, message -> sentinels.onMessage(message, System.nanoTime()));
         this.fencedClients = new FencedClients(node, settings);
@@ -82,7 +83,8 @@ public final class StandaloneDriver implements NodeDriver {
                 options.group().orElse(""),
                 sentinels.active(now),
                 now - hellos.sinceNanos().orElse(now) >= SentinelHellos.WINDOW_NANOS,
-                replication().connectedReplicas(), sentinels.choice(now)));
+                replication().connectedReplicas(),
+                sentinels.choice(now)));
     }
 
     @Override
@@ -122,9 +124,10 @@ public final class StandaloneDriver implements NodeDriver {
         registry.on(CommandType.REPLICATE, AgentCommand.Replicate.class, new ReplicateHandler(node, pause));
         registry.on(
                 CommandType.RETIRE, AgentCommand.Retire.class, new DetachHandler(node, this::replication, this::fence));
-        registry.on(CommandType.LOOK, AgentCommand.ProbeNode.class, new ProbeAddressHandler(other -> ping.probeStandalone(
-                        other.host(), other.port())
-                .otherwise(Presence.NOBODY)));
+        registry.on(
+                CommandType.LOOK, AgentCommand.ProbeNode.class, new ProbeAddressHandler(other -> ping.probeStandalone(
+                                other.host(), other.port())
+                        .otherwise(Presence.NOBODY)));
     }
 
     @Override

@@ -69,9 +69,9 @@ final class StandalonePromotion implements Promotion {
                 .isPresent();
         List<Request> requests =
                 marks ? List.of(NodeRequests.MARK_AS_ELECTED, STOP_REPLICATING) : List.of(STOP_REPLICATING);
-        return takeovers.track(node.runAndRefresh(requests), node).map(replies -> verify(
-                        replies.get(replies.size() - 1).error())
-                .markFresh());
+        return takeovers
+                .track(node.runAndRefresh(requests), node)
+                .map(replies -> verify(replies.get(replies.size() - 1).error()).markFresh());
     }
 
     private Outcome verify(String error) {

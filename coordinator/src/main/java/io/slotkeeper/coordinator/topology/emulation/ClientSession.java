@@ -254,7 +254,8 @@ public final class ClientSession {
                 yield ClusterReplies.answer(query, topology);
             }
             case "info" -> plainText(ServerInfo.of(words, mode(topology), topology, backend), topology);
-            case "command" -> CommandReplies.answer(words, topology.map().isStandalone() ? SentinelMode.COMMANDS : commands);
+            case "command" ->
+                CommandReplies.answer(words, topology.map().isStandalone() ? SentinelMode.COMMANDS : commands);
             case "role" -> role(topology);
             case "time" -> words.size() == 1 ? time(backend.now()) : wrongArity(command);
             case "acl" -> query.keyword(1).equals("whoami") ? Reply.text("default") : notANodeError(command);
@@ -281,8 +282,7 @@ public final class ClientSession {
                 ? Reply.items(Reply.text("master"), Reply.number(0), Reply.items())
                 : Reply.items(
                         Reply.text("sentinel"),
-                        Reply.texts(
-                                topology.masters().stream().map(Shard::id).toList()));
+                        Reply.texts(topology.masters().stream().map(Shard::id).toList()));
     }
 
     private static Reply time(Instant now) {
@@ -314,7 +314,8 @@ public final class ClientSession {
             case "caching" -> requireChoice(words, "yes", "no");
             case "capa" -> words.size() > 2 ? Reply.OK : wrongArity("client|capa");
             case "id" -> Reply.number(clientId);
-            case "info", "list" -> plainText("id=" + clientId + " name=" + name + " db=0 resp=" + protocol + "\n", topology);
+            case "info", "list" ->
+                plainText("id=" + clientId + " name=" + name + " db=0 resp=" + protocol + "\n", topology);
             default -> Reply.error("ERR unknown subcommand '" + subcommand + "'. Try CLIENT ID, SETNAME or SETINFO.");
         };
     }

@@ -73,7 +73,9 @@ final class SentinelFields {
     }
 
     private static String runId(Node node, TopologyView topology) {
-        return node.isStandalone() ? topology.groups().of(node).runId() : node.id().hex();
+        return node.isStandalone()
+                ? topology.groups().of(node).runId()
+                : node.id().hex();
     }
 
     static Reply sentinel(Address address) {

@@ -71,11 +71,13 @@ final class SentinelMode {
     static Reply notConfigurable(String subcommand) {
         String remedy =
                 switch (subcommand) {
-                    case "monitor" -> "start an agent with --group NAME beside each server, then run `slotkeeper adopt`";
+                    case "monitor" ->
+                        "start an agent with --group NAME beside each server, then run `slotkeeper adopt`";
                     case "remove" -> "run `slotkeeper release --group NAME`";
                     case "flushconfig" -> "its state is always on disk, in the Raft log of its --data-dir";
                     case "simulate-failure", "debug" -> "inject faults with `slotkeeper drill`";
-                    default -> "change the flags of `slotkeeper coordinator` and `slotkeeper agent`; see docs/settings.md";
+                    default ->
+                        "change the flags of `slotkeeper coordinator` and `slotkeeper agent`; see docs/settings.md";
                 };
         return Reply.error("ERR a coordinator cannot be configured like a Sentinel; " + remedy);
     }
@@ -83,8 +85,8 @@ final class SentinelMode {
     private static Reply unknown(List<String> words) {
         String arguments =
                 words.stream().skip(1).map(word -> "'" + shortened(word) + "' ").collect(Collectors.joining());
-        return Reply.error(
-                "ERR unknown command '" + shortened(words.get(0)) + "', with args beginning with: " + shortened(arguments));
+        return Reply.error("ERR unknown command '" + shortened(words.get(0)) + "', with args beginning with: "
+                + shortened(arguments));
     }
 
     private static String shortened(String text) {

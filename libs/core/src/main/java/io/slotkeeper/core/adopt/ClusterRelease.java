@@ -35,7 +35,9 @@ public final class ClusterRelease {
     private final Set<NodeId> runningPrimaries = new HashSet<>();
 
     /** Creates the release of the shards that the filter selects. */
-    public ClusterRelease(LoopContext context, Predicate<Shard> filter) { this.context = context; this.filter = filter;
+    public ClusterRelease(LoopContext context, Predicate<Shard> filter) {
+        this.context = context;
+        this.filter = filter;
     }
 
     /** Sends the commands that are still needed. Returns true when the release is complete. */

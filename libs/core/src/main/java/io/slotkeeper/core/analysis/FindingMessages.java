@@ -121,7 +121,10 @@ final class FindingMessages {
     }
 
     static String splitClaim(ShardView view) {
-        return names(view, replica -> ShardConditions.claims(view, replica)) + (view.shard().isStandalone() ? " acts as a second primary beside " : " claims slots that belong to primary ")
+        return names(view, replica -> ShardConditions.claims(view, replica))
+                + (view.shard().isStandalone()
+                        ? " acts as a second primary beside "
+                        : " claims slots that belong to primary ")
                 + view.primary().name() + ".";
     }
 
@@ -249,8 +252,8 @@ final class FindingMessages {
     }
 
     static String awaitsFirstSync(ShardView view) {
-        return "No replica of the " + noun(view) + " has finished its initial sync, so the " + noun(view) + " becomes unavailable if "
-                + view.primary().name() + " fails.";
+        return "No replica of the " + noun(view) + " has finished its initial sync, so the " + noun(view)
+                + " becomes unavailable if " + view.primary().name() + " fails.";
     }
 
     static String withoutReplica(ShardView view) {

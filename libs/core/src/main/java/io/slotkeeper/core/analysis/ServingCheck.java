@@ -15,8 +15,9 @@ public final class ServingCheck {
             " Slotkeeper does not manage this cluster. To keep the replica's data, run"
                     + " CLUSTER FAILOVER TAKEOVER on the replica, then CONFIG SET " + SyncGuard.SETTING + " 5.";
 
-    private static final String MANUAL_PROMOTION_ADVICE = " Slotkeeper does not manage this group. To keep the replica's data,"
-            + " run REPLICAOF NO ONE on the replica, and make the other nodes replicate from it.";
+    private static final String MANUAL_PROMOTION_ADVICE =
+            " Slotkeeper does not manage this group. To keep the replica's data,"
+                    + " run REPLICAOF NO ONE on the replica, and make the other nodes replicate from it.";
 
     private ServingCheck() {}
 
@@ -31,8 +32,8 @@ public final class ServingCheck {
             return Optional.empty();
         }
         if (view.shard().state() != ShardState.ACTIVE && view.shard().state().isManaged()) {
-            return Optional.of(
-                    ShardNames.capitalized(view.shard()) + " is " + view.shard().state().label() + ".");
+            return Optional.of(ShardNames.capitalized(view.shard()) + " is "
+                    + view.shard().state().label() + ".");
         }
         ObservedNode primary = view.primary();
         if (primary.agentLost()) {
@@ -115,9 +116,8 @@ public final class ServingCheck {
         }
         if (state.isUnverified()
                 && view.anyReplica(replica -> replica.isUp() && ShardConditions.mayOverwrite(view, replica))) {
-            return Optional.of(
-                    primary + " has restarted, and a replica may hold data that it lacks."
-                            + (view.shard().isStandalone() ? MANUAL_PROMOTION_ADVICE : MANUAL_TAKEOVER_ADVICE));
+            return Optional.of(primary + " has restarted, and a replica may hold data that it lacks."
+                    + (view.shard().isStandalone() ? MANUAL_PROMOTION_ADVICE : MANUAL_TAKEOVER_ADVICE));
         }
         if (!state.clusterOk()) {
             return Optional.of(
@@ -145,7 +145,8 @@ public final class ServingCheck {
         if (!managed) {
             return "you run CONFIG SET " + FenceValue.SETTING + " "
                     + state.replicaRequirement().required()
-                    + " there, because Slotkeeper does not manage this " + (state.isStandalone() ? "group" : "cluster") + "; also remove the boot guard from its command line";
+                    + " there, because Slotkeeper does not manage this " + (state.isStandalone() ? "group" : "cluster")
+                    + "; also remove the boot guard from its command line";
         }
         return state.isUnverified() ? "its data is verified" : "it has a lease";
     }

@@ -20,7 +20,8 @@ public final class ShardAnalyzer {
             boolean applies = code != AnalysisCode.SHARD_WITHOUT_REPLICA
                     || !view.replicas().isEmpty();
             // Nothing repairs an observed group, and its replicas may know their primary by another name.
-            boolean actionable = code.action() != Action.RECONCILE || view.shard().state().isManaged();
+            boolean actionable =
+                    code.action() != Action.RECONCILE || view.shard().state().isManaged();
             if (applies && actionable && code.matches(view)) {
                 findings.add(new Finding(code, code.describe(view)));
             }

@@ -1,7 +1,5 @@
 package io.slotkeeper.core.context;
 
-import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ProcessContinuity;
 import io.slotkeeper.core.analysis.ShardView;
@@ -15,6 +13,8 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.FencingToken;
+import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -365,7 +365,9 @@ public abstract sealed class ClusterModel permits LoopContext {
 
     /** Returns the group section of the latest heartbeat about a node; empty in cluster mode, or without a heartbeat. */
     public Optional<GroupReport> groupOf(Node node) {
-        return sessionOf(node).flatMap(session -> heartbeats.latest(session.report().identity())).flatMap(Heartbeat::group);
+        return sessionOf(node)
+                .flatMap(session -> heartbeats.latest(session.report().identity()))
+                .flatMap(Heartbeat::group);
     }
 
     public ReportTranslator translator() {

@@ -69,7 +69,11 @@ public final class EventDeduplicator {
         resolved.forEach(code -> {
             if (seen.remove(code).recorded.isPresent()) {
                 context.recordEvent(
-                        Level.INFO, shard, "RECOVERED", (context.state().map().isStandalone() ? "Group " : "Shard ") + shard + " has recovered from " + code + ".");
+                        Level.INFO,
+                        shard,
+                        "RECOVERED",
+                        (context.state().map().isStandalone() ? "Group " : "Shard ") + shard + " has recovered from "
+                                + code + ".");
             }
         });
     }
@@ -132,7 +136,7 @@ public final class EventDeduplicator {
         if (decision instanceof Decision.Promote promote) {
             String text = promote.finding().text() + " " + promote.candidate().name()
                     + " would be promoted, but Slotkeeper does not manage this "
- + (context.state().map().isStandalone() ? "group." : "cluster and leaves failovers to the nodes.");
+                    + (context.state().map().isStandalone() ? "group." : "cluster and leaves failovers to the nodes.");
             RecordedEvent last =
                     lastSkips.put(shard, new RecordedEvent(text, context.now().nanos()));
             if (last == null || !last.text.equals(text)) {

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.context;
 
 import io.slotkeeper.core.map.Shard;
+
 /** Explains why this coordinator group refuses a request that needs a managed cluster, and what to do about it. */
 public final class NotManaging {
     private NotManaging() {}

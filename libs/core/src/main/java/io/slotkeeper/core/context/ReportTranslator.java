@@ -1,21 +1,22 @@
 package io.slotkeeper.core.context;
 
-import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.NodeProblem;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ClusterState;
 import java.util.ArrayList;
-import io.slotkeeper.core.protocol.AgentReport;
-import java.util.Map;
 import java.util.Comparator;
 import java.util.HashMap;
-import io.slotkeeper.core.map.SlotMap;
 import java.util.List;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.map.Node;
+import java.util.Map;
 import java.util.Optional;
-import io.slotkeeper.core.map.NodeId;
+
 /**
  * Completes an agent's report with what only the coordinators know, before any decision sees it:
  *
@@ -39,17 +40,22 @@ public final class ReportTranslator {
 
     /** Translates the report of a heartbeat. */
     public Heartbeat translate(Heartbeat heartbeat) {
-        return isUnaffected(heartbeat.report()) ? heartbeat : heartbeat.withReport(translate(heartbeat.report(), heartbeat.group()));
+        return isUnaffected(heartbeat.report())
+                ? heartbeat
+                : heartbeat.withReport(translate(heartbeat.report(), heartbeat.group()));
     }
 
     /** Translates the report in the reply to a command. */
     public AgentReport translate(AgentReport report) {
-        return isUnaffected(report) ? report : translate(report, model.heartbeats().latest(report.identity()).flatMap(Heartbeat::group));
+        return isUnaffected(report)
+                ? report
+                : translate(report, model.heartbeats().latest(report.identity()).flatMap(Heartbeat::group));
     }
 
     private boolean isUnaffected(AgentReport report) {
         return report.nodeState().isEmpty()
-                || (!report.nodeState().get().isStandalone() && !model.state().map().isStandalone());
+                || (!report.nodeState().get().isStandalone()
+                        && !model.state().map().isStandalone());
     }
 
     private AgentReport translate(AgentReport report, Optional<GroupReport> group) {
@@ -82,7 +88,8 @@ public final class ReportTranslator {
         updateIndex();
         Optional<Shard> group = model.state().map().shardOf(replica);
         return byAddress.getOrDefault(address, List.of()).stream()
-                .max(Comparator.comparing((Node node) -> group.flatMap(shard -> shard.node(node.id())).isPresent())
+                .max(Comparator.comparing((Node node) ->
+                                group.flatMap(shard -> shard.node(node.id())).isPresent())
                         .thenComparing(node -> model.detector().isAlive(node.agent(), model.now())));
     }
 
@@ -92,7 +99,9 @@ public final class ReportTranslator {
             indexed = model.state().nodes();
             byAddress.clear();
             for (Node node : indexed.values()) {
-                byAddress.computeIfAbsent(NodeId.ofAddress(node.host(), node.port()), address -> new ArrayList<>()).add(node);
+                byAddress
+                        .computeIfAbsent(NodeId.ofAddress(node.host(), node.port()), address -> new ArrayList<>())
+                        .add(node);
             }
         }
         indexedState = model.state();

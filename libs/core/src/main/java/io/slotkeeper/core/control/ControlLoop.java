@@ -1,6 +1,5 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
@@ -11,6 +10,7 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.record.ClusterState;
@@ -76,7 +76,7 @@ public final class ControlLoop {
             onHeartbeat(context.translator().translate(received.heartbeat()));
         } else if (event instanceof ControlEvent.ReplyReceived received) {
             onReply(received.reply());
-} else if (event instanceof ControlEvent.CommandLost lost) {
+        } else if (event instanceof ControlEvent.CommandLost lost) {
             context.completeCommand(lost.commandId(), CommandOutcome.lost(lost.delivered()));
         } else if (event instanceof ControlEvent.RecordApplied applied) {
             onApplied(applied);

@@ -1,8 +1,5 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.group.Groups;
-import io.slotkeeper.core.record.PrimaryActivated;
-import io.slotkeeper.core.reshard.GroupJoiner;
 import io.slotkeeper.core.adopt.Adoption;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -13,6 +10,7 @@ import io.slotkeeper.core.failover.Failovers;
 import io.slotkeeper.core.failover.Promotions;
 import io.slotkeeper.core.failover.SentinelClients;
 import io.slotkeeper.core.failover.WriteFailureSwitchover;
+import io.slotkeeper.core.group.Groups;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.lease.StrictWrites;
 import io.slotkeeper.core.maintenance.Drains;
@@ -44,6 +42,7 @@ import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.LeaderNoOp;
 import io.slotkeeper.core.record.Maintenance;
+import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.ReplicasRequired;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.repair.LostShards;
@@ -57,6 +56,7 @@ import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.Request;
+import io.slotkeeper.core.reshard.GroupJoiner;
 import io.slotkeeper.core.reshard.OperationRequests;
 import io.slotkeeper.core.reshard.SparePolicyRunner;
 import java.util.Optional;
@@ -134,8 +134,8 @@ final class Leadership {
         maintenanceRequests = new MaintenanceRequests(context, promotions, lostShards);
         declarations = new Declarations(context);
         adoption = new Adoption(context, declarations);
-groups = new Groups(context, declarations);
-groupJoiner = new GroupJoiner(context);
+        groups = new Groups(context, declarations);
+        groupJoiner = new GroupJoiner(context);
         progressTracker = new OperationProgressTracker(context, Optional.of(migrations));
         clusterWarnings = new ClusterWarnings(context);
         overviews = new OverviewBuilder(context, pauses, progressTracker, clusterWarnings);
@@ -290,7 +290,8 @@ groupJoiner = new GroupJoiner(context);
         context.watchLinks(shard);
         promotions.reconcile(shard);
         failovers.reconcile(shard);
-        if (context.isManaging(shard)) { strictWrites.reconcile(shard);
+        if (context.isManaging(shard)) {
+            strictWrites.reconcile(shard);
             writeFailures.reconcile(shard);
             drains.reconcile(shard);
             replicaAdmission.reconcile(shard);
@@ -330,7 +331,11 @@ groupJoiner = new GroupJoiner(context);
             context.state().map().shard(required.shard()).ifPresent(this::reconcile);
         } else if (record instanceof PrimaryActivated activated) {
             // No gossip tells the other nodes of a group about their new primary.
-            context.state().map().shard(activated.shard()).filter(Shard::isStandalone).ifPresent(this::reconcile);
+            context.state()
+                    .map()
+                    .shard(activated.shard())
+                    .filter(Shard::isStandalone)
+                    .ifPresent(this::reconcile);
         }
     }
 

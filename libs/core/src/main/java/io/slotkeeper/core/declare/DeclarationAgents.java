@@ -38,14 +38,16 @@ final class DeclarationAgents {
     List<Node> managed() {
         return context.state().nodes().values().stream()
                 .filter(node -> !node.isStandalone()
-                        || context.state().map().shardOf(node.id()).filter(group -> group.state().isManaged()).isPresent())
+                        || context.state()
+                                .map()
+                                .shardOf(node.id())
+                                .filter(group -> group.state().isManaged())
+                                .isPresent())
                 .toList();
     }
 
     List<Node> up() {
-        return managed().stream()
-                .filter(node -> context.observed(node).isUp())
-                .toList();
+        return managed().stream().filter(node -> context.observed(node).isUp()).toList();
     }
 
     Optional<NodeCondition> conditionOf(Node node) {

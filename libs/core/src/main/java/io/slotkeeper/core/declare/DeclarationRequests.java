@@ -78,7 +78,8 @@ final class DeclarationRequests {
         if (map.isStandalone() && map.shards().stream().noneMatch(context::isManaging)) {
             return Optional.of(new Result.Refused(
                     RefusalCode.NOT_IN_CHARGE,
-                    NotManaging.refusal(context, map.shards().iterator().next(), "change users, settings or functions")));
+                    NotManaging.refusal(
+                            context, map.shards().iterator().next(), "change users, settings or functions")));
         }
         return context.isReadable(RecordType.DECLARATION_CHANGED)
                 ? Optional.empty()
@@ -89,7 +90,9 @@ final class DeclarationRequests {
     }
 
     private Optional<String> groupSettingError(MaintenanceRequest.Declare request) {
-        if (!context.state().map().isStandalone() || !request.name().startsWith(Declared.SETTING) || request.value().isEmpty()) {
+        if (!context.state().map().isStandalone()
+                || !request.name().startsWith(Declared.SETTING)
+                || request.value().isEmpty()) {
             return Optional.empty();
         }
         return SettingRules.refusalReasonInGroups(request.name().substring(Declared.SETTING.length()))

@@ -53,8 +53,11 @@ public final class MemoryRules {
     /** Describes the first node that the new value endangers; empty if it is safe for all nodes. */
     static Optional<String> risk(String name, String value, ClusterState state, Map<NodeId, NodeInventory> answers) {
         Declared declared = state.maintenance().declared();
-        Set<NodeId> primaries =
-                state.map().shards().stream().filter(shard -> shard.state().isManaged()).map(Shard::primary).map(Node::id).collect(Collectors.toSet());
+        Set<NodeId> primaries = state.map().shards().stream()
+                .filter(shard -> shard.state().isManaged())
+                .map(Shard::primary)
+                .map(Node::id)
+                .collect(Collectors.toSet());
         return state.nodes().values().stream()
                 .filter(node -> answers.containsKey(node.id()) || primaries.contains(node.id()))
                 .flatMap(node -> risk(name, value, node.label(), usage(answers.get(node.id()), declared)).stream())

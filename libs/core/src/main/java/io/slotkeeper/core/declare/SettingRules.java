@@ -57,7 +57,8 @@ final class SettingRules {
         return switch (name) {
             case "replica-read-only", "slave-read-only" ->
                 Optional.of("Slotkeeper requires the value yes; a writable replica would accept writes and lose them");
-            case "replicaof", "slaveof" -> Optional.of("Slotkeeper assigns the roles; use `slotkeeper switchover` to change them");
+            case "replicaof", "slaveof" ->
+                Optional.of("Slotkeeper assigns the roles; use `slotkeeper switchover` to change them");
             default -> Optional.empty();
         };
     }

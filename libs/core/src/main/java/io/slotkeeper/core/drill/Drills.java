@@ -88,7 +88,9 @@ public final class Drills {
             return refused(
                     RefusalCode.OPERATION_IN_PROGRESS, "another drill is in progress; wait until it has finished");
         }
-        return unknownTarget(request).or(() -> context.state().map().isStandalone() ? groupRefusal(request) : notHealthy()).or(() -> switchoverRefusal(request));
+        return unknownTarget(request)
+                .or(() -> context.state().map().isStandalone() ? groupRefusal(request) : notHealthy())
+                .or(() -> switchoverRefusal(request));
     }
 
     private Optional<Result.Refused> unknownTarget(DrillRequest request) {
@@ -107,7 +109,7 @@ public final class Drills {
                         : refused(
                                 RefusalCode.UNKNOWN_NODE,
                                 "'" + request.target() + "' is not the agent name or node ID of a node in any "
-                                    + (context.state().map().isStandalone() ? "group" : "shard"));
+                                        + (context.state().map().isStandalone() ? "group" : "shard"));
         };
     }
 
@@ -121,11 +123,14 @@ public final class Drills {
     /** Checks the group of the target. A fault of the leader affects all managed groups. */
     private Optional<Result.Refused> groupRefusal(DrillRequest request) {
         SlotMap map = context.state().map();
-        List<Shard> affected = switch (request.fault().target()) {
-            case LEADER -> List.copyOf(map.shards());
-            case SHARD -> map.shard(request.target()).stream().toList();
-            case NODE -> node(request).flatMap(node -> map.shardOf(node.id())).stream().toList();
-        };
+        List<Shard> affected =
+                switch (request.fault().target()) {
+                    case LEADER -> List.copyOf(map.shards());
+                    case SHARD -> map.shard(request.target()).stream().toList();
+                    case NODE ->
+                        node(request).flatMap(node -> map.shardOf(node.id())).stream()
+                                .toList();
+                };
         List<Shard> managed = affected.stream().filter(context::isManaging).toList();
         return managed.isEmpty()
                 ? refused(RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, affected.get(0), "run drills"))
@@ -164,8 +169,7 @@ public final class Drills {
 
     private String describe(DrillRequest request, Optional<Node> node, String shard) {
         String name = context.state().map().shard(shard).map(ShardNames::of).orElse("");
-        String where = node.map(
-                        n -> n.agent() + ", the " + role(n) + " " + n.host() + ":" + n.port() + " of " + name)
+        String where = node.map(n -> n.agent() + ", the " + role(n) + " " + n.host() + ":" + n.port() + " of " + name)
                 .orElse("");
         return switch (request.fault()) {
             case CRASH -> "the process of node " + where + ", is killed";

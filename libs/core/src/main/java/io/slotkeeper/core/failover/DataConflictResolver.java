@@ -1,7 +1,5 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.protocol.Endpoint;
-import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect.ReportEvent.Level;
@@ -9,6 +7,7 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;
@@ -73,8 +72,13 @@ final class DataConflictResolver {
         ShardView view = context.view(shard);
         view.replicas().stream()
                 .filter(replica -> ShardConditions.wouldLoseKeysAsReplica(view, replica))
-                .forEach(former -> context.send(former.node(), shard.id(), epoch,
-                        shard.isStandalone() ? new AgentCommand.Replicate(Endpoint.of(shard.primary()), former.runId()) : new AgentCommand.Yield(),
+                .forEach(former -> context.send(
+                        former.node(),
+                        shard.id(),
+                        epoch,
+                        shard.isStandalone()
+                                ? new AgentCommand.Replicate(Endpoint.of(shard.primary()), former.runId())
+                                : new AgentCommand.Yield(),
                         context.onAgentClock(former.node(), context.now().nanosAfter(YIELD_TIMEOUT_MILLIS)),
                         YIELD_TIMEOUT_MILLIS,
                         outcome -> {}));

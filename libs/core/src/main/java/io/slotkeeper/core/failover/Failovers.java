@@ -1,6 +1,5 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.DataComparison;
 import io.slotkeeper.core.analysis.Finding;
@@ -22,6 +21,7 @@ import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -273,7 +273,8 @@ public final class Failovers {
             return;
         }
         freshReports.clear(view.shard().id());
-        String text = decision.finding().text() + " " + decision.candidate().name() + " takes over " + ShardNames.of(view.shard()) + ". " + LossEstimate.summary(decision.estimatedLossBytes())
+        String text = decision.finding().text() + " " + decision.candidate().name() + " takes over "
+                + ShardNames.of(view.shard()) + ". " + LossEstimate.summary(decision.estimatedLossBytes())
                 + VersionSkew.warning(view, decision.candidate());
         ObservedNode primary = view.primary();
         String downRunId = primary.isDown() ? primary.runId() : "";

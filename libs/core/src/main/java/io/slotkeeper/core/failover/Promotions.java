@@ -1,6 +1,5 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.VersionSkew;
@@ -13,6 +12,7 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionAborted;

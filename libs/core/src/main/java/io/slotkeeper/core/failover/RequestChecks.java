@@ -1,6 +1,5 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
@@ -14,6 +13,7 @@ import io.slotkeeper.core.decide.ReplicaRanking;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -54,7 +54,10 @@ final class RequestChecks {
             return Checked.refused(
                     RefusalCode.UNKNOWN_SHARD, context.state().map().unknownShardMessage(request.shard()));
         }
-        if (!context.isManaging(shard)) { return Checked.refused( RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, shard, "promote a replica") + nativeFailoverHint());
+        if (!context.isManaging(shard)) {
+            return Checked.refused(
+                    RefusalCode.NOT_IN_CHARGE,
+                    NotManaging.refusal(context, shard, "promote a replica") + nativeFailoverHint());
         }
         if (shard.state() == ShardState.FORMING) {
             return Checked.refused(

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.driver.standalone.StandaloneShardDriver;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.driver.cluster.ClusterShardDriver;
+import io.slotkeeper.core.driver.standalone.StandaloneShardDriver;
 import io.slotkeeper.core.map.Shard;
 
 /**
@@ -15,10 +15,9 @@ final class ShardDrivers {
 
     ShardDrivers(LoopContext context) {
         this.cluster = new ClusterShardDriver(context);
-this.standalone = new StandaloneShardDriver(context);
+        this.standalone = new StandaloneShardDriver(context);
     }
 
-    
     ShardDriver of(Shard shard) {
         return shard.isStandalone() ? standalone : cluster;
     }

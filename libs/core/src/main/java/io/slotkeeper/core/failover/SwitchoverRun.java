@@ -240,7 +240,9 @@ final class SwitchoverRun extends PromotionRun {
     /** Returns whether a restart may have undone the promotion. A new leader does not know which process was elected. */
     private boolean mayHaveLostPromotion() {
         ObservedNode successor = context.observed(candidate);
-        return !driver.keepsRoleOnRestart() && successor.isUpWithState() && !successor.runId().equals(times.candidateRunId());
+        return !driver.keepsRoleOnRestart()
+                && successor.isUpWithState()
+                && !successor.runId().equals(times.candidateRunId());
     }
 
     private void resumeWrites() {
@@ -292,7 +294,8 @@ final class SwitchoverRun extends PromotionRun {
         ObservedNode successor = context.observed(candidate);
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
             resumeWrites();
-        } else if (outcome.done() && (successor.isUpAs(NodeRole.REPLICA) || successor.isDown() || mayHaveLostPromotion())) {
+        } else if (outcome.done()
+                && (successor.isUpAs(NodeRole.REPLICA) || successor.isDown() || mayHaveLostPromotion())) {
             onNotPromoted("the replica was not promoted");
         } else if (isDemoted(context.observed(oldPrimary))) {
             resumeWrites();

@@ -1,14 +1,15 @@
 package io.slotkeeper.core.group;
 
-import java.util.stream.Collectors;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.analysis.ObservedNode;
-import java.util.List;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import java.util.Optional;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * Checks whether an observed group can be adopted without risking data. Once it is active, every other node is fenced and made
  * a replica of the primary. Pure.
@@ -26,23 +27,35 @@ record GroupAdoptionCheck(ShardView view, GroupNodes nodes) {
         if (!view.primary().isUpAs(NodeRole.PRIMARY)) {
             return List.of(nodes.whyNoPrimary());
         }
-        return Stream.concat(view.replicas().stream().flatMap(node -> problem(node).stream()), replicaWithoutAgent().stream()).toList();
+        return Stream.concat(
+                        view.replicas().stream().flatMap(node -> problem(node).stream()),
+                        replicaWithoutAgent().stream())
+                .toList();
     }
 
     private Optional<String> problem(ObservedNode node) {
         ObservedNode primary = view.primary();
-        String attach = "REPLICAOF " + primary.node().host() + " " + primary.node().port();
+        String attach =
+                "REPLICAOF " + primary.node().host() + " " + primary.node().port();
         if (node.isUpAs(NodeRole.PRIMARY)) {
             return GroupNodes.hasKeys(node) || connectedReplicas(node) > 0
-                    ? Optional.of(node.name() + " and " + primary.name() + " are both primaries; if the first belongs to another"
-                            + " group, change its agent's --group, and if its data may be overwritten, run " + attach + " on it")
+                    ? Optional.of(node.name() + " and " + primary.name()
+                            + " are both primaries; if the first belongs to another"
+                            + " group, change its agent's --group, and if its data may be overwritten, run " + attach
+                            + " on it")
                     : Optional.empty();
         }
-        if (node.reportedState().flatMap(ReportedNodeState::primary).flatMap(view::replica).isPresent()) {
-            return Optional.of(node.name() + " replicates from another replica, and chained replicas are not supported; run " + attach + " on it");
+        if (node.reportedState()
+                .flatMap(ReportedNodeState::primary)
+                .flatMap(view::replica)
+                .isPresent()) {
+            return Optional.of(
+                    node.name() + " replicates from another replica, and chained replicas are not supported; run "
+                            + attach + " on it");
         }
         if (connectedReplicas(node) > 0) {
-            return Optional.of(node.name() + " has replicas of its own, and chained replicas are not supported; run " + attach + " on them");
+            return Optional.of(node.name() + " has replicas of its own, and chained replicas are not supported; run "
+                    + attach + " on them");
         }
         // A primary that blocks full syncs is compared with the node before it can overwrite it.
         boolean safe = GroupNodes.replicates(node, primary)
@@ -56,7 +69,9 @@ record GroupAdoptionCheck(ShardView view, GroupNodes nodes) {
 
     /** A replica without an agent would be left behind by the first failover. */
     private Optional<String> replicaWithoutAgent() {
-        long known = view.replicas().stream().filter(node -> node.isUpAs(NodeRole.REPLICA)).count();
+        long known = view.replicas().stream()
+                .filter(node -> node.isUpAs(NodeRole.REPLICA))
+                .count();
         int connected = connectedReplicas(view.primary());
         return connected > known
                 ? Optional.of(view.primary().name() + " has " + connected + " connected replicas, but only " + known
@@ -76,7 +91,8 @@ record GroupAdoptionCheck(ShardView view, GroupNodes nodes) {
                 .collect(Collectors.joining(", "));
         return unguarded.isEmpty()
                 ? ""
-                : " Add the boot guard to the command line of " + unguarded + ". Without it, a server that restarts accepts"
+                : " Add the boot guard to the command line of " + unguarded
+                        + ". Without it, a server that restarts accepts"
                         + " writes at once, and can overwrite its replicas while its agent is down.";
     }
 }

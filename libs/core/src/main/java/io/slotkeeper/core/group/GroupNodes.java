@@ -1,29 +1,30 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.membership.GroupMembership;
-import io.slotkeeper.core.map.SlotMap;
-import java.util.TreeMap;
-import io.slotkeeper.core.protocol.GroupReport;
-import io.slotkeeper.core.map.Shard;
-import java.util.SortedMap;
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.membership.GroupMembership;
+import io.slotkeeper.core.plan.NaturalOrder;
+import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import java.util.Optional;
-import java.util.function.Predicate;
-import io.slotkeeper.core.plan.NaturalOrder;
-import io.slotkeeper.core.slot.SlotSet;
-import java.util.ArrayList;
-import io.slotkeeper.core.context.ClusterModel;
-import io.slotkeeper.core.map.Node;
-import java.util.stream.Collectors;
-import io.slotkeeper.core.protocol.NodeRole;
 import java.util.Map;
-import io.slotkeeper.core.analysis.ObservedNode;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * The registered nodes whose live agents name one group, and what their reports say about the roles. Pure.
  *
@@ -33,7 +34,9 @@ import java.util.stream.Stream;
  */
 public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupReport> reports) {
     public GroupNodes {
-        all = all.stream().sorted(Comparator.comparing(node -> node.node().agent(), NaturalOrder.INSTANCE)).toList();
+        all = all.stream()
+                .sorted(Comparator.comparing(node -> node.node().agent(), NaturalOrder.INSTANCE))
+                .toList();
         reports = Map.copyOf(reports);
     }
 
@@ -43,9 +46,13 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
         Map<String, Map<NodeId, GroupReport>> reports = new HashMap<>();
         for (Node node : context.state().nodes().values()) {
             Optional<GroupReport> report = node.isStandalone() ? context.groupOf(node) : Optional.empty();
-            if (report.isPresent() && belongsTo(context, node, report.get().name()) && context.observed(node).agentAlive()) {
-                nodes.computeIfAbsent(report.get().name(), name -> new ArrayList<>()).add(context.observed(node));
-                reports.computeIfAbsent(report.get().name(), name -> new HashMap<>()).put(node.id(), report.get());
+            if (report.isPresent()
+                    && belongsTo(context, node, report.get().name())
+                    && context.observed(node).agentAlive()) {
+                nodes.computeIfAbsent(report.get().name(), name -> new ArrayList<>())
+                        .add(context.observed(node));
+                reports.computeIfAbsent(report.get().name(), name -> new HashMap<>())
+                        .put(node.id(), report.get());
             }
         }
         SortedMap<String, GroupNodes> groups = new TreeMap<>();
@@ -58,25 +65,37 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
         boolean staysRemoved = map.shard(name).isPresent()
                 && new GroupMembership(context).isRemoved(node)
                 && !context.observed(node).isUpAs(NodeRole.REPLICA);
-        return !staysRemoved && map.shardOf(node.id()).filter(shard -> !shard.id().equals(name)).isEmpty();
+        return !staysRemoved
+                && map.shardOf(node.id())
+                        .filter(shard -> !shard.id().equals(name))
+                        .isEmpty();
     }
 
     /** Returns whether every node has reported its state, and whether Sentinels watch it. */
     public boolean isKnown() {
-        return all.stream().allMatch(node -> node.isUpWithState() && reports.get(node.id()).listened());
+        return all.stream()
+                .allMatch(node -> node.isUpWithState() && reports.get(node.id()).listened());
     }
 
     /** Returns the addresses of the Sentinels that watch any of the nodes, sorted. */
     public List<String> sentinels() {
-        return reports.values().stream().flatMap(report -> report.sentinels().stream()).distinct().sorted().toList();
+        return reports.values().stream()
+                .flatMap(report -> report.sentinels().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns whether nothing suggests that the nodes are in use: no key, no Sentinel, and no replication with other servers. */
     public boolean isUnused() {
         long linked = states().filter(ReportedNodeState::linkUp).count();
         return sentinels().isEmpty()
-                && states().allMatch(state -> state.keys() == 0 && state.primary().map(this::hasNode).orElse(true))
-                && reports.values().stream().mapToInt(GroupReport::connectedReplicas).sum() <= linked;
+                && states().allMatch(state ->
+                        state.keys() == 0 && state.primary().map(this::hasNode).orElse(true))
+                && reports.values().stream()
+                                .mapToInt(GroupReport::connectedReplicas)
+                                .sum()
+                        <= linked;
     }
 
     private boolean hasNode(NodeId id) {
@@ -101,8 +120,10 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
      *     writes, replaces it
      */
     Optional<Node> primary(Optional<Node> published) {
-        Predicate<ObservedNode> hasData = node -> hasKeys(node) && (published.isEmpty() || !node.reportedState().orElseThrow().fenced());
-        return choiceOfSentinels().or(() -> only(node -> published.isEmpty() || isFollowed(node) || hasData.test(node)))
+        Predicate<ObservedNode> hasData = node -> hasKeys(node)
+                && (published.isEmpty() || !node.reportedState().orElseThrow().fenced());
+        return choiceOfSentinels()
+                .or(() -> only(node -> published.isEmpty() || isFollowed(node) || hasData.test(node)))
                 .or(() -> only(this::isFollowed))
                 .or(() -> only(hasData));
     }
@@ -111,13 +132,16 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
     public Optional<Node> choiceOfSentinels() {
         return reports.values().stream()
                 .flatMap(report -> report.sentinelChoice().stream())
-                .max(Comparator.comparingLong(GroupReport.SentinelChoice::epoch).thenComparing(GroupReport.SentinelChoice::address))
-                .flatMap(choice -> only(node -> NodeId.ofAddress(node.node().host(), node.node().port()).equals(choice.address())));
+                .max(Comparator.comparingLong(GroupReport.SentinelChoice::epoch)
+                        .thenComparing(GroupReport.SentinelChoice::address))
+                .flatMap(choice -> only(node ->
+                        NodeId.ofAddress(node.node().host(), node.node().port()).equals(choice.address())));
     }
 
     /** Returns the primary for unused nodes. Replication that the user has set up is kept. */
     Optional<Node> primaryOfNewGroup() {
-        return only(this::isFollowed).or(() -> primaries().stream().map(ObservedNode::node).findFirst());
+        return only(this::isFollowed)
+                .or(() -> primaries().stream().map(ObservedNode::node).findFirst());
     }
 
     private Optional<Node> only(Predicate<ObservedNode> filter) {
@@ -134,7 +158,9 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
         return node.reportedState()
                 .filter(ReportedNodeState::linkUp)
                 .filter(state -> node.follows(primary.id())
-                        || primary.reportedState().map(ReportedNodeState::replicationId).equals(Optional.of(state.replicationId())))
+                        || primary.reportedState()
+                                .map(ReportedNodeState::replicationId)
+                                .equals(Optional.of(state.replicationId())))
                 .isPresent();
     }
 
@@ -143,7 +169,10 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
     }
 
     Shard asShard(long epoch, ShardState state, Node primary) {
-        List<Node> replicas = all.stream().map(ObservedNode::node).filter(node -> !node.id().equals(primary.id())).toList();
+        List<Node> replicas = all.stream()
+                .map(ObservedNode::node)
+                .filter(node -> !node.id().equals(primary.id()))
+                .toList();
         return new Shard(name, epoch, SlotSet.all(), state, primary, replicas);
     }
 
@@ -151,8 +180,10 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
     public String whyNoPrimary() {
         return primaries().isEmpty()
                 ? "no agent of group " + name + " runs beside a primary; start one there"
-                : primaries().stream().map(ObservedNode::name).collect(Collectors.joining(" and ")) + " are all primaries in group "
-                        + name + "; if they hold different data sets, give their agents different --group names, and otherwise run"
+                : primaries().stream().map(ObservedNode::name).collect(Collectors.joining(" and "))
+                        + " are all primaries in group "
+                        + name
+                        + "; if they hold different data sets, give their agents different --group names, and otherwise run"
                         + " REPLICAOF on those whose data may be overwritten";
     }
 }

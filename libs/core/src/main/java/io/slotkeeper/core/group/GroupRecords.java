@@ -1,17 +1,18 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.protocol.NodeConfig;
-import java.util.stream.Collectors;
-import io.slotkeeper.core.record.ManagementModeChanged;
-import io.slotkeeper.core.map.ShardState;
-import java.util.TreeMap;
-import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.context.ClusterModel;
-import io.slotkeeper.core.record.GroupChanged;
-import java.util.Optional;
 import io.slotkeeper.core.map.Node;
-import java.util.SortedMap;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.record.GroupChanged;
+import io.slotkeeper.core.record.ManagementModeChanged;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
 /** Builds the {@link GroupChanged} records for the current state. */
 record GroupRecords(ClusterModel context) {
     GroupChanged change(Shard group, String code, String text) {
@@ -21,7 +22,8 @@ record GroupRecords(ClusterModel context) {
     /** Builds the record that makes an observed group active, and saves its nodes' settings for a release. */
     GroupChanged adoption(Shard group, String text) {
         SortedMap<NodeId, NodeConfig> original = new TreeMap<>();
-        context.view(group).nodes().forEach(node -> node.reportedState().ifPresent(state -> original.put(node.id(), state.config().withoutSyncGuard())));
+        context.view(group).nodes().forEach(node -> node.reportedState()
+                .ifPresent(state -> original.put(node.id(), state.config().withoutSyncGuard())));
         return record(group.id(), Optional.of(group.withState(ShardState.ACTIVE)), original, "ADOPTED", text);
     }
 
@@ -29,9 +31,15 @@ record GroupRecords(ClusterModel context) {
         return record(group.id(), Optional.empty(), new TreeMap<>(), "RELEASED", text);
     }
 
-    private GroupChanged record(String name, Optional<Shard> after, SortedMap<NodeId, NodeConfig> original, String code, String text) {
+    private GroupChanged record(
+            String name, Optional<Shard> after, SortedMap<NodeId, NodeConfig> original, String code, String text) {
         return new GroupChanged(
-                name, context.state().map().shard(name), after, original, new ManagementModeChanged.Reason(code, text), context.now().epochMillis());
+                name,
+                context.state().map().shard(name),
+                after,
+                original,
+                new ManagementModeChanged.Reason(code, text),
+                context.now().epochMillis());
     }
 
     /** Returns the epoch of a group that enters the map. It exceeds that of an earlier group with the same name. */
@@ -43,6 +51,8 @@ record GroupRecords(ClusterModel context) {
     static String describe(Shard group) {
         String replicas = group.replicas().stream().map(Node::label).sorted().collect(Collectors.joining(", "));
         return "primary " + group.primary().label()
-                + (group.replicas().isEmpty() ? " and no replica." : (group.replicas().size() == 1 ? " and replica " : " and replicas ") + replicas + ".");
+                + (group.replicas().isEmpty()
+                        ? " and no replica."
+                        : (group.replicas().size() == 1 ? " and replica " : " and replicas ") + replicas + ".");
     }
 }

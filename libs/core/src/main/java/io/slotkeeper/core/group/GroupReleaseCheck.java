@@ -26,15 +26,21 @@ final class GroupReleaseCheck {
             return Optional.of("the agent of " + node.name() + " sends no heartbeats");
         }
         if (!node.isUpWithState()) {
-            return primary || !node.isDown() ? Optional.of(node.name() + " is down or does not answer") : Optional.empty();
+            return primary || !node.isDown()
+                    ? Optional.of(node.name() + " is down or does not answer")
+                    : Optional.empty();
         }
         if (primary) {
-            return node.isUpAs(NodeRole.PRIMARY) && !node.reportedState().orElseThrow().fullSyncBlocked()
+            return node.isUpAs(NodeRole.PRIMARY)
+                            && !node.reportedState().orElseThrow().fullSyncBlocked()
                     ? Optional.empty()
                     : Optional.of("the data on " + node.name() + " has not been compared with its replicas' yet");
         }
-        return node.reportedState().flatMap(ReportedNodeState::primary).equals(Optional.of(view.primary().id()))
+        return node.reportedState()
+                        .flatMap(ReportedNodeState::primary)
+                        .equals(Optional.of(view.primary().id()))
                 ? Optional.empty()
-                : Optional.of(node.name() + " does not replicate from " + view.primary().name());
+                : Optional.of(node.name() + " does not replicate from "
+                        + view.primary().name());
     }
 }

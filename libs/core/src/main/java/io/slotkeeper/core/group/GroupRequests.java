@@ -24,10 +24,12 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
         refuseOnFailure(id, () -> {
             SlotMap map = context.state().map();
             if (!map.shards().isEmpty() && !map.isStandalone()) {
-                throw new RefusedException(RefusalCode.WRONG_STATE, "these coordinators manage a cluster, which has no groups");
+                throw new RefusedException(
+                        RefusalCode.WRONG_STATE, "these coordinators manage a cluster, which has no groups");
             }
             switch (request.wish()) {
-                case OBSERVE -> answer(id, "Slotkeeper observes every group that it does not manage, without a request.");
+                case OBSERVE ->
+                    answer(id, "Slotkeeper observes every group that it does not manage, without a request.");
                 case ADOPT -> adoptIfSettingsFit(id, request);
                 case RELEASE -> release(id, select(request, true), request.dryRun());
             }
@@ -58,7 +60,10 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
             throw new RefusedException(
                     RefusalCode.WRONG_STATE,
                     "name the group with --group; the groups are "
-                            + map.shards().stream().map(group -> group.id() + " (" + group.state().label() + ")").collect(Collectors.joining(", ")));
+                            + map.shards().stream()
+                                    .map(group ->
+                                            group.id() + " (" + group.state().label() + ")")
+                                    .collect(Collectors.joining(", ")));
         }
         return qualifying.get(0);
     }
@@ -71,7 +76,8 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
         if (reported.isEmpty()) {
             return new RefusedException(
                     RefusalCode.UNKNOWN_SHARD,
-                    "no agent has reported " + name.map(each -> "group '" + each + "'").orElse("a group")
+                    "no agent has reported "
+                            + name.map(each -> "group '" + each + "'").orElse("a group")
                             + "; start an agent with --group beside each of its servers");
         }
         GroupNodes nodes = reported.get();
@@ -89,24 +95,39 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
     private static RefusedException stillListening(GroupNodes nodes) {
         return new RefusedException(
                 RefusalCode.OPERATION_IN_PROGRESS,
-                "an agent of group " + nodes.name() + " has just started, or its server does not answer; try again in a few seconds");
+                "an agent of group " + nodes.name()
+                        + " has just started, or its server does not answer; try again in a few seconds");
     }
 
     /** The memory check asks the primary, so the group is selected and checked again when the answer arrives. */
     private void adoptIfSettingsFit(long id, ManagementRequest request) {
         Shard group = select(request, false);
         checkAdoptable(group);
-        declarations.findMemoryRisk(group, risk -> refuseOnFailure(id, () -> {
-            refuseIfAny(RefusalCode.ADOPTION_REFUSED, "group " + group.id() + " cannot be adopted: ", risk.stream().toList());
-            adopt(id, context.state().map().shard(group.id()).orElseThrow(() -> unpublished(Optional.of(group.id()))), request.dryRun());
-        }));
+        declarations.findMemoryRisk(
+                group,
+                risk -> refuseOnFailure(id, () -> {
+                    refuseIfAny(
+                            RefusalCode.ADOPTION_REFUSED,
+                            "group " + group.id() + " cannot be adopted: ",
+                            risk.stream().toList());
+                    adopt(
+                            id,
+                            context.state()
+                                    .map()
+                                    .shard(group.id())
+                                    .orElseThrow(() -> unpublished(Optional.of(group.id()))),
+                            request.dryRun());
+                }));
     }
 
     private GroupAdoptionCheck checkAdoptable(Shard group) {
         if (group.state() != ShardState.OBSERVED) {
-            throw new RefusedException(RefusalCode.ALREADY_IN_CHARGE, "group " + group.id() + " is " + group.state().label() + "; there is nothing to adopt");
+            throw new RefusedException(
+                    RefusalCode.ALREADY_IN_CHARGE,
+                    "group " + group.id() + " is " + group.state().label() + "; there is nothing to adopt");
         }
-        GroupNodes nodes = GroupNodes.byName(context).getOrDefault(group.id(), new GroupNodes(group.id(), List.of(), Map.of()));
+        GroupNodes nodes =
+                GroupNodes.byName(context).getOrDefault(group.id(), new GroupNodes(group.id(), List.of(), Map.of()));
         GroupAdoptionCheck check = new GroupAdoptionCheck(context.view(group), nodes);
         refuseIfAny(RefusalCode.ADOPTION_REFUSED, "group " + group.id() + " cannot be adopted: ", check.problems());
         if (!nodes.isKnown()) {
@@ -119,19 +140,26 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
         GroupAdoptionCheck check = checkAdoptable(group);
         GroupNodes nodes = check.nodes();
         String roles = GroupRecords.describe(group)
-                + (context.state().maintenance().declared().values().isEmpty() ? "" : " The managed users, settings and functions apply to it too.")
+                + (context.state().maintenance().declared().values().isEmpty()
+                        ? ""
+                        : " The managed users, settings and functions apply to it too.")
                 + check.bootGuardWarning();
         String sentinels = String.join(", ", nodes.sentinels());
         if (dryRun) {
-            answer(id, "Slotkeeper would manage group " + group.id() + ", with " + roles
-                    + (sentinels.isEmpty() ? "" : " The group must first be removed from the Sentinels " + sentinels + "."));
+            answer(
+                    id,
+                    "Slotkeeper would manage group " + group.id() + ", with " + roles
+                            + (sentinels.isEmpty()
+                                    ? ""
+                                    : " The group must first be removed from the Sentinels " + sentinels + "."));
             return;
         }
         if (!sentinels.isEmpty()) {
             throw new RefusedException(
                     RefusalCode.SENTINELS_ACTIVE,
-                    "the Sentinels " + sentinels + " still watch group " + group.id() + ", and would undo Slotkeeper's failovers;"
-                            + " run `slotkeeper adopt --sentinel " + nodes.sentinels().get(0) + "`, or stop them");
+                    "the Sentinels " + sentinels + " still watch group " + group.id()
+                            + ", and would undo Slotkeeper's failovers;" + " run `slotkeeper adopt --sentinel "
+                            + nodes.sentinels().get(0) + "`, or stop them");
         }
         beginGenerationIfFirst();
         propose(id, records.adoption(group, "Slotkeeper now manages group " + group.id() + ", with " + roles));
@@ -142,34 +170,54 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
         if (context.state().map().shards().stream().allMatch(group -> group.state() == ShardState.OBSERVED)) {
             context.beginGeneration();
         } else if (context.isSuperseded()) {
-            throw new RefusedException(RefusalCode.OPERATION_IN_PROGRESS, "other coordinators have just taken over; try again in a moment");
+            throw new RefusedException(
+                    RefusalCode.OPERATION_IN_PROGRESS,
+                    "other coordinators have just taken over; try again in a moment");
         }
     }
 
     private void release(long id, Shard group, boolean dryRun) {
-        if (context.state().operations().all().stream().anyMatch(each -> each.isLive() && each.plan().shard().equals(group.id()))) {
+        if (context.state().operations().all().stream()
+                .anyMatch(each -> each.isLive() && each.plan().shard().equals(group.id()))) {
             throw new RefusedException(
-                    RefusalCode.OPERATION_IN_PROGRESS, "an operation on group " + group.id() + " is running; wait for it to finish, or abort it");
+                    RefusalCode.OPERATION_IN_PROGRESS,
+                    "an operation on group " + group.id() + " is running; wait for it to finish, or abort it");
         }
         ShardView view = context.view(group);
         // A leader that was stalled reads the waiting heartbeats before its probe of the primary ends.
-        if (view.nodes().allMatch(ObservedNode::agentLost) && view.primary().reachable().isPresent()) {
+        if (view.nodes().allMatch(ObservedNode::agentLost)
+                && view.primary().reachable().isPresent()) {
             String text = " removed from the map, because none of its agents is running. Its servers are not changed.";
-            answerOrPropose(id, dryRun, "Group " + group.id() + " would be" + text, records.removal(group, "Group " + group.id() + " is" + text));
+            answerOrPropose(
+                    id,
+                    dryRun,
+                    "Group " + group.id() + " would be" + text,
+                    records.removal(group, "Group " + group.id() + " is" + text));
             return;
         }
         if (!group.state().isManaged()) {
-            throw new RefusedException(RefusalCode.NOT_IN_CHARGE, "group " + group.id() + " is " + group.state().label() + "; there is nothing to release");
+            throw new RefusedException(
+                    RefusalCode.NOT_IN_CHARGE,
+                    "group " + group.id() + " is " + group.state().label() + "; there is nothing to release");
         }
         if (group.state() != ShardState.ACTIVE) {
-            throw new RefusedException(RefusalCode.OPERATION_IN_PROGRESS, "group " + group.id() + " is " + group.state().label() + "; wait until it is active");
+            throw new RefusedException(
+                    RefusalCode.OPERATION_IN_PROGRESS,
+                    "group " + group.id() + " is " + group.state().label() + "; wait until it is active");
         }
-        refuseIfAny(RefusalCode.CLUSTER_NOT_HEALTHY, "group " + group.id() + " cannot be released: ", GroupReleaseCheck.problems(view));
+        refuseIfAny(
+                RefusalCode.CLUSTER_NOT_HEALTHY,
+                "group " + group.id() + " cannot be released: ",
+                GroupReleaseCheck.problems(view));
         answerOrPropose(
                 id,
                 dryRun,
-                "The nodes of group " + group.id() + " would get their previous settings back, and Slotkeeper would no longer fail it over.",
-                records.change(group.withState(ShardState.RELEASING), "RELEASE_REQUESTED", "The nodes of group " + group.id() + " are getting their previous settings back."));
+                "The nodes of group " + group.id()
+                        + " would get their previous settings back, and Slotkeeper would no longer fail it over.",
+                records.change(
+                        group.withState(ShardState.RELEASING),
+                        "RELEASE_REQUESTED",
+                        "The nodes of group " + group.id() + " are getting their previous settings back."));
     }
 
     private static void refuseIfAny(RefusalCode code, String subject, List<String> problems) {
@@ -189,7 +237,8 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
     private void propose(long id, GroupChanged record) {
         context.proposeFor(id, record, outcome -> outcome.rejection()
                 .ifPresentOrElse(
-                        rejection -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, rejection.text() + "; try again"),
+                        rejection ->
+                                context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, rejection.text() + "; try again"),
                         () -> answer(id, record.reason().text())));
     }
 

@@ -1,10 +1,10 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.adopt.ClusterRelease;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -53,7 +53,12 @@ public final class Groups {
         return request.group().isPresent()
                 || context.state().map().isStandalone()
                 || (context.state().map().shards().isEmpty()
-                        && nodes.stream().filter(node -> context.observed(node).isUp()).map(Node::isStandalone).distinct().toList().equals(List.of(true)));
+                        && nodes.stream()
+                                .filter(node -> context.observed(node).isUp())
+                                .map(Node::isStandalone)
+                                .distinct()
+                                .toList()
+                                .equals(List.of(true)));
     }
 
     public void onRequest(long requestId, ManagementRequest request) {
@@ -66,8 +71,12 @@ public final class Groups {
             return;
         }
         SortedMap<String, GroupNodes> reported = GroupNodes.byName(context);
-        reported.values().stream().filter(nodes -> map.shard(nodes.name()).isEmpty()).forEach(this::add);
-        releases.keySet().removeIf(name -> map.shard(name).filter(group -> group.state() == ShardState.RELEASING).isEmpty());
+        reported.values().stream()
+                .filter(nodes -> map.shard(nodes.name()).isEmpty())
+                .forEach(this::add);
+        releases.keySet().removeIf(name -> map.shard(name)
+                .filter(group -> group.state() == ShardState.RELEASING)
+                .isEmpty());
         for (Shard group : map.shards()) {
             if (group.state() == ShardState.OBSERVED) {
                 Optional.ofNullable(reported.get(group.id())).ifPresent(nodes -> follow(group, nodes));
@@ -84,7 +93,9 @@ public final class Groups {
             return;
         }
         if (context.options().adopt() || !nodes.isUnused()) {
-            nodes.primary(Optional.empty()).ifPresent(primary -> observe(nodes.asShard(records.firstEpoch(nodes.name()), ShardState.OBSERVED, primary)));
+            nodes.primary(Optional.empty())
+                    .ifPresent(primary ->
+                            observe(nodes.asShard(records.firstEpoch(nodes.name()), ShardState.OBSERVED, primary)));
         } else if (nodes.all().size() > context.options().desiredSize().replicas()) {
             plan(nodes);
         }
@@ -97,7 +108,10 @@ public final class Groups {
         }
         nodes.primaryOfNewGroup()
                 .map(primary -> nodes.asShard(records.firstEpoch(nodes.name()), ShardState.FORMING, primary))
-                .ifPresent(group -> context.propose(records.change(group, "FORMATION_PLANNED", "Group " + group.id() + " is formed from " + GroupRecords.describe(group))));
+                .ifPresent(group -> context.propose(records.change(
+                        group,
+                        "FORMATION_PLANNED",
+                        "Group " + group.id() + " is formed from " + GroupRecords.describe(group))));
     }
 
     /** Keeps the published roles of an observed group current. The primary stays until another node has clearly replaced it. */
@@ -106,7 +120,9 @@ public final class Groups {
             return;
         }
         Node primary = nodes.primary(Optional.of(group.primary())).orElse(group.primary());
-        long epoch = primary.id().equals(group.primary().id()) ? group.epoch() : context.state().nextElectionEpoch(group);
+        long epoch = primary.id().equals(group.primary().id())
+                ? group.epoch()
+                : context.state().nextElectionEpoch(group);
         Shard current = nodes.asShard(epoch, ShardState.OBSERVED, primary);
         if (!current.equals(group)) {
             observe(current);
@@ -114,7 +130,10 @@ public final class Groups {
     }
 
     private void observe(Shard group) {
-        context.propose(records.change(group, "OBSERVED", "Group " + group.id() + " runs without Slotkeeper, with " + GroupRecords.describe(group)));
+        context.propose(records.change(
+                group,
+                "OBSERVED",
+                "Group " + group.id() + " runs without Slotkeeper, with " + GroupRecords.describe(group)));
     }
 
     private void yieldToOtherCoordinators(Shard group) {
@@ -133,7 +152,8 @@ public final class Groups {
             return;
         }
         ClusterRelease release = releases.computeIfAbsent(
-                group.id(), name -> new ClusterRelease(context, shard -> shard.id().equals(name)));
+                group.id(),
+                name -> new ClusterRelease(context, shard -> shard.id().equals(name)));
         Optional<String> risk = GroupReleaseCheck.problems(view).stream().findFirst();
         if (risk.isPresent()) {
             context.propose(records.change(
@@ -142,10 +162,12 @@ public final class Groups {
                     "The release is aborted: " + risk.get() + ". Slotkeeper manages group " + group.id()
                             + " again; repeat `slotkeeper release` once it is healthy."));
         } else if (release.advance()) {
-            context.propose(records.change(
-                    group.withState(ShardState.OBSERVED),
-                    "RELEASED",
-                    "Group " + group.id() + " is released, and its nodes have their previous settings. Slotkeeper no longer fails it over."));
+            context.propose(
+                    records.change(
+                            group.withState(ShardState.OBSERVED),
+                            "RELEASED",
+                            "Group " + group.id()
+                                    + " is released, and its nodes have their previous settings. Slotkeeper no longer fails it over."));
         }
     }
 }

@@ -69,7 +69,7 @@ public final class DataTracker {
         untouched = nodeState.isUnverified() && (known ? untouched && nodeState.refusesWrites() : startsClosed);
         hasSynced = nodeState.synced() || (known && hasSynced);
         lastWrite.onOffset(nodeState.replicationId(), nodeState.offset());
- if (lastState
+        if (lastState
                 .filter(before -> !before.runId().equals(nodeState.runId()))
                 .isPresent()) {
             startedFromOlderRdb = lacksWritesOf(nodeState, lastState.get());

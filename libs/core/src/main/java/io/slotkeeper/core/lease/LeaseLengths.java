@@ -1,10 +1,10 @@
 package io.slotkeeper.core.lease;
 
-import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.record.LeaseChanged;
@@ -165,9 +165,10 @@ final class LeaseLengths {
 
     private void proposeChange(Shard shard, LeaseTiming desired, String code, String reason) {
         boolean configured = desired.leaseMillis() == context.options().leases().leaseMillis();
-        String text = "The lease of " + ShardNames.of(shard) + " is now " + desired.leaseMillis() + " ms, because " + reason
-                + ". A primary whose host becomes unreachable is replaced after "
-                + desired.fencedAfterNanos() / 1_000_000 + " ms.";
+        String text =
+                "The lease of " + ShardNames.of(shard) + " is now " + desired.leaseMillis() + " ms, because " + reason
+                        + ". A primary whose host becomes unreachable is replaced after "
+                        + desired.fencedAfterNanos() / 1_000_000 + " ms.";
         context.propose(new LeaseChanged(
                 shard.id(),
                 shard.epoch(),

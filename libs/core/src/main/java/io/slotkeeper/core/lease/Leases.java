@@ -163,7 +163,9 @@ public final class Leases {
      * leases until its agent stops enforcing them.
      */
     private boolean mayGrant(Shard shard, AgentSession session) {
-        boolean guarded = (context.management().mode() == ManagementMode.HANDING_BACK || shard.state() == ShardState.RELEASING) && session.report().guardStatus().enforcesLease();
+        boolean guarded =
+                (context.management().mode() == ManagementMode.HANDING_BACK || shard.state() == ShardState.RELEASING)
+                        && session.report().guardStatus().enforcesLease();
         return (context.isManaging(shard) || guarded)
                 && shard.state() != ShardState.FORMING
                 && shard.state() != ShardState.FAILING_OVER

@@ -82,7 +82,8 @@ public final class MaintenanceRequests {
 
     private void reassign(long id, MaintenanceRequest.Reassign request) {
         if (context.state().map().isStandalone()) {
-            context.refuse(id, RefusalCode.NO_SLOTS, "groups run without cluster mode, so they have no slots to reassign");
+            context.refuse(
+                    id, RefusalCode.NO_SLOTS, "groups run without cluster mode, so they have no slots to reassign");
             return;
         }
         Optional<Shard> shard = context.state().map().shard(request.shard());
@@ -138,7 +139,9 @@ public final class MaintenanceRequests {
         }
         if (!context.state().maintenance().pauses().containsKey(shard)) {
             String other = context.state().maintenance().isPaused(shard)
-                    ? " alone; the " + (context.state().map().isStandalone() ? "pause of all groups" : "cluster-wide pause") + " is still in effect"
+                    ? " alone; the "
+                            + (context.state().map().isStandalone() ? "pause of all groups" : "cluster-wide pause")
+                            + " is still in effect"
                     : "";
             answerDone(id, shard, Optional.empty(), 0, "There was no pause of " + name(shard) + other + ".");
             return;
@@ -162,7 +165,8 @@ public final class MaintenanceRequests {
     /** Refuses a request about a group that is only observed, and returns whether the request may proceed. */
     private boolean checkManaged(long id, Optional<Shard> shard, String action) {
         Optional<Shard> unmanaged = shard.filter(group -> !group.state().isManaged());
-        unmanaged.ifPresent(group -> context.refuse(id, RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, group, action)));
+        unmanaged.ifPresent(
+                group -> context.refuse(id, RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, group, action)));
         return unmanaged.isEmpty();
     }
 

@@ -19,7 +19,9 @@ public record Node(NodeId id, String host, int port, int busPort, String zone, S
         Objects.requireNonNull(zone);
         Objects.requireNonNull(agent);
         checkPort(port);
-        if (busPort != 0) { checkPort(busPort); }
+        if (busPort != 0) {
+            checkPort(busPort);
+        }
     }
 
     private static void checkPort(int port) {

@@ -1,9 +1,10 @@
 package io.slotkeeper.core.map;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
-import java.security.NoSuchAlgorithmException;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
 /**
  * The cluster node id of a Redis server, as {@code CLUSTER MYID} returns it.
  *

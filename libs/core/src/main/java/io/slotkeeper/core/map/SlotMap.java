@@ -140,8 +140,10 @@ public final class SlotMap {
     private static String[] ownersOf(Map<String, Shard> shards) {
         String[] owners = new String[KeySlot.SLOTS];
         for (Shard shard : shards.values()) {
-            if (shard.isStandalone()) { continue; }
-for (SlotRange range : shard.slots().ranges()) {
+            if (shard.isStandalone()) {
+                continue;
+            }
+            for (SlotRange range : shard.slots().ranges()) {
                 for (int slot = range.first(); slot <= range.last(); slot++) {
                     if (owners[slot] != null) {
                         throw new IllegalArgumentException(
@@ -173,7 +175,8 @@ for (SlotRange range : shard.slots().ranges()) {
         if (isStandalone()) {
             return "there is no group '" + id + "'; groups are " + String.join(", ", shards.keySet());
         }
-        String others = shards.isEmpty() ? "the cluster is not formed yet" : "shards are " + String.join(", ", shards.keySet());
+        String others =
+                shards.isEmpty() ? "the cluster is not formed yet" : "shards are " + String.join(", ", shards.keySet());
         return "there is no shard '" + id + "'; " + others;
     }
 
@@ -214,7 +217,8 @@ for (SlotRange range : shard.slots().ranges()) {
 
     /** Returns whether every key has a shard: each of the 16384 slots has an owner, or the shards are groups. */
     public boolean coversAllSlots() {
-        return isStandalone() || sortedShards.stream().mapToInt(shard -> shard.slots().size()).sum() == KeySlot.SLOTS;
+        return isStandalone()
+                || sortedShards.stream().mapToInt(shard -> shard.slots().size()).sum() == KeySlot.SLOTS;
     }
 
     @Override

@@ -77,7 +77,8 @@ public final class Formation {
         return context.state().map().shards().isEmpty()
                 && context.state().nodes().values().stream()
                         .flatMap(node -> context.observed(node).reportedState().stream())
-                        .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY && !nodeState.isStandalone()) .map(ReportedNodeState::slots)
+                        .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY && !nodeState.isStandalone())
+                        .map(ReportedNodeState::slots)
                         .reduce(SlotSet.empty(), SlotSet::union)
                         .equals(SlotSet.all());
     }

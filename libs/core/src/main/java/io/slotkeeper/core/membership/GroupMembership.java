@@ -34,14 +34,18 @@ public final class GroupMembership {
     public boolean isGroupMode() {
         SlotMap map = context.state().map();
         return map.shards().isEmpty()
-                ? context.detector().sessions().stream().map(AgentSession::report).anyMatch(this::reportsGroup)
+                ? context.detector().sessions().stream()
+                        .map(AgentSession::report)
+                        .anyMatch(this::reportsGroup)
                 : map.isStandalone();
     }
 
     private boolean reportsGroup(AgentReport report) {
         return context.detector().isAlive(report.identity().name(), context.now())
                 && (report.problem() == NodeProblem.CLUSTER_ENABLED
-                        || report.nodeState().filter(ReportedNodeState::isStandalone).isPresent());
+                        || report.nodeState()
+                                .filter(ReportedNodeState::isStandalone)
+                                .isPresent());
     }
 
     /** Returns the group that the node's agent names, if the map has it. */
@@ -65,19 +69,24 @@ public final class GroupMembership {
         if (hasOwnData(node, group)) {
             return Optional.of("has data or replicas of its own and does not replicate from the primary of group "
                     + group.id() + ", so it is not attached; if it belongs to another group, give its agent that"
-                    + " --group, and if its data may be overwritten, run REPLICAOF " + group.primary().host() + " "
+                    + " --group, and if its data may be overwritten, run REPLICAOF "
+                    + group.primary().host() + " "
                     + group.primary().port() + " on it");
         }
         return receivesStream(node, group) || isUnused(node)
                 ? Optional.empty()
-                : Optional.of("is connecting to the primary of group " + group.id() + ", and can join once it is in sync");
+                : Optional.of(
+                        "is connecting to the primary of group " + group.id() + ", and can join once it is in sync");
     }
 
     /** Returns whether a node is up with a data set that is not known to come from the group's primary. */
     public boolean hasOwnData(Node node, Shard group) {
         ObservedNode observed = context.observed(node);
         return observed.isUpWithState()
-                && !observed.reportedState().orElseThrow().primary().equals(Optional.of(group.primary().id()))
+                && !observed.reportedState()
+                        .orElseThrow()
+                        .primary()
+                        .equals(Optional.of(group.primary().id()))
                 && !receivesStream(node, group)
                 && !isUnused(node);
     }
@@ -91,7 +100,12 @@ public final class GroupMembership {
     }
 
     private boolean isUnused(Node node) {
-        return context.observed(node).reportedState().filter(state -> state.keys() == 0 && !state.linkUp()).isPresent()
-                && context.groupOf(node).filter(report -> report.connectedReplicas() == 0).isPresent();
+        return context.observed(node)
+                        .reportedState()
+                        .filter(state -> state.keys() == 0 && !state.linkUp())
+                        .isPresent()
+                && context.groupOf(node)
+                        .filter(report -> report.connectedReplicas() == 0)
+                        .isPresent();
     }
 }

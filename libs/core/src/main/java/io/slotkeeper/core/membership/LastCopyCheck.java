@@ -56,7 +56,9 @@ public final class LastCopyCheck {
     }
 
     private static String refusalText(Node node, Shard shard) {
-        return "the primary of " + ShardNames.of(shard) + " is down or may have lost keys, and removing node '" + node.agent()
-                + "' would delete what may be their last copy; wait until the " + ShardNames.noun(shard) + " serves again, run `slotkeeper failover " + shard.id() + "`, or stop the node first if its data is not needed";
+        return "the primary of " + ShardNames.of(shard) + " is down or may have lost keys, and removing node '"
+                + node.agent() + "' would delete what may be their last copy; wait until the " + ShardNames.noun(shard)
+                + " serves again, run `slotkeeper failover " + shard.id()
+                + "`, or stop the node first if its data is not needed";
     }
 }

@@ -85,7 +85,10 @@ public final class MembershipProgress {
                 .filter(observed -> RetiredNodes.acceptsWrites(observed)
                         || (observed.isUp() && !Formation.isFresh(observed) && !RetiredNodes.keepsItsKeys(observed)))
                 .findFirst()
-                .map(observed -> observed.node().agent() + (observed.node().isStandalone() ? " is not detached and fenced yet" : " has not left the cluster yet"));
+                .map(observed -> observed.node().agent()
+                        + (observed.node().isStandalone()
+                                ? " is not detached and fenced yet"
+                                : " has not left the cluster yet"));
     }
 
     /**

@@ -49,7 +49,9 @@ public final class Registration {
     public void compareSettings() {
         ClusterSettings inLog = context.state().settings().orElseThrow();
         ClusterSettings configured = context.options().desiredSize();
-        if (!context.options().adopt() && !context.state().map().shards().isEmpty() && !context.state().map().isStandalone()
+        if (!context.options().adopt()
+                && !context.state().map().shards().isEmpty()
+                && !context.state().map().isStandalone()
                 && !inLog.equals(configured)) {
             context.emit(new Effect.ReportEvent(
                     Level.WARNING,
@@ -126,7 +128,7 @@ public final class Registration {
                 && context.observed(known).reportedState().isPresent();
         if (managedByAnother) {
             dismissSecondAgent(self, node, known);
-return;
+            return;
         }
         if (node.isStandalone()) {
             registerStandalone(report, node);
@@ -140,22 +142,23 @@ return;
     }
 
     private void dismissSecondAgent(AgentIdentity self, Node node, Node known) {
-context.forgetAgent(self.name());
-            dismiss(
-                    self,
-                    "NODE_ALREADY_GUARDED",
-                    "Node " + node.id().abbreviated() + " at " + node.address() + " is already managed by agent '"
-                            + known.agent()
-                            + "', and a node can have only one agent. Point this agent's --redis at another "
-                            + "node, or stop the other agent first.");
-            }
+        context.forgetAgent(self.name());
+        dismiss(
+                self,
+                "NODE_ALREADY_GUARDED",
+                "Node " + node.id().abbreviated() + " at " + node.address() + " is already managed by agent '"
+                        + known.agent()
+                        + "', and a node can have only one agent. Point this agent's --redis at another "
+                        + "node, or stop the other agent first.");
+    }
 
     /** A standalone node's ID comes from its agent's name, so only the run ID reveals a second agent on the same server. */
     private void registerStandalone(AgentReport report, Node node) {
         String runId = report.nodeState().orElseThrow().runId();
         Optional<Node> sameServer = context.state().nodes().values().stream()
                 .filter(other -> !other.id().equals(node.id()))
-                .filter(other -> context.observed(other).agentAlive() && context.observed(other).runId().equals(runId))
+                .filter(other -> context.observed(other).agentAlive()
+                        && context.observed(other).runId().equals(runId))
                 .findFirst();
         if (sameServer.isPresent()) {
             dismissSecondAgent(report.identity(), node, sameServer.get());

@@ -135,7 +135,8 @@ public final class RetiredNodes {
         long deadline = context.onAgentClock(node, context.now().nanosAfter(TIMEOUT_MILLIS));
         String subject = node.agent() + " (" + node.address() + ") was removed from "
                 + (node.isStandalone() ? "its group" : "the cluster");
-        String failure = command instanceof AgentCommand.Fence ? " but could not be fenced: " : " but could not be emptied: ";
+        String failure =
+                command instanceof AgentCommand.Fence ? " but could not be fenced: " : " but could not be emptied: ";
         context.send(node, "", 0, command, deadline, TIMEOUT_MILLIS, outcome -> {
             if (outcome.done()) {
                 refusals.remove(node.id());
@@ -157,7 +158,8 @@ public final class RetiredNodes {
     public static boolean keepsItsKeys(ObservedNode observed) {
         return observed.isUpAs(NodeRole.PRIMARY)
                 && observed.reportedState()
-                        .filter(nodeState -> (nodeState.isStandalone() || nodeState.slots().isEmpty()) && nodeState.keys() > 0)
+                        .filter(nodeState ->
+                                (nodeState.isStandalone() || nodeState.slots().isEmpty()) && nodeState.keys() > 0)
                         .isPresent();
     }
 

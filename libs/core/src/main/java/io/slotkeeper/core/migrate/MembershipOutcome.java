@@ -98,8 +98,10 @@ final class MembershipOutcome {
         if (cluster.state().map().isStandalone() && notEmptied.isEmpty() && waiting.isPresent()) {
             return Optional.of(
                     adds
-                            ? Shortfall.NODE_UNREACHABLE.status(waiting.get() + "; it stays in the group, and syncs when both are up.")
-                            : Shortfall.NODE_NOT_RETIRED.status(waiting.get() + "; check its agent, or stop the node."));
+                            ? Shortfall.NODE_UNREACHABLE.status(
+                                    waiting.get() + "; it stays in the group, and syncs when both are up.")
+                            : Shortfall.NODE_NOT_RETIRED.status(
+                                    waiting.get() + "; check its agent, or stop the node."));
         }
         List<String> sentences = new ArrayList<>(notEmptied);
         waiting.filter(clause -> notEmptied.isEmpty())
@@ -117,10 +119,11 @@ final class MembershipOutcome {
     Optional<String> joinFailure(Operation operation) {
         return stuckNode(operation)
                 .filter(node -> cluster.now().millisSince(stuckSinceNanos) >= JOIN_MILLIS)
-                .map(node -> node.label() + " has not joined within " + JOIN_MILLIS / 1000
-                        + (node.isStandalone()
-                                ? " s; check that it accepts REPLICAOF."
-                                : " s; check the cluster bus, and that the nodes accept CLUSTER MEET and CLUSTER REPLICATE."));
+                .map(
+                        node -> node.label() + " has not joined within " + JOIN_MILLIS / 1000
+                                + (node.isStandalone()
+                                        ? " s; check that it accepts REPLICAOF."
+                                        : " s; check the cluster bus, and that the nodes accept CLUSTER MEET and CLUSTER REPLICATE."));
     }
 
     private List<Node> removed(Operation operation) {
@@ -153,14 +156,16 @@ final class MembershipOutcome {
                 .map()
                 .shardOf(node.id())
                 .filter(shard -> shard.state() == ShardState.FORMING
-                        || (operation.plan().kind() == OperationKind.ADD_REPLICA && !isInSync(node, shard)
+                        || (operation.plan().kind() == OperationKind.ADD_REPLICA
+                                && !isInSync(node, shard)
                                 && (!shard.isStandalone() || canSync(node, shard))))
                 .isPresent());
     }
 
     private boolean canSync(Node node, Shard group) {
         ObservedNode observed = cluster.observed(node);
-        return (observed.isUp() || observed.isIn(ProcessState.LOADING)) && cluster.observed(group.primary()).isUp();
+        return (observed.isUp() || observed.isIn(ProcessState.LOADING))
+                && cluster.observed(group.primary()).isUp();
     }
 
     private boolean isInSync(Node node, Shard shard) {

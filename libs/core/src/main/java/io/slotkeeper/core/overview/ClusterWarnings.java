@@ -89,7 +89,8 @@ public final class ClusterWarnings {
     List<ShardStatus.Finding> warnings() {
         Map<String, String> texts = new LinkedHashMap<>();
         Stream.concat(
-                        WarningScope.all(context.state()).flatMap(scope -> warnings(scope).map(scope::label)),
+                        WarningScope.all(context.state())
+                                .flatMap(scope -> warnings(scope).map(scope::label)),
                         new GroupWarnings(context).current())
                 .forEach(found -> texts.merge(found.code(), found.text(), (first, second) -> first + " " + second));
         return texts.entrySet().stream()
@@ -114,16 +115,15 @@ public final class ClusterWarnings {
                 .flatMap(node -> context.observed(node).condition().stream())
                 .allMatch(condition ->
                         condition.userRules().isPresent() || condition.users().isEmpty());
-        return compare(
-                        scope.nodes().stream(),
-                        allReportRules ? NodeCondition::userRules : NodeCondition::users,
-                        true)
+        return compare(scope.nodes().stream(), allReportRules ? NodeCondition::userRules : NodeCondition::users, true)
                 .map(
                         names -> new ShardStatus.Finding(
                                 "USERS_DIFFER",
                                 "ACL users differ between nodes: " + names
                                         + ". Clients of these users may be rejected after a "
-                                        + (scope.group().isPresent() ? "failover or switchover." : "failover, switchover or slot migration.")
+                                        + (scope.group().isPresent()
+                                                ? "failover or switchover."
+                                                : "failover, switchover or slot migration.")
                                         + " Set them on all nodes with `slotkeeper users set`, or use the same aclfile everywhere."));
     }
 

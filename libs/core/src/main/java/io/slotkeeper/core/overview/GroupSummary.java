@@ -59,7 +59,8 @@ final class GroupSummary {
 
     /** Returns the sentence for groups without problems; empty if none is formed. */
     Stream<String> allServing() {
-        List<Shard> formed = groups().filter(group -> group.state() != ShardState.FORMING).toList();
+        List<Shard> formed =
+                groups().filter(group -> group.state() != ShardState.FORMING).toList();
         return switch (formed.size()) {
             case 0 -> Stream.empty();
             case 1 -> Stream.of("Group " + formed.get(0).id() + " is serving clients.");
@@ -70,13 +71,18 @@ final class GroupSummary {
     /** Returns sentences about the groups that are not fully protected, and about the agents that are in no group. */
     Stream<String> notices(List<NodeStatus> nodes) {
         return Stream.of(
-                        context.isSuperseded() && !context.state().map().shards().isEmpty()
+                        context.isSuperseded()
+                                        && !context.state().map().shards().isEmpty()
                                 ? Stream.of("The agents follow other coordinators.")
                                 : Stream.<String>empty(),
                         groups().flatMap(group -> notice(group).stream()),
                         GroupNodes.byName(context).values().stream()
-                                .filter(reported -> context.state().map().shard(reported.name()).isEmpty())
-                                .map(reported -> "Group " + reported.name() + " is not formed yet: " + reason(reported) + "."),
+                                .filter(reported -> context.state()
+                                        .map()
+                                        .shard(reported.name())
+                                        .isEmpty())
+                                .map(reported ->
+                                        "Group " + reported.name() + " is not formed yet: " + reason(reported) + "."),
                         nodes.stream()
                                 .filter(node -> node.node().isEmpty() && node.problem() != NodeProblem.CLUSTER_ENABLED)
                                 .map(node -> node.agent() + ": " + node.note() + "."),
@@ -97,13 +103,20 @@ final class GroupSummary {
         return switch (group.state()) {
             case FORMING -> Optional.of(name + " is forming, and serves once its replicas are in sync.");
             case RELEASING -> Optional.of(name + " is being released.");
-            case OBSERVED -> Optional.of(name + " is not managed, so Slotkeeper does not fail it over. To take it over, run"
-                    + " `slotkeeper adopt --group " + group.id()
-                    + warnings.sentinels(group).stream().findFirst().map(address -> " --sentinel " + address).orElse("")
-                    + "`.");
-            case ACTIVE -> Optional.of(name + " has no replica, so it becomes unavailable if " + group.primary().label()
-                            + " fails. Start an empty server and an agent with --group " + group.id() + ".")
-                    .filter(text -> group.replicas().isEmpty() && context.options().desiredSize().replicas() > 0);
+            case OBSERVED ->
+                Optional.of(name + " is not managed, so Slotkeeper does not fail it over. To take it over, run"
+                        + " `slotkeeper adopt --group " + group.id()
+                        + warnings.sentinels(group).stream()
+                                .findFirst()
+                                .map(address -> " --sentinel " + address)
+                                .orElse("")
+                        + "`.");
+            case ACTIVE ->
+                Optional.of(name + " has no replica, so it becomes unavailable if "
+                                + group.primary().label() + " fails. Start an empty server and an agent with --group "
+                                + group.id() + ".")
+                        .filter(text -> group.replicas().isEmpty()
+                                && context.options().desiredSize().replicas() > 0);
             case FAILING_OVER, SWITCHING_OVER, LOST -> Optional.empty();
         };
     }
@@ -118,7 +131,8 @@ final class GroupSummary {
             return "it waits for " + down + " to answer";
         }
         if (!nodes.isKnown()) {
-            return "its agents are listening for Sentinels, which takes " + GroupReport.HELLO_WINDOW_MILLIS / 1000 + " s";
+            return "its agents are listening for Sentinels, which takes " + GroupReport.HELLO_WINDOW_MILLIS / 1000
+                    + " s";
         }
         int wanted = 1 + context.options().desiredSize().replicas();
         if (nodes.isUnused() && !context.options().adopt() && nodes.all().size() < wanted) {

@@ -79,7 +79,9 @@ final class GroupWarnings {
                         findings("GROUP_CONFLICT", reported.values().stream().flatMap(this::conflicts)),
                         findings("GROUP_MISMATCH", groups.stream().flatMap(this::mismatches)),
                         findings("CHAINED_REPLICA", groups.stream().flatMap(this::chains)),
-                        findings("REPLICA_WITHOUT_AGENT", groups.stream().flatMap(group -> unknownReplicas(group).stream())),
+                        findings(
+                                "REPLICA_WITHOUT_AGENT",
+                                groups.stream().flatMap(group -> unknownReplicas(group).stream())),
                         findings("MIXED_MODES", clusterNodes()))
                 .flatMap(Function.identity());
     }
@@ -90,7 +92,9 @@ final class GroupWarnings {
 
     /** Returns whether a group stays out of the map because several of its nodes are primaries. */
     boolean hasRivalPrimaries(GroupNodes nodes) {
-        return nodes.isKnown() && (context.options().adopt() || !nodes.isUnused()) && nodes.primaries().size() > 1;
+        return nodes.isKnown()
+                && (context.options().adopt() || !nodes.isUnused())
+                && nodes.primaries().size() > 1;
     }
 
     private Stream<String> conflicts(GroupNodes nodes) {
@@ -106,33 +110,41 @@ final class GroupWarnings {
         // The members of a managed group are repaired, and the analysis table reports them.
         return nodes.all().stream()
                 .map(ObservedNode::node)
-                .filter(node -> group.state().isManaged() ? group.node(node.id()).isEmpty() : !node.equals(group.primary()))
+                .filter(node ->
+                        group.state().isManaged() ? group.node(node.id()).isEmpty() : !node.equals(group.primary()))
                 .filter(node -> !membership.isRemoved(node) && membership.hasOwnData(node, group))
                 .map(node -> node.label() + " " + membership.obstacle(node).orElseThrow() + ".");
     }
 
     private Stream<String> mismatches(Shard group) {
-        return group.nodes().flatMap(node -> liveReport(node)
-                .filter(report -> !report.name().equals(group.id()))
-                .map(report -> node.label() + " stays in group " + group.id() + ", although its agent names group "
-                        + report.name() + ". Restart the agent with --group " + group.id() + ", or remove the node with"
-                        + " `slotkeeper remove-replica " + node.agent() + "`.")
-                .stream());
+        return group.nodes()
+                .flatMap(node -> liveReport(node)
+                        .filter(report -> !report.name().equals(group.id()))
+                        .map(report ->
+                                node.label() + " stays in group " + group.id() + ", although its agent names group "
+                                        + report.name() + ". Restart the agent with --group " + group.id()
+                                        + ", or remove the node with"
+                                        + " `slotkeeper remove-replica " + node.agent() + "`.")
+                        .stream());
     }
 
     private Stream<String> chains(Shard group) {
         return group.replicas().stream()
                 .filter(this::isChained)
                 .map(node -> "Replica " + node.label() + " of group " + group.id() + " has replicas of its own, and"
-                        + " chained replicas are not supported. Run REPLICAOF " + group.primary().host() + " "
+                        + " chained replicas are not supported. Run REPLICAOF "
+                        + group.primary().host() + " "
                         + group.primary().port() + " on them.");
     }
 
     /** Takes the link and the count from one heartbeat. A former primary's last heartbeat still counts its replicas. */
     private boolean isChained(Node replica) {
-        return liveReport(replica).filter(report -> report.connectedReplicas() > 0).isPresent()
+        return liveReport(replica)
+                        .filter(report -> report.connectedReplicas() > 0)
+                        .isPresent()
                 && context.sessionOf(replica)
-                        .flatMap(session -> context.heartbeats().latest(session.report().identity()))
+                        .flatMap(session ->
+                                context.heartbeats().latest(session.report().identity()))
                         .flatMap(heartbeat -> heartbeat.report().nodeState())
                         .filter(ReportedNodeState::linkUp)
                         .isPresent();
@@ -140,7 +152,8 @@ final class GroupWarnings {
 
     /** Every member counts as known, even if its agent is silent. So does a replica that is joining or leaving. */
     private Optional<String> unknownReplicas(Shard group) {
-        int connected = liveReport(group.primary()).map(GroupReport::connectedReplicas).orElse(0);
+        int connected =
+                liveReport(group.primary()).map(GroupReport::connectedReplicas).orElse(0);
         if (connected <= group.replicas().size()) {
             return Optional.empty();
         }
@@ -152,7 +165,8 @@ final class GroupWarnings {
                         .count();
         return connected <= known
                 ? Optional.empty()
-                : Optional.of("Primary " + group.primary().label() + " has " + connected + " connected replicas, but only "
+                : Optional.of("Primary " + group.primary().label() + " has " + connected
+                        + " connected replicas, but only "
                         + known + " have an agent in group " + group.id() + ". The others would not follow a failover."
                         + " Start an agent with --group " + group.id() + " beside each of them.");
     }
@@ -162,10 +176,14 @@ final class GroupWarnings {
                 .map(AgentSession::report)
                 .filter(report -> context.detector().isAlive(report.identity().name(), context.now()))
                 .filter(report -> report.problem() == NodeProblem.CLUSTER_ENABLED
-                        || report.nodeState().filter(state -> !state.isStandalone()).isPresent())
+                        || report.nodeState()
+                                .filter(state -> !state.isStandalone())
+                                .isPresent())
                 .map(AgentReport::identity)
                 .sorted(Comparator.comparing(AgentIdentity::name, NaturalOrder.INSTANCE))
-                .map(agent -> agent.host() + ":" + agent.port() + " (" + agent.name() + ") runs in cluster mode, so it"
-                        + " cannot be in a group. Give all servers of these coordinators the same cluster-enabled setting.");
+                .map(
+                        agent -> agent.host() + ":" + agent.port() + " (" + agent.name()
+                                + ") runs in cluster mode, so it"
+                                + " cannot be in a group. Give all servers of these coordinators the same cluster-enabled setting.");
     }
 }

@@ -48,7 +48,8 @@ final class ImportWarnings {
         String subject = found.source().isEmpty() ? "An import" : "An import from " + found.source();
         return found.running()
                 ? new ShardStatus.Finding(
-                        "IMPORT_RUNNING", subject + " is running. Do not write to this " + scope.noun() + " before its cutover.")
+                        "IMPORT_RUNNING",
+                        subject + " is running. Do not write to this " + scope.noun() + " before its cutover.")
                 : new ShardStatus.Finding(
                         "IMPORT_INCOMPLETE",
                         subject + " has stopped before its cutover, so keys may be missing or outdated. Continue it"
@@ -80,7 +81,8 @@ final class ImportWarnings {
                 + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
         return Optional.of(new ShardStatus.Finding(
                 "CUT_OVER_FENCE",
-                "An import has cut over from this " + scope.noun() + " and fenced " + listed + " (" + FenceValue.SETTING + " "
+                "An import has cut over from this " + scope.noun() + " and fenced " + listed + " (" + FenceValue.SETTING
+                        + " "
                         + FenceValue.CUT_OVER + "). To roll back, run CONFIG SET " + FenceValue.SETTING
                         + " 0 on each of these nodes, replicas included."));
     }

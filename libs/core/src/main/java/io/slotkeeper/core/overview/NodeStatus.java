@@ -53,17 +53,34 @@ public record NodeStatus(
             long lagBytes,
             boolean drained,
             String note) {
-        this(agent, node, shard, role, process, agentAlive, reportAgeMillis, problem, reportedState, lagBytes, drained, note, Optional.empty());
+        this(
+                agent,
+                node,
+                shard,
+                role,
+                process,
+                agentAlive,
+                reportAgeMillis,
+                problem,
+                reportedState,
+                lagBytes,
+                drained,
+                note,
+                Optional.empty());
     }
 
     /** Returns the node's group: the one in the map, or else the one that its agent names. Empty in cluster mode. */
     public Optional<String> group() {
-        return shard.filter(id -> node.filter(Node::isStandalone).isPresent()).or(() -> groupReport.map(GroupReport::name));
+        return shard.filter(id -> node.filter(Node::isStandalone).isPresent())
+                .or(() -> groupReport.map(GroupReport::name));
     }
 
     /** Returns the addresses of the Sentinels that watch the node. Empty while its agent is not running. */
     public List<String> sentinels() {
-        return groupReport.filter(report -> agentAlive).map(GroupReport::sentinels).orElse(List.of());
+        return groupReport
+                .filter(report -> agentAlive)
+                .map(GroupReport::sentinels)
+                .orElse(List.of());
     }
 
     /**

@@ -108,7 +108,10 @@ final class NodeStatusBuilder {
                 -1,
                 false,
                 problem == NodeProblem.NONE ? whyUnregistered(report) : problem.text(),
-                context.heartbeats().latest(report.identity()).flatMap(Heartbeat::group).filter(group -> problem != NodeProblem.CLUSTER_DISABLED));
+                context.heartbeats()
+                        .latest(report.identity())
+                        .flatMap(Heartbeat::group)
+                        .filter(group -> problem != NodeProblem.CLUSTER_DISABLED));
     }
 
     private static String whyUnregistered(AgentReport report) {
@@ -130,7 +133,8 @@ final class NodeStatusBuilder {
         }
         return switch (process) {
             case UP ->
-                context.state().maintenance().drained().containsKey(observed.id()) ? "drained for a restart"
+                context.state().maintenance().drained().containsKey(observed.id())
+                        ? "drained for a restart"
                         : whyOutsideGroup(observed.node());
             case LOADING -> "loading its data set";
             case GONE ->

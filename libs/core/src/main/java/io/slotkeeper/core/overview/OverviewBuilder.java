@@ -115,7 +115,8 @@ public final class OverviewBuilder {
                         stuckOperation().stream())
                 .flatMap(sentences -> sentences)
                 .collect(Collectors.joining(" "));
-        boolean serving = !groups.isEmpty() && groups.stream().allMatch(status -> status.refusal().isEmpty());
+        boolean serving = !groups.isEmpty()
+                && groups.stream().allMatch(status -> status.refusal().isEmpty());
         return overview(serving, summary.phase(problems.isEmpty()), text, nodes, groups, warnings);
     }
 
@@ -324,7 +325,8 @@ public final class OverviewBuilder {
     private ShardStatus shard(Shard shard) {
         ShardView view = context.view(shard);
         List<ShardStatus.Finding> findings = Stream.concat(
-                        ShardAnalyzer.forStatus(view).stream().map(f -> new ShardStatus.Finding(f.code().name(), f.text())),
+                        ShardAnalyzer.forStatus(view).stream()
+                                .map(f -> new ShardStatus.Finding(f.code().name(), f.text())),
                         clusterWarnings.groupFindings(shard))
                 .toList();
         LeaseTiming lease = context.leaseOf(shard.id());

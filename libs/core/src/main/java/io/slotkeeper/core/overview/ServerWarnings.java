@@ -106,7 +106,10 @@ final class ServerWarnings {
         return Optional.of(new ShardStatus.Finding(
                 "MIXED_VERSIONS",
                 "The nodes run different server versions: " + releases + "."
-                        + (risks.isEmpty() ? " Upgrade the replicas of a " + (scope.group().isPresent() ? "group" : "shard") + " before its primary." : risks)));
+                        + (risks.isEmpty()
+                                ? " Upgrade the replicas of a " + (scope.group().isPresent() ? "group" : "shard")
+                                        + " before its primary."
+                                : risks)));
     }
 
     private static String names(List<ObservedNode> nodes) {

@@ -18,12 +18,15 @@ record WarningScope(Optional<Shard> group, List<Shard> shards, List<Node> nodes)
     static Stream<WarningScope> all(ClusterState state) {
         if (state.map().isStandalone()) {
             return state.map().shards().stream()
-                    .map(group -> new WarningScope(Optional.of(group), List.of(group), group.nodes().toList()));
+                    .map(group -> new WarningScope(
+                            Optional.of(group), List.of(group), group.nodes().toList()));
         }
         return Stream.of(new WarningScope(
                 Optional.empty(),
                 List.copyOf(state.map().shards()),
-                state.nodes().values().stream().filter(node -> !node.isStandalone()).toList()));
+                state.nodes().values().stream()
+                        .filter(node -> !node.isStandalone())
+                        .toList()));
     }
 
     /** Returns {@code cluster} or {@code group}. */

@@ -52,7 +52,16 @@ public record AgentReport(
 
     /** Returns a copy with another problem and node state. */
     public AgentReport with(NodeProblem otherProblem, Optional<ReportedNodeState> otherState) {
-        return new AgentReport(identity, sequence, sentNanos, process, downMicros, silentMicros, otherProblem, guardStatus, otherState);
+        return new AgentReport(
+                identity,
+                sequence,
+                sentNanos,
+                process,
+                downMicros,
+                silentMicros,
+                otherProblem,
+                guardStatus,
+                otherState);
     }
 
     /**

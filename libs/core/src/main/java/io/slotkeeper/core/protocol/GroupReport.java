@@ -1,9 +1,10 @@
 package io.slotkeeper.core.protocol;
 
 import io.slotkeeper.core.map.NodeId;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+
 /**
  * The {@link Heartbeat} section of a server without cluster mode.
  *
@@ -13,7 +14,12 @@ import java.util.regex.Pattern;
  * @param connectedReplicas the number of replicas that are connected to the node, without backups and imports
  * @param sentinelChoice the primary in the hello with the highest epoch; empty if no Sentinel watches the node
  */
-public record GroupReport(String group, List<String> sentinels, boolean listened, int connectedReplicas, Optional<SentinelChoice> sentinelChoice) {
+public record GroupReport(
+        String group,
+        List<String> sentinels,
+        boolean listened,
+        int connectedReplicas,
+        Optional<SentinelChoice> sentinelChoice) {
     /** The valid group names. Sentinel accepts the same characters. */
     public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 

@@ -31,7 +31,8 @@ public record Heartbeat(
         Optional<NodeCondition> condition,
         Optional<ExternalAddressReport> externalAddress,
         Optional<NodeLoad> load,
-        Optional<ServerCapabilities> capabilities, Optional<GroupReport> group) {
+        Optional<ServerCapabilities> capabilities,
+        Optional<GroupReport> group) {
     static final int FORMAT = 1;
     static final int LEVEL = 1;
     static final int REPORT = 2;

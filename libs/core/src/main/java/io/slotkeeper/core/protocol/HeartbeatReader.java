@@ -33,7 +33,8 @@ public final class HeartbeatReader {
             byte[] body = in.getBytes();
             switch (tag) {
                 case Heartbeat.LEVEL -> {
-                    level = decode(body, bytes -> new BinaryInput(bytes).getInt()).orElse(level);
+                    level = decode(body, bytes -> new BinaryInput(bytes).getInt())
+                            .orElse(level);
                     // This starts a complete heartbeat, which omits the group section in cluster mode.
                     group = Optional.empty();
                 }
@@ -45,7 +46,7 @@ public final class HeartbeatReader {
                 case Heartbeat.LOAD -> load = decode(body, NodeLoad::decode);
                 case Heartbeat.CAPABILITIES -> capabilities = decode(body, ServerCapabilities::decode);
                 case Heartbeat.GROUP -> group = decode(body, GroupReport::decode);
-default -> {
+                default -> {
                     // Skip a section that a later release has added.
                 }
             }
@@ -53,7 +54,8 @@ default -> {
         if (failure != null || report.isEmpty()) {
             throw failure != null ? failure : new MalformedEncodingException("a heartbeat has no report");
         }
-        return new Heartbeat(level, report.get(), leaseStatus, data, condition, externalAddress, load, capabilities, group);
+        return new Heartbeat(
+                level, report.get(), leaseStatus, data, condition, externalAddress, load, capabilities, group);
     }
 
     private <T> Optional<T> decode(byte[] body, Function<byte[], T> decoder) {

@@ -155,7 +155,8 @@ public record NodeConfig(
                 allowsMigration,
                 needsFullCoverage,
                 nodeTimeoutMillis,
-                disklessSync, seconds,
+                disklessSync,
+                seconds,
                 minReplicas,
                 maxLagSeconds);
     }

@@ -11,8 +11,9 @@ public enum NodeProblem {
                     + " --redis-tls with the right certificates if that port is a tls-port"),
     CLUSTER_DISABLED("cluster mode is off; start redis-server with cluster-enabled yes, or give its agent a --group and"
             + " coordinators that manage no cluster"),
-    CLUSTER_ENABLED("cluster mode is on, but its agent has a --group or its coordinators manage groups; start redis-server"
-            + " with cluster-enabled no, or use an agent without --group and other coordinators"),
+    CLUSTER_ENABLED(
+            "cluster mode is on, but its agent has a --group or its coordinators manage groups; start redis-server"
+                    + " with cluster-enabled no, or use an agent without --group and other coordinators"),
     UNSUPPORTED_VERSION(
             "its version or cluster protocol is not supported; use Redis 6.2.7 or later (earlier versions let scripts write to a fenced"
                     + " node), or Valkey without cluster-protocol raft (such nodes elect their own primaries)"),

@@ -200,7 +200,12 @@ public record ReportedNodeState(
     }
 
     private ReportedNodeState with(Optional<NodeId> otherPrimary, long otherOffset, long otherKeys) {
-        return new ReportedNodeState( id, runId, serverVersion, role, otherPrimary,
+        return new ReportedNodeState(
+                id,
+                runId,
+                serverVersion,
+                role,
+                otherPrimary,
                 replicationId,
                 otherOffset,
                 linkUp,

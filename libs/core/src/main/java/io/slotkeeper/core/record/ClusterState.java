@@ -134,7 +134,8 @@ public record ClusterState(
                 .map(shard -> shard.state() == ShardState.LOST ? shard : shard.withState(settledState))
                 .toList();
         Maintenance next = maintenance
-                .withManagement(new ManagementState(mode, maintenance.management().originalConfig()))
+                .withManagement(
+                        new ManagementState(mode, maintenance.management().originalConfig()))
                 .withOperations(operations().ended());
         for (Shard shard : settled) {
             next = next.withUnclaimedSlots(shard.id(), SlotSet.empty());

@@ -1,17 +1,18 @@
 package io.slotkeeper.core.record;
 
-import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
-import io.slotkeeper.core.protocol.NodeConfig;
-import java.util.TreeMap;
-import io.slotkeeper.core.map.Shard;
-import java.util.SortedMap;
-import io.slotkeeper.core.map.NodeId;
-import java.util.List;
-import java.util.Optional;
-import io.slotkeeper.core.map.SlotMapDelta;
 import io.slotkeeper.core.map.Node;
-import java.util.Map;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.map.SlotMapDelta;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 /**
  * Adds, replaces or removes a group of servers without cluster mode, outside an election: it is planned, observed, adopted or
  * released.
@@ -33,7 +34,8 @@ public record GroupChanged(
         implements SlotMapRecord {
 
     public GroupChanged {
-        if (after.filter(shard -> !shard.isStandalone() || !shard.id().equals(group)).isPresent()) {
+        if (after.filter(shard -> !shard.isStandalone() || !shard.id().equals(group))
+                .isPresent()) {
             throw new IllegalArgumentException("the new shard is not the group " + group);
         }
         originalConfig = new TreeMap<>(originalConfig);
@@ -54,10 +56,14 @@ public record GroupChanged(
             return ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "group " + group + " has just changed");
         }
         if (!after.stream().flatMap(Shard::nodes).allMatch(node -> isAvailable(state, node))) {
-            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_NODE, "a node has just changed, or is in another group");
+            return ApplyOutcome.rejected(
+                    state, RejectReason.UNKNOWN_NODE, "a node has just changed, or is in another group");
         }
         SlotMapDelta delta = new SlotMapDelta(
-                map.version() + 1, reason.code(), after.stream().toList(), after.isEmpty() ? List.of(group) : List.of());
+                map.version() + 1,
+                reason.code(),
+                after.stream().toList(),
+                after.isEmpty() ? List.of(group) : List.of());
         ManagementState management = state.maintenance().management();
         SortedMap<NodeId, NodeConfig> configs = new TreeMap<>(management.originalConfig());
         configs.putAll(originalConfig);
@@ -74,6 +80,9 @@ public record GroupChanged(
 
     private boolean isAvailable(ClusterState state, Node node) {
         return node.equals(state.nodes().get(node.id()))
-                && state.map().shardOf(node.id()).filter(shard -> !shard.id().equals(group)).isEmpty();
+                && state.map()
+                        .shardOf(node.id())
+                        .filter(shard -> !shard.id().equals(group))
+                        .isEmpty();
     }
 }

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.record;
 
-import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.List;
 import java.util.Map;

@@ -33,8 +33,11 @@ public record ShardFormed(String shard, long tookMillis, long atMillis) implemen
                     "shard " + shard + " is already " + forming.state().label());
         }
         var delta = state.deltaOf("SHARD_FORMED", List.of(forming.withState(ShardState.ACTIVE)));
-        String text = (forming.isStandalone() ? "Group " + shard + " serves" : "Shard " + shard + " serves slots " + forming.slots())
-                + " from " + forming.primary().address() + " with " + forming.replicas().size() + " replicas.";
+        String text = (forming.isStandalone()
+                        ? "Group " + shard + " serves"
+                        : "Shard " + shard + " serves slots " + forming.slots())
+                + " from " + forming.primary().address() + " with "
+                + forming.replicas().size() + " replicas.";
         return ApplyOutcome.changed(
                 state.withMap(delta)
                         .withHistory(atMillis, shard, type(), "SHARD_FORMED", text, Map.of("tookMillis", tookMillis)),

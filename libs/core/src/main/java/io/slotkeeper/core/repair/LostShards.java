@@ -129,7 +129,9 @@ public final class LostShards {
     private void reassignWhenDue(ShardView view) {
         Shard shard = view.shard();
         boolean due = context.options().policies().shardLoss().reassign()
-                && !shard.isStandalone() && !shard.slots().isEmpty() && view.nodes().allMatch(ObservedNode::isDown)
+                && !shard.isStandalone()
+                && !shard.slots().isEmpty()
+                && view.nodes().allMatch(ObservedNode::isDown)
                 && !context.state().maintenance().isPaused(shard.id());
         if (!due) {
             downSince.remove(shard.id());
@@ -174,7 +176,8 @@ public final class LostShards {
     public ShardReassigned reassignment(Shard shard) {
         String id = shard.id();
         if (shard.isStandalone()) {
-            throw new RefusedException(RefusalCode.NO_SLOTS, "group " + id + " runs without cluster mode, so it has no slots to reassign");
+            throw new RefusedException(
+                    RefusalCode.NO_SLOTS, "group " + id + " runs without cluster mode, so it has no slots to reassign");
         }
         if (shard.slots().isEmpty()) {
             throw new RefusedException(

@@ -50,7 +50,8 @@ final class NativeFailovers {
      * before the slots. A replica that was reset has no keys, and in a cluster no slots.
      */
     private static boolean hasTakenOver(ShardView view, ObservedNode node) {
-        return (!view.shard().isStandalone() && ShardConditions.claims(view, node)) || (node.isUpAs(NodeRole.PRIMARY)
+        return (!view.shard().isStandalone() && ShardConditions.claims(view, node))
+                || (node.isUpAs(NodeRole.PRIMARY)
                         && node.reportedState().orElseThrow().keys() > 0);
     }
 

@@ -57,7 +57,9 @@ public final class Reconciler {
             return;
         }
         ShardView view = context.view(shard);
-        if (!shard.isStandalone()) { context.claims().update(view); }
+        if (!shard.isStandalone()) {
+            context.claims().update(view);
+        }
         boolean settling = nativeFailovers.checkSettling(view, context.now());
         Predicate<RepairRule> withheld =
                 rule -> (adopting && rule != RepairRule.CONFIGURE) || (settling && rule != RepairRule.FENCE);
@@ -83,7 +85,8 @@ public final class Reconciler {
             if (intent.command() instanceof AgentCommand.BumpEpoch bump) {
                 context.configEpochs().onBumpCompleted(shard, node.observed(), bump.above(), outcome.done());
             }
-            if (!setup) { recordInHistory(shard, node.observed(), rule, attempts, outcome);
+            if (!setup) {
+                recordInHistory(shard, node.observed(), rule, attempts, outcome);
             }
             if (outcome.done()) {
                 context.state().map().shard(shard.id()).ifPresent(this::reconcile);

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClaimTable;
@@ -13,6 +12,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
@@ -51,7 +51,9 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
     boolean isBeingSetUp() {
         return isForming()
                 || (reported.isStandalone()
-                        && context.state().operations().current()
+                        && context.state()
+                                .operations()
+                                .current()
                                 .filter(operation -> operation.plan().kind() == OperationKind.ADD_REPLICA
                                         && operation.plan().nodes().contains(observed.node()))
                                 .isPresent());

@@ -335,9 +335,10 @@ final class RepairConditions {
 
     static boolean canUnfence(RepairCase c) {
         return c.reported().fenced()
-// The agent lifts the fence of a group's primary only under a lease, which a forming group does not get.
-&& !(c.isForming() && c.reported().isStandalone() && c.isPrimaryOfMap())
- && !claimsSlotsOfLostShard(c)
+                // The agent lifts the fence of a group's primary only under a lease, which a forming group does not
+                // get.
+                && !(c.isForming() && c.reported().isStandalone() && c.isPrimaryOfMap())
+                && !claimsSlotsOfLostShard(c)
                 && !c.isHandingOverSlots()
                 && !(c.isPrimaryOfMap() && (c.reported().isUnverified() || ShardConditions.restartedEmpty(c.shard())))
                 && c.reportsRole(c.isPrimaryOfMap() ? NodeRole.PRIMARY : NodeRole.REPLICA);

@@ -83,7 +83,8 @@ public final class RepairDispatcher {
     private boolean isPaused(RepairRule rule, RepairCase node) {
         return !rule.runsInPause()
                 && context.state().maintenance().isPaused(node.shard().shard().id())
-                && !node.isForming() && !(rule == RepairRule.REPLICATE && ReplicateCondition.followsMember(node))
+                && !node.isForming()
+                && !(rule == RepairRule.REPLICATE && ReplicateCondition.followsMember(node))
                 && context.management().mode() != ManagementMode.TAKING_OVER
                 && !isNeededByOperation(rule, node.observed().node());
     }

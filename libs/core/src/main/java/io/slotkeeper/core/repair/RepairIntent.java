@@ -16,7 +16,8 @@ record RepairIntent(Shard shard, Node node, AgentCommand command) {
      * slots.
      */
     boolean decidesOwner() {
-        return command instanceof AgentCommand.Yield || command instanceof AgentCommand.Replicate
+        return command instanceof AgentCommand.Yield
+                || command instanceof AgentCommand.Replicate
                 || command instanceof AgentCommand.BumpEpoch
                 || command instanceof SlotCommand.TakeSlots
                 || command instanceof SlotCommand.DisownSlots;

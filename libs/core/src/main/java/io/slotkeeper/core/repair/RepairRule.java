@@ -1,8 +1,8 @@
 package io.slotkeeper.core.repair;
 
-import java.util.Arrays;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -170,7 +170,8 @@ enum RepairRule {
             "{node} now replicates from the primary of its group.",
             ReplicateCondition::applies,
             ReplicateCondition::command),
-    MEET_PRIMARY( "NODE_MISSING",
+    MEET_PRIMARY(
+            "NODE_MISSING",
             "does not know the primary of its shard",
             "{node} did not know the primary of its shard. It was introduced to the primary with CLUSTER MEET.",
             RepairConditions::mayNotKnowPrimary,
@@ -196,7 +197,8 @@ enum RepairRule {
 
     private static final RepairRule[] CLUSTER_TABLE =
             Arrays.stream(values()).filter(rule -> rule != REPLICATE).toArray(RepairRule[]::new);
-    private static final RepairRule[] GROUP_TABLE = {FENCE, CONFIGURE, REQUIRE_REPLICAS, REPLICATE, ALLOW_SYNC, UNFENCE};
+    private static final RepairRule[] GROUP_TABLE = {FENCE, CONFIGURE, REQUIRE_REPLICAS, REPLICATE, ALLOW_SYNC, UNFENCE
+    };
     private static final long DELAY_MILLIS = 2000;
     /**
      * How long a withdrawn claim can still win if the primary cannot raise its epoch. No gossip message is in flight

@@ -1,12 +1,13 @@
 package io.slotkeeper.core.repair;
 
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
-import io.slotkeeper.core.protocol.Endpoint;
+
 /**
  * Decides when a node of a group is told to replicate from the group's primary. Without cluster mode, a former primary stays
  * a primary, and a replica that restarts becomes one. {@code REPLICAOF} deletes nothing: the node keeps its data until a full
@@ -35,7 +36,8 @@ final class ReplicateCondition {
         }
         if (primary.isUpAs(NodeRole.REPLICA)) {
             ReportedNodeState demoted = primary.reportedState().orElseThrow();
-            return demoted.fullSyncBlocked() && !demoted.primary().equals(Optional.of(c.observed().id()));
+            return demoted.fullSyncBlocked()
+                    && !demoted.primary().equals(Optional.of(c.observed().id()));
         }
         if (c.reportsRole(NodeRole.REPLICA) || c.reported().keys() == 0) {
             return true;
@@ -47,7 +49,8 @@ final class ReplicateCondition {
     }
 
     static AgentCommand command(RepairCase c) {
-        return new AgentCommand.Replicate(Endpoint.of(c.shard().primary().node()), c.reported().runId());
+        return new AgentCommand.Replicate(
+                Endpoint.of(c.shard().primary().node()), c.reported().runId());
     }
 
     /** Returns whether the node follows another member of its group, as it does after a requested change of the primary. */

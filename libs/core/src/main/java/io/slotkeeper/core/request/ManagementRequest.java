@@ -1,7 +1,7 @@
 package io.slotkeeper.core.request;
 
-import java.util.Optional;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A request to change the management mode.
@@ -10,7 +10,8 @@ import java.util.Objects;
  * @param dryRun only report what would be done
  * @param group the group to adopt or release; empty for a cluster, or if only one group qualifies
  */
-public record ManagementRequest(ManagementAction wish, boolean dryRun, Optional<String> group) implements Request<ManagementResult> {
+public record ManagementRequest(ManagementAction wish, boolean dryRun, Optional<String> group)
+        implements Request<ManagementResult> {
     public ManagementRequest {
         Objects.requireNonNull(wish);
         Objects.requireNonNull(group);

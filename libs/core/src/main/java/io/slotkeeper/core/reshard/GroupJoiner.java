@@ -31,7 +31,10 @@ public final class GroupJoiner {
                 .flatMap(group -> planner.planAutomatic(group).stream())
                 .findFirst()
                 .ifPresent(plan -> context.propose(new OperationStarted(
-                        state.operations().nextId(), plan, MoveSettings.DEFAULTS, context.now().epochMillis())));
+                        state.operations().nextId(),
+                        plan,
+                        MoveSettings.DEFAULTS,
+                        context.now().epochMillis())));
     }
 
     private boolean acceptsNodes(Shard group) {

@@ -50,7 +50,8 @@ final class GroupReplicaPlanner {
             if (!names(node, group)) {
                 throw new RefusedException(
                         RefusalCode.NODE_IN_USE,
-                        "the agent of node '" + node.agent() + "' names another group; restart it with --group " + group.id());
+                        "the agent of node '" + node.agent() + "' names another group; restart it with --group "
+                                + group.id());
             }
         }
         return plan(group, nodes);
@@ -58,12 +59,15 @@ final class GroupReplicaPlanner {
 
     /** Plans the addition of all spares that may join the group by themselves; empty if there are none. */
     Optional<OperationPlan> planAutomatic(Shard group) {
-        List<Node> nodes = spares.available().stream().filter(node -> names(node, group)).toList();
+        List<Node> nodes =
+                spares.available().stream().filter(node -> names(node, group)).toList();
         return nodes.isEmpty() ? Optional.empty() : Optional.of(plan(group, nodes));
     }
 
     private boolean names(Node node, Shard group) {
-        return groups.namedBy(node).filter(named -> named.id().equals(group.id())).isPresent();
+        return groups.namedBy(node)
+                .filter(named -> named.id().equals(group.id()))
+                .isPresent();
     }
 
     private Node anySpare(Optional<Shard> group) {
@@ -79,7 +83,8 @@ final class GroupReplicaPlanner {
                                 .map(node -> "the only spare nodes were removed earlier, and are reused only when you"
                                         + " name them: --nodes " + node.agent())
                                 .orElse("no spare node is available; start an empty server and an agent with --group "
-                                        + group.map(Shard::id).orElse("and the group's name") + "; it joins by itself")));
+                                        + group.map(Shard::id).orElse("and the group's name")
+                                        + "; it joins by itself")));
     }
 
     private static OperationPlan plan(Shard group, List<Node> nodes) {

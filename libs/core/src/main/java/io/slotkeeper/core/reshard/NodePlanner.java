@@ -70,7 +70,8 @@ final class NodePlanner {
             throw new RefusedException(
                     shard.state() == ShardState.LOST ? RefusalCode.SHARD_LOST : RefusalCode.SHARD_FORMING,
                     ShardNames.of(shard) + " is " + shard.state().label()
-                            + " and has no primary to replicate from; wait until the " + ShardNames.noun(shard) + " is active");
+                            + " and has no primary to replicate from; wait until the " + ShardNames.noun(shard)
+                            + " is active");
         }
         return shard;
     }
@@ -103,7 +104,8 @@ final class NodePlanner {
             if (shard.isEmpty()) {
                 throw new RefusedException(
                         RefusalCode.NOT_A_REPLICA,
-                        "node '" + node.agent() + "' does not belong to a " + (node.isStandalone() ? "group" : "shard") + "; only replicas can be removed");
+                        "node '" + node.agent() + "' does not belong to a " + (node.isStandalone() ? "group" : "shard")
+                                + "; only replicas can be removed");
             }
         }
         refuseLastCopy(nodes);

@@ -72,7 +72,8 @@ public final class OperationRequests {
             context.refuse(
                     requestId,
                     RefusalCode.NO_SLOTS,
-                    "groups run without cluster mode, so they have no slots or shards for " + start.kind().label()
+                    "groups run without cluster mode, so they have no slots or shards for "
+                            + start.kind().label()
                             + "; to add a replica or a group, start a server and an agent with --group");
             return;
         }

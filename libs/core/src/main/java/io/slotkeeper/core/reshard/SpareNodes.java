@@ -102,7 +102,8 @@ final class SpareNodes {
             return Optional.of("cannot be used: " + NodeProblem.CLUSTER_DISABLED.text());
         }
         if (isMember(node)) {
-            return Optional.of("already belongs to a " + (node.isStandalone() ? "group" : "shard") + "; choose a spare node");
+            return Optional.of(
+                    "already belongs to a " + (node.isStandalone() ? "group" : "shard") + "; choose a spare node");
         }
         if (isReserved(node)) {
             return Optional.of("is reserved for an operation that has not ended; choose another node");

@@ -98,7 +98,8 @@ class GroupRequestsTest {
         groups.refuse(RefusalCode.CLUSTER_NOT_HEALTHY, new DrillRequest(DrillFault.CRASH, "b1", 5000, true));
         groups.refuse(RefusalCode.CLUSTER_NOT_HEALTHY, new DrillRequest(DrillFault.KILL_LEADER, "", 5000, true));
         assertThat(groups.accept(new DrillRequest(DrillFault.CRASH, "a1", 5000, true)))
-                .isInstanceOfSatisfying(DrillResult.Started.class, started -> assertThat(started.text()).contains("of group jobs"));
+                .isInstanceOfSatisfying(DrillResult.Started.class, started -> assertThat(started.text())
+                        .contains("of group jobs"));
     }
 
     @Test
@@ -110,9 +111,11 @@ class GroupRequestsTest {
         groups.settle();
 
         assertThat(groups.accept(setting("maxmemory", "1gb")))
-                .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text()).endsWith("is applied on 4 nodes."));
+                .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
+                        .endsWith("is applied on 4 nodes."));
         groups.settle();
-        assertThat(Stream.of("c1", "c2", "d1").flatMap(agent -> groups.server(agent).commands.stream())).isEmpty();
+        assertThat(Stream.of("c1", "c2", "d1").flatMap(agent -> groups.server(agent).commands.stream()))
+                .isEmpty();
 
         groups.accept(adopt("legacy"));
         assertThat(groups.server("c2").commands).anyMatch(AgentCommand.Declare.class::isInstance);
@@ -123,7 +126,8 @@ class GroupRequestsTest {
     void settingsThatDecideRolesOrNeedAClusterAreRefused(String name) {
         groups.form("jobs", "a1", "a2");
 
-        assertThat(groups.refuse(RefusalCode.DECLARATION_REFUSED, setting(name, "no"))).contains(name + " cannot be managed");
+        assertThat(groups.refuse(RefusalCode.DECLARATION_REFUSED, setting(name, "no")))
+                .contains(name + " cannot be managed");
     }
 
     private static MaintenanceRequest setting(String name, String value) {

@@ -18,7 +18,12 @@ class GroupRolesTest {
     void aReplicasPrimaryIsResolvedFromItsAddress() {
         groups.observe("jobs", "a1", "a2");
 
-        assertThat(groups.overview().nodes().get(1).reportedState().orElseThrow().primary())
+        assertThat(groups.overview()
+                        .nodes()
+                        .get(1)
+                        .reportedState()
+                        .orElseThrow()
+                        .primary())
                 .contains(NodeId.ofAgent("a1"));
     }
 
@@ -27,7 +32,9 @@ class GroupRolesTest {
         groups.start("a1", "");
         groups.settle();
 
-        assertThat(groups.overview().nodes()).extracting(NodeStatus::problem).containsExactly(NodeProblem.CLUSTER_DISABLED);
+        assertThat(groups.overview().nodes())
+                .extracting(NodeStatus::problem)
+                .containsExactly(NodeProblem.CLUSTER_DISABLED);
         assertThat(groups.overview().text()).startsWith("0 of 6 nodes");
     }
 
@@ -50,7 +57,8 @@ class GroupRolesTest {
 
         FakeServer promoted = groups.server(groups.members("jobs").get(0));
         assertThat(promoted.agent).isIn("a2", "a3");
-        assertThat(groups.server(promoted.agent.equals("a2") ? "a3" : "a2").primary).contains(promoted);
+        assertThat(groups.server(promoted.agent.equals("a2") ? "a3" : "a2").primary)
+                .contains(promoted);
     }
 
     @Test
@@ -71,7 +79,9 @@ class GroupRolesTest {
 
         assertThat(second.fenced).isTrue();
         assertThat(second.keys).isEqualTo(5000);
-        assertThat(groups.overview().text()).contains("acts as a second primary", "far more keys").doesNotContain("slots");
+        assertThat(groups.overview().text())
+                .contains("acts as a second primary", "far more keys")
+                .doesNotContain("slots");
     }
 
     @Test

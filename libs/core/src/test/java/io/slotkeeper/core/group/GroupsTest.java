@@ -1,7 +1,5 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.protocol.GroupReport;
-import io.slotkeeper.core.map.NodeId;
 import static io.slotkeeper.core.fixture.FakeGroups.adopt;
 import static io.slotkeeper.core.fixture.FakeGroups.release;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.fixture.FakeGroups;
 import io.slotkeeper.core.fixture.FakeServer;
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.record.GroupChanged;
 import io.slotkeeper.core.record.ManagementModeChanged;
 import io.slotkeeper.core.record.StateCodec;
@@ -210,20 +210,32 @@ class GroupsTest {
         Shard observed = groups.group("jobs");
         groups.accept(adopt("jobs"));
 
-        assertThat(change("jobs", Optional.of(observed), observed).applyTo(groups.state()).rejection())
+        assertThat(change("jobs", Optional.of(observed), observed)
+                        .applyTo(groups.state())
+                        .rejection())
                 .isPresent();
-        assertThat(change("jobs", Optional.of(groups.group("jobs")), observed).applyTo(groups.state()).rejection())
+        assertThat(change("jobs", Optional.of(groups.group("jobs")), observed)
+                        .applyTo(groups.state())
+                        .rejection())
                 .isEmpty();
     }
 
     @Test
     void aChangeCannotTakeTheNodesOfAnotherGroupOrJoinACluster() {
         groups.form("jobs", "a1", "a2");
-        Shard thief = new Shard("cache", 1, SlotSet.all(), ShardState.OBSERVED, groups.group("jobs").primary(), List.of());
+        Shard thief = new Shard(
+                "cache",
+                1,
+                SlotSet.all(),
+                ShardState.OBSERVED,
+                groups.group("jobs").primary(),
+                List.of());
         GroupChanged change = change("cache", Optional.empty(), thief);
 
-        assertThat(change.applyTo(groups.state()).rejection().orElseThrow().text()).contains("another group");
-        assertThat(change.applyTo(Samples.formed()).rejection().orElseThrow().text()).contains("manage a cluster");
+        assertThat(change.applyTo(groups.state()).rejection().orElseThrow().text())
+                .contains("another group");
+        assertThat(change.applyTo(Samples.formed()).rejection().orElseThrow().text())
+                .contains("manage a cluster");
     }
 
     @Test
@@ -236,6 +248,11 @@ class GroupsTest {
 
     private static GroupChanged change(String name, Optional<Shard> before, Shard after) {
         return new GroupChanged(
-                name, before, Optional.of(after), new TreeMap<>(), new ManagementModeChanged.Reason("OBSERVED", "Seen."), Samples.AT);
+                name,
+                before,
+                Optional.of(after),
+                new TreeMap<>(),
+                new ManagementModeChanged.Reason("OBSERVED", "Seen."),
+                Samples.AT);
     }
 }

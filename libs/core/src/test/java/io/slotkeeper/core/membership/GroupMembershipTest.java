@@ -92,7 +92,8 @@ class GroupMembershipTest {
         groups.start("b3", "cache");
         groups.advance(66_000);
 
-        assertThat(groups.state().operations().find(1).orElseThrow().status().code()).isEqualTo("NODE_UNREACHABLE");
+        assertThat(groups.state().operations().find(1).orElseThrow().status().code())
+                .isEqualTo("NODE_UNREACHABLE");
         assertThat(groups.members("cache")).containsExactly("b1", "b2", "b3");
     }
 

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.record;
 
-import io.slotkeeper.core.map.NodeId;
 import static io.slotkeeper.core.fixture.Samples.AT;
 import static io.slotkeeper.core.fixture.Samples.id;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.BriefReport;
@@ -87,7 +87,12 @@ class GoldenFilesTest {
 
     static Stream<Golden> all() {
         AgentReport report = Samples.report(2, "i1", 9, ProcessState.GONE, Samples.replicaView(2, 1));
-        GroupReport group = new GroupReport("jobs", List.of("10.0.0.9:26379"), true, 2, Optional.of(new GroupReport.SentinelChoice(NodeId.ofAddress("10.0.0.1", 6379), 4)));
+        GroupReport group = new GroupReport(
+                "jobs",
+                List.of("10.0.0.9:26379"),
+                true,
+                2,
+                Optional.of(new GroupReport.SentinelChoice(NodeId.ofAddress("10.0.0.1", 6379), 4)));
         Stream<Golden> records = GoldenSamples.records().stream()
                 .map(r -> new Golden(
                         releasedName(r.getClass()),

@@ -229,8 +229,7 @@ public final class Backup {
                         "Restarting the backup of " + data.describe(snapshot.shard()) + ": " + e.getMessage() + ".");
                 // Give the cluster time to settle.
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
-                snapshot =
-                        start(prepare(data.map().shard(snapshot.shard().id()), openSnapshots), openSnapshots);
+                snapshot = start(prepare(data.map().shard(snapshot.shard().id()), openSnapshots), openSnapshots);
                 // The other snapshots are older, so a key that has since migrated between two shards could be in
                 // neither RDB.
                 requireSameOwners(map);

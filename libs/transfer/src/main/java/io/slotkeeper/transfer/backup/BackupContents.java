@@ -35,7 +35,11 @@ public final class BackupContents {
 
     /** Returns the databases of the selected keys that have not expired, in ascending order. */
     public List<Integer> databases() {
-        return rdbs.stream().flatMap(rdb -> rdb.databases().stream()).distinct().sorted().toList();
+        return rdbs.stream()
+                .flatMap(rdb -> rdb.databases().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns the number of function libraries. */

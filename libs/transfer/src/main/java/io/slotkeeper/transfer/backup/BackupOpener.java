@@ -197,9 +197,11 @@ public final class BackupOpener implements Closeable {
         }
         try {
             Manifest manifest = Manifest.parse(json);
-            if (!Set.of(Manifest.FORMAT, Manifest.GROUP_FORMAT).contains(manifest.format()) || manifest.dumps() == null) {
+            if (!Set.of(Manifest.FORMAT, Manifest.GROUP_FORMAT).contains(manifest.format())
+                    || manifest.dumps() == null) {
                 throw failure(label + " is a backup of format " + manifest.format() + ", and this release reads format "
-                        + Manifest.FORMAT + " and " + Manifest.GROUP_FORMAT + ". Restore it with the release that wrote it, or a later one.");
+                        + Manifest.FORMAT + " and " + Manifest.GROUP_FORMAT
+                        + ". Restore it with the release that wrote it, or a later one.");
             }
             manifest.requireConsistent();
             return new BackupSource(label, manifest, dump -> folder);

@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 public record BackupSeries(Folder folder, Optional<String> group) {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
-    private static final Pattern NAME_FORMAT = Pattern.compile(
-            "\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ(?:-(" + GroupReport.NAME.pattern() + "))?");
+    private static final Pattern NAME_FORMAT =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ(?:-(" + GroupReport.NAME.pattern() + "))?");
 
     private enum State {
         COMPLETE,
@@ -112,7 +112,9 @@ public record BackupSeries(Folder folder, Optional<String> group) {
 
     private List<String> namesNewestFirst() throws IOException {
         return folder.list().folders().stream()
-                .filter(name -> seriesOf(folder, name).filter(series -> series.group.equals(group)).isPresent())
+                .filter(name -> seriesOf(folder, name)
+                        .filter(series -> series.group.equals(group))
+                        .isPresent())
                 .sorted(Comparator.reverseOrder())
                 .toList();
     }

@@ -72,7 +72,8 @@ public final class BackupSource {
      */
     public BackupContents verify(Runnable progress) throws IOException, InterruptedException {
         try (ShardWorkers workers = new ShardWorkers(Runtime.getRuntime().availableProcessors(), progress)) {
-            Selection all = new Selection(SlotSet.all(), Optional.empty(), manifest.groupName().isPresent());
+            Selection all = new Selection(
+                    SlotSet.all(), Optional.empty(), manifest.groupName().isPresent());
             return inspect(workers, all, System.currentTimeMillis(), RdbSummary.KeyVisitor.NONE);
         }
     }

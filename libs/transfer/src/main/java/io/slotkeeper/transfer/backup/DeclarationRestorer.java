@@ -46,7 +46,8 @@ record DeclarationRestorer(DataSet data, Consumer<String> listener) {
         Declarations missing = saved.minus(Declarations.parse(data.client().get(Declarations.PATH)));
         List<Item> kept = items(saved.minus(missing));
         if (!kept.isEmpty()) {
-            listener.accept("Already managed" + (data.isGroup() ? "" : " by the cluster") + ", and kept unless you add --replace: " + names(kept) + ".");
+            listener.accept("Already managed" + (data.isGroup() ? "" : " by the cluster")
+                    + ", and kept unless you add --replace: " + names(kept) + ".");
         }
         return missing;
     }

@@ -105,7 +105,9 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
     /** Returns a copy without the entries that {@code other} has with the same value. */
     Declarations differingFrom(Declarations other) {
         return new Declarations(
-                differing(users, other.users), differing(settings, other.settings), differing(functions, other.functions));
+                differing(users, other.users),
+                differing(settings, other.settings),
+                differing(functions, other.functions));
     }
 
     private static Map<String, String> differing(Map<String, String> values, Map<String, String> others) {

@@ -44,7 +44,9 @@ final class DuplicateKeys {
         MessageDigest digest = MeasuredInput.sha256Digest();
         input.source().inspect(input.workers(), selection, nowMillis, key -> {
             synchronized (hashes) {
-                digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(key.database()).array());
+                digest.update(ByteBuffer.allocate(Integer.BYTES)
+                        .putInt(key.database())
+                        .array());
                 hashes.add(ByteBuffer.wrap(digest.digest(key.name())).getLong());
             }
         });

@@ -71,7 +71,8 @@ final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Listener<KeyWr
         byte[] expires = Long.toString(key.expiresAtMillis()).getBytes(StandardCharsets.US_ASCII);
         long size = (long) key.name().length + payload.length;
         if (replaceSlots.contains(key.slot())) {
-            pipeline.send(key.database(), key.slot(), next, size, RESTORE, key.name(), expires, payload, ABSTTL, REPLACE);
+            pipeline.send(
+                    key.database(), key.slot(), next, size, RESTORE, key.name(), expires, payload, ABSTTL, REPLACE);
         } else {
             pipeline.send(key.database(), key.slot(), next, size, RESTORE, key.name(), expires, payload, ABSTTL);
         }
@@ -107,7 +108,8 @@ final class KeyWriter implements RestoreInput.Sink, KeyedPipeline.Listener<KeyWr
         long progressNanos = System.nanoTime();
         while (!retries.isEmpty()) {
             if (System.nanoTime() - progressNanos > RETRY_TIMEOUT_NANOS) {
-                throw new RestoreFailure(target.data() + " has refused keys for a minute; the last error was: " + lastError);
+                throw new RestoreFailure(
+                        target.data() + " has refused keys for a minute; the last error was: " + lastError);
             }
             // Wait for a transient cause, such as a failover, to pass.
             TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);

@@ -66,8 +66,8 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
                 } else if (reply.isError()) {
                     refused.putIfAbsent(
                             name,
-                            (target.data().isGroup() ? "Group " : "Shard ") + shard.id() + " refused the function library '" + name + "': " + reply.text()
-                                    + ".");
+                            (target.data().isGroup() ? "Group " : "Shard ") + shard.id()
+                                    + " refused the function library '" + name + "': " + reply.text() + ".");
                 }
             }
         }
@@ -83,8 +83,9 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
             // A server that supports the command rejects the empty code, and loads nothing.
             ServerReply reply = runOnPrimary(shard, "FUNCTION", "LOAD", "");
             if (reply.errorCode().equals("NOPERM") || reply.text().contains("unknown command")) {
-                return Optional.of("The backup has functions, but " + target.data().describe(shard)
-                        + " refuses FUNCTION LOAD, which needs Redis 7 and the ACL permission +function.");
+                return Optional.of(
+                        "The backup has functions, but " + target.data().describe(shard)
+                                + " refuses FUNCTION LOAD, which needs Redis 7 and the ACL permission +function.");
             }
         }
         return Optional.empty();
@@ -100,7 +101,9 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
         }
         return target.withRetries(() -> {
             try {
-                return Declarations.parse(target.data().client().get(Declarations.PATH)).functions().keySet();
+                return Declarations.parse(target.data().client().get(Declarations.PATH))
+                        .functions()
+                        .keySet();
             } catch (CommandFailure e) {
                 throw new IOException("the managed functions cannot be listed (" + e.getMessage() + ")", e);
             }
@@ -111,7 +114,8 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
     public void delete(List<String> names) throws IOException {
         Set<String> shared = names.isEmpty() ? Set.of() : sharedLibraries();
         for (ShardMap.Shard shard : target.shards()) {
-            for (String name : names.stream().filter(each -> !shared.contains(each)).toList()) {
+            for (String name :
+                    names.stream().filter(each -> !shared.contains(each)).toList()) {
                 // Ignore the reply: the library may already be deleted.
                 runOnPrimary(shard, "FUNCTION", "DELETE", name);
             }

@@ -83,7 +83,8 @@ public record Manifest(
 
     /** Returns a copy that is safe to print. */
     public Manifest withoutPasswordHashes() {
-        return new Manifest(format, group, version, begun, ended, dumps, declarations().withoutPasswordHashes());
+        return new Manifest(
+                format, group, version, begun, ended, dumps, declarations().withoutPasswordHashes());
     }
 
     /** Returns the name of the group; empty unless this is a group's backup. */
@@ -98,7 +99,8 @@ public record Manifest(
 
     /** Throws unless every RDB is fully described and every slot belongs to exactly one of them. */
     void requireConsistent() throws IOException {
-        if ((format == GROUP_FORMAT) != groupName().filter(GroupReport.NAME.asMatchPredicate()).isPresent()) {
+        if ((format == GROUP_FORMAT)
+                != groupName().filter(GroupReport.NAME.asMatchPredicate()).isPresent()) {
             throw new IOException("its group does not match its format");
         }
         SlotSet covered = SlotSet.empty();
@@ -159,7 +161,8 @@ public record Manifest(
         if (format != GROUP_FORMAT || dumps == null) {
             return this;
         }
-        List<Dump> complete = dumps.stream().filter(Objects::nonNull).map(Dump::withAllSlots).toList();
+        List<Dump> complete =
+                dumps.stream().filter(Objects::nonNull).map(Dump::withAllSlots).toList();
         return new Manifest(format, group, version, begun, ended, complete, declared);
     }
 

@@ -28,7 +28,8 @@ final class MemoryCheck {
             long used = memory.infoNumber("used_memory");
             long limit = memory.infoNumber("maxmemory");
             if (incoming.of(shard.slots()) > 0 && exceeds(shard, used, limit)) {
-                throw new RestoreFailure(target.data().describe(shard) + " would receive at least " + incoming.of(shard.slots())
+                throw new RestoreFailure(target.data().describe(shard) + " would receive at least "
+                        + incoming.of(shard.slots())
                         + " bytes, but has only " + Math.max(0, limit - used) + " left of its maxmemory of " + limit
                         + ". Raise maxmemory" + (target.data().isGroup() ? "" : ", or add shards"));
             }
@@ -40,10 +41,12 @@ final class MemoryCheck {
         for (ShardMap.Shard shard : target.shards()) {
             long used = target.ask(shard, "INFO", "memory").infoNumber("used_memory");
             if (exceeds(shard, used, limit)) {
-                return Optional.of("The backup sets maxmemory " + limit + ", but " + target.data().describe(shard)
+                return Optional.of("The backup sets maxmemory " + limit + ", but "
+                        + target.data().describe(shard)
                         + " needs at least " + (used + incoming.of(shard.slots()))
                         + " bytes, so it would evict keys or refuse writes."
-                        + " Add --skip-setting maxmemory to keep the limit of this " + target.data().kind() + ".");
+                        + " Add --skip-setting maxmemory to keep the limit of this "
+                        + target.data().kind() + ".");
             }
         }
         return Optional.empty();

@@ -71,7 +71,11 @@ public final class Restore {
                         contents.keys(), 0, contents.expired(), 0, plan.tally().obstacles());
             }
             listener.accept("Restoring " + contents.keys() + (contents.keys() == 1 ? " key" : " keys") + " from "
-                    + source + source.manifest().groupName().map(name -> " (group " + name + ")").orElse("")
+                    + source
+                    + source.manifest()
+                            .groupName()
+                            .map(name -> " (group " + name + ")")
+                            .orElse("")
                     + destination(plan, target) + ".");
             started = true;
             execute(plan, target);
@@ -120,12 +124,13 @@ public final class Restore {
             repairLosses(plan, target, lossDetector);
             if (count.unreadable.count() > 0) {
                 problems.add("The servers rejected the values of " + count.unreadable
-                        + ". Use the same kind and version of server, with the same modules, as the saved " + data.kind() + ".");
+                        + ". Use the same kind and version of server, with the same modules, as the saved "
+                        + data.kind() + ".");
             }
             if (plan.full()) {
                 checkKeyCount(plan, target, lossDetector);
-                problems.addAll(new DeclarationRestorer(data, listener)
-                        .declare(plan.declarations(), options.has(Flag.FORCE)));
+                problems.addAll(
+                        new DeclarationRestorer(data, listener).declare(plan.declarations(), options.has(Flag.FORCE)));
                 try {
                     repairLosses(plan, target, lossDetector);
                 } catch (RestoreFailure e) {

@@ -70,7 +70,8 @@ record RestoreInput(BackupSource source, Selection selection, BackupContents con
             }
             RdbReader reader = new RdbReader(in, true);
             for (Optional<RdbKey> next = reader.next(); next.isPresent(); next = reader.next()) {
-                if (selected.includes(next.get()) && TransferMarker.of(next.get()).isEmpty()) {
+                if (selected.includes(next.get())
+                        && TransferMarker.of(next.get()).isEmpty()) {
                     sink.write(next.get());
                 }
             }

@@ -302,7 +302,9 @@ public final class RestoreTarget {
     public long keys() throws IOException {
         long keys = 0;
         for (ShardMap.Shard shard : shards()) {
-            keys += data.isGroup() ? keyspace(shard).keys() : ask(shard, "DBSIZE").integer();
+            keys += data.isGroup()
+                    ? keyspace(shard).keys()
+                    : ask(shard, "DBSIZE").integer();
         }
         return keys;
     }

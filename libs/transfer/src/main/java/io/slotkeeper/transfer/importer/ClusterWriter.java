@@ -93,7 +93,9 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
         }
         byte[] payload = target.dialect().adapt(state.payload());
         target.requireWithinBulkLimit(name, payload.length);
-        send(name, sent,
+        send(
+                name,
+                sent,
                 payload.length,
                 RESTORE,
                 name,

@@ -160,8 +160,8 @@ public final class Import {
                     + ". The source accepts writes. Run again with --resume to copy all keys again.";
         }
         return started
-                ? "The import stopped before it was complete: " + failure.getMessage()
-                        + ". The " + context.kind() + " holds only some of the keys. Fix the cause, then run again with --resume."
+                ? "The import stopped before it was complete: " + failure.getMessage() + ". The " + context.kind()
+                        + " holds only some of the keys. Fix the cause, then run again with --resume."
                 : "Nothing was imported: " + failure.getMessage() + ".";
     }
 
@@ -290,9 +290,10 @@ public final class Import {
             recopies++;
             context.report(
                     context.target().data().isGroup()
-                            ? "The primary of " + context.target().data() + " was replaced or restarted. Copying all keys again."
-                            : "A primary of the cluster was added, removed, replaced or restarted. Copying slots " + lost
-                                    + " again.");
+                            ? "The primary of " + context.target().data()
+                                    + " was replaced or restarted. Copying all keys again."
+                            : "A primary of the cluster was added, removed, replaced or restarted. Copying slots "
+                                    + lost + " again.");
             followers.copyAgain(lost);
         }
         return lost.isEmpty();

@@ -77,8 +77,8 @@ final class ImportCutover {
         }
         marker.write();
         nextAttemptNanos = System.nanoTime() + (FIRST_BACKOFF_NANOS << Math.min(failures++, MAX_DOUBLINGS));
-        context.report(
-                "The cutover is postponed, because the " + context.kind() + " did not catch up in time. The source accepts writes.");
+        context.report("The cutover is postponed, because the " + context.kind()
+                + " did not catch up in time. The source accepts writes.");
         return Optional.empty();
     }
 
@@ -151,9 +151,11 @@ final class ImportCutover {
         if (found >= expected || !fence.isActive()) {
             return found >= expected;
         }
-        String shortage = "the source has " + expected + " keys without a TTL, but the " + context.kind() + " has only " + found;
+        String shortage =
+                "the source has " + expected + " keys without a TTL, but the " + context.kind() + " has only " + found;
         if (recopies++ == MAX_RECOPIES) {
-            throw new IOException(shortage + ". Stop all clients of the " + context.kind() + ", and add --verify to list the keys");
+            throw new IOException(
+                    shortage + ". Stop all clients of the " + context.kind() + ", and add --verify to list the keys");
         }
         context.report("Copying all keys again: " + shortage + ".");
         followers.copyAgain(SlotSet.all());

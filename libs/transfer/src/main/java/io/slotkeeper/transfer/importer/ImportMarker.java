@@ -84,7 +84,8 @@ public final class ImportMarker {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             String now = read();
             if (!now.equals(first)) {
-                throw new IOException("another import into this " + target.data().kind() + " is running: " + now);
+                throw new IOException(
+                        "another import into this " + target.data().kind() + " is running: " + now);
             }
         }
         JsonNode marker = Json.parse(first);

@@ -117,7 +117,8 @@ final class KeyComparison implements Closeable {
         for (SourceKey key : keys) {
             byte[] name = databases.targetName(key);
             sourceSide.add(new Side(source.link(key.database()), key.name()));
-            targetSide.add(new Side(link(target.owner(KeySlot.of(name)), databases.targetDatabase(key.database())), name));
+            targetSide.add(
+                    new Side(link(target.owner(KeySlot.of(name)), databases.targetDatabase(key.database())), name));
         }
         List<KeyInfo> atSource = keyInfo(sourceSide);
         List<KeyInfo> atTarget = keyInfo(targetSide);

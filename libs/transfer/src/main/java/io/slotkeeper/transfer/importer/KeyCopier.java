@@ -154,7 +154,8 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
             try (NodeLink link = target.open(shard, database)) {
                 String cursor = "0";
                 do {
-                    List<ServerReply> page = link.require("SCAN", cursor, "COUNT", "1000").elements();
+                    List<ServerReply> page =
+                            link.require("SCAN", cursor, "COUNT", "1000").elements();
                     pages.accept(page.get(1).elements().stream()
                             .map(ServerReply::bytes)
                             .filter(name -> slots.contains(KeySlot.of(name)) && !ImportMarker.is(database, name))

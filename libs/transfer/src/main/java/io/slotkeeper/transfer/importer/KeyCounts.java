@@ -29,7 +29,9 @@ final class KeyCounts {
     static long inCluster(RestoreTarget target) throws IOException {
         long keys = -1;
         for (ShardMap.Shard shard : target.shards()) {
-            keys += persistent(target.ask(shard, "INFO", "keyspace"), database -> database == 0 || target.data().isGroup());
+            keys += persistent(
+                    target.ask(shard, "INFO", "keyspace"),
+                    database -> database == 0 || target.data().isGroup());
         }
         return keys;
     }

@@ -16,9 +16,13 @@ final class ManagedSource {
      */
     static boolean isManaged(SourceNode node, NodeLink link) throws IOException {
         if (node.clustered()) {
-            return link.ask("CONFIG", "GET", "cluster-replica-no-failover").configValue().equals("yes");
+            return link.ask("CONFIG", "GET", "cluster-replica-no-failover")
+                    .configValue()
+                    .equals("yes");
         }
-        return !link.ask("FUNCTION", "LIST", "LIBRARYNAME", HistoryMarker.LIBRARY).elements().isEmpty()
+        return !link.ask("FUNCTION", "LIST", "LIBRARYNAME", HistoryMarker.LIBRARY)
+                        .elements()
+                        .isEmpty()
                 || link.ask("CLIENT", "LIST", "TYPE", "normal").text().contains(AGENT_CONNECTION);
     }
 }

@@ -39,7 +39,10 @@ final class Preflight {
         for (SourceNode node : nodes) {
             try (SourceReader reader = servers.reader(node)) {
                 reader.requireReceivesAllWrites();
-                context.target().requireDatabases(reader.databases().stream().map(options.databases()::targetDatabase).toList());
+                context.target()
+                        .requireDatabases(reader.databases().stream()
+                                .map(options.databases()::targetDatabase)
+                                .toList());
             }
         }
         if (!options.managed().writersStopped()) {
@@ -53,14 +56,16 @@ final class Preflight {
     private void requireEmpty() throws IOException {
         long present = context.target().keys();
         if (present > 0) {
-            throw new IOException(context.target().data() + " holds " + present + " keys, and an import needs an empty one");
+            throw new IOException(
+                    context.target().data() + " holds " + present + " keys, and an import needs an empty one");
         }
     }
 
     private void requireResumable(ImportMarker.EarlierImport earlier, ImportPlan plan) throws IOException {
         if (!plan.resume()) {
             throw new IOException("an import from " + earlier.source()
-                    + " is unfinished, and the " + context.kind() + " holds some of its keys. Add --resume to continue it; this deletes all keys that"
+                    + " is unfinished, and the " + context.kind()
+                    + " holds some of its keys. Add --resume to continue it; this deletes all keys that"
                     + " the source does not have, including keys written by other clients");
         }
         if (!earlier.fence().isEmpty()) {

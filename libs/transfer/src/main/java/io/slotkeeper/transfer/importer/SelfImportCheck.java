@@ -24,7 +24,9 @@ record SelfImportCheck(ImportOptions options, RestoreTarget target) {
         Set<String> own = new HashSet<>();
         target.shards().get(0).nodes().forEach(node -> own.addAll(identities(node, target.access())));
         // The finder would refuse a replica too, but would advise importing from its primary.
-        requireNone(own, new ShardNode("", options.address().host(), options.address().port()));
+        requireNone(
+                own,
+                new ShardNode("", options.address().host(), options.address().port()));
         List<SourceNode> nodes = finder.find();
         for (SourceNode node : nodes) {
             requireNone(own, node.address());
@@ -35,7 +37,8 @@ record SelfImportCheck(ImportOptions options, RestoreTarget target) {
     private List<SourceNode> requireOtherCluster(List<SourceNode> nodes) throws IOException {
         boolean same = target.shards().stream()
                 .flatMap(shard -> shard.nodes().stream())
-                .anyMatch(own -> nodes.stream().anyMatch(node -> own.id().equals(node.address().id())));
+                .anyMatch(own -> nodes.stream()
+                        .anyMatch(node -> own.id().equals(node.address().id())));
         if (same) {
             throw new IOException(options.address() + " is a node of the destination cluster itself");
         }

@@ -223,7 +223,8 @@ final class SourceFence implements Closeable {
     }
 
     private synchronized void requireWritesRefused(ShardNode node) throws IOException {
-        String setting = servers.require(node, "CONFIG", "GET", MIN_REPLICAS_SETTING).configValue();
+        String setting =
+                servers.require(node, "CONFIG", "GET", MIN_REPLICAS_SETTING).configValue();
         long required = setting.matches("[0-9]{1,9}") ? Long.parseLong(setting) : 0;
         if (managed.contains(node) && FenceValue.isFence(setting)) {
             required = FenceValue.requiredReplicas(setting);
@@ -231,7 +232,9 @@ final class SourceFence implements Closeable {
         long replicas = servers.require(node, "INFO", "replication").infoNumber("min_slaves_good_slaves");
         if (required < FenceValue.CUT_OVER
                 || replicas >= required
-                || servers.require(node, "CONFIG", "GET", MAX_LAG_SETTING).configValue().equals("0")) {
+                || servers.require(node, "CONFIG", "GET", MAX_LAG_SETTING)
+                        .configValue()
+                        .equals("0")) {
             throw new IOException(
                     node + " accepts writes again, because something has reset its " + MIN_REPLICAS_SETTING
                             + (managed.contains(node) ? " (Slotkeeper 0.2 does so under --write-safety strict)" : "")

@@ -78,7 +78,8 @@ final class SourceReader implements Closeable {
         if (!databases.isAll()) {
             return databases.numbers();
         }
-        usedDatabases.addAll(withRetries(() -> Keyspace.parse(link(0).require("INFO", "keyspace").text()))
+        usedDatabases.addAll(withRetries(
+                        () -> Keyspace.parse(link(0).require("INFO", "keyspace").text()))
                 .otherDatabases());
         return new TreeSet<>(usedDatabases);
     }
@@ -188,7 +189,8 @@ final class SourceReader implements Closeable {
         ServerReply reply = link.ask("SELECT", Integer.toString(database));
         if (reply.errorCode().equals("ERR")) {
             close();
-            throw new RestoreFailure("the source " + link.node() + " has no database " + database + ": " + reply.text());
+            throw new RestoreFailure(
+                    "the source " + link.node() + " has no database " + database + ": " + reply.text());
         }
         if (reply.isError()) {
             throw new RefusedByNodeException(link.node(), "SELECT", reply);

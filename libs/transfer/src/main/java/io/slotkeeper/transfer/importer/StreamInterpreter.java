@@ -128,7 +128,8 @@ final class StreamInterpreter {
     private static void copy(StreamCommand command, Listener listener) throws IOException {
         for (int i = command.length() - 2; i > 2; i--) {
             if (command.text(i).equals("DB")) {
-                listener.touchedIn(Integer.parseInt(command.text(i + 1)), command.words().get(2));
+                listener.touchedIn(
+                        Integer.parseInt(command.text(i + 1)), command.words().get(2));
                 return;
             }
         }

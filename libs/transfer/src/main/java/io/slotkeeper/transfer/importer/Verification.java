@@ -190,7 +190,8 @@ final class Verification implements Closeable {
             incomplete++;
         } else if (outcome.differs() && differences++ < MAX_LISTED) {
             context.report("Difference: '" + KeyText.of(key.name()) + "'"
-                    + (key.database() == 0 ? "" : " of database " + key.database()) + ": " + outcome.text(context.target().data()) + ".");
+                    + (key.database() == 0 ? "" : " of database " + key.database()) + ": "
+                    + outcome.text(context.target().data()) + ".");
         }
     }
 

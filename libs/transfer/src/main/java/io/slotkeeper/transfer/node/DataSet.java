@@ -56,8 +56,7 @@ public final class DataSet {
                 client,
                 Optional.of(name),
                 names.stream().filter(other -> !other.equals(name)).toList(),
-                Stream.of(ShardState.values())
-                        .noneMatch(each -> each.label().equals(state) && !each.isManaged()));
+                Stream.of(ShardState.values()).noneMatch(each -> each.label().equals(state) && !each.isManaged()));
     }
 
     private static void requireCluster(CoordinatorClient client, JsonNode map, Optional<String> requested) {
@@ -115,8 +114,7 @@ public final class DataSet {
                 throw new IOException(node + " is no longer the primary of " + this);
             }
         } catch (CommandFailure e) {
-            throw new IOException(
-                    "the primary of " + this + " cannot be confirmed (" + e.getMessage() + ")", e);
+            throw new IOException("the primary of " + this + " cannot be confirmed (" + e.getMessage() + ")", e);
         }
         Optional<String> owner = groups(map)
                 .filter(other -> !group.equals(Optional.of(name(other))) && hasLiveNodeAt(other, node))
@@ -164,8 +162,9 @@ public final class DataSet {
      */
     public void requireManaged() throws IOException {
         if (!managed) {
-            throw new IOException("Slotkeeper only observes " + this + ", and does not write to it. Run `slotkeeper adopt"
-                    + " --group " + group.orElseThrow() + "` first");
+            throw new IOException(
+                    "Slotkeeper only observes " + this + ", and does not write to it. Run `slotkeeper adopt"
+                            + " --group " + group.orElseThrow() + "` first");
         }
     }
 

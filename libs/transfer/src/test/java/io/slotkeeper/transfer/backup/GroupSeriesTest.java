@@ -31,7 +31,9 @@ class GroupSeriesTest {
     @Test
     void aSeriesDeletesOnlyItsOwnBackups() throws IOException {
         List<Path> foreign = List.of(
-                backup(null, 0, Manifest.NAME), backup("a-b", 0, Manifest.NAME), backup("b", 0, FolderTarget.UNFINISHED));
+                backup(null, 0, Manifest.NAME),
+                backup("a-b", 0, Manifest.NAME),
+                backup("b", 0, FolderTarget.UNFINISHED));
         Path old = backup("a", 0, Manifest.NAME);
         Path newest = backup("a", 1, Manifest.NAME);
         series("a").removeAbandoned();

@@ -107,8 +107,7 @@ class ChangeBatchTest {
                 .add("INCR b")
                 .add("SELECT 0")
                 .add("MOVE c 1");
-        assertThat(batch.reread())
-                .containsExactlyInAnyOrder(key(1, "a"), key(0, "c"), key(1, "c"));
+        assertThat(batch.reread()).containsExactlyInAnyOrder(key(1, "a"), key(0, "c"), key(1, "c"));
     }
 
     @Test

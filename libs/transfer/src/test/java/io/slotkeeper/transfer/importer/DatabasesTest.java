@@ -58,6 +58,7 @@ class DatabasesTest {
 
     @Test
     void aKeyThatMatchesNoRuleHasNoSourceKey() {
-        assertThat(Databases.parse(List.of("3=three:")).sourceKey(0, bytes("a"))).isEmpty();
+        assertThat(Databases.parse(List.of("3=three:")).sourceKey(0, bytes("a")))
+                .isEmpty();
     }
 }

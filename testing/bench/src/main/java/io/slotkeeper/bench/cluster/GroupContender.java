@@ -40,7 +40,9 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
 
     private static NodeHealth health(BenchSetup layout, List<RedisServer> servers) {
         List<HostAndPort> nodes = servers.stream().map(RedisServer::address).toList();
-        return layout.standalone() ? new StandaloneNodes(nodes, layout.shards()) : new ClusterHealth(nodes, layout.shards());
+        return layout.standalone()
+                ? new StandaloneNodes(nodes, layout.shards())
+                : new ClusterHealth(nodes, layout.shards());
     }
 
     /** Starts the cluster and waits until it is healthy. */
@@ -83,7 +85,8 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
             if (layout.standalone()) {
                 arguments.add("--group=s" + i % layout.shards());
             }
-            agents.add(ChildJvm.start(site.enterNode(i), "agent-a" + i, directory.path(), LauncherOptions.AGENT, arguments));
+            agents.add(ChildJvm.start(
+                    site.enterNode(i), "agent-a" + i, directory.path(), LauncherOptions.AGENT, arguments));
         }
     }
 

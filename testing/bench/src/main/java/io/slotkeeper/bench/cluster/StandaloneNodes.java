@@ -47,7 +47,8 @@ public record StandaloneNodes(List<HostAndPort> nodes, int shards) implements No
                 .filter(shard -> primaryOf(shard).isEmpty())
                 .mapToObj(shard -> "shard " + shard + " has no primary with all its replicas")
                 .findFirst()
-                .or(() -> nodes.stream().flatMap(node -> unlinked(node).stream()).findFirst());
+                .or(() ->
+                        nodes.stream().flatMap(node -> unlinked(node).stream()).findFirst());
     }
 
     private static Optional<String> unlinked(HostAndPort node) {

@@ -75,8 +75,8 @@ public final class FaultBench {
     }
 
     private Map<BenchFault, FaultResult> measure(BenchSession session, Contender contender) {
-        progress.accept(contender.label() + ": starting " + layout.shards() + (layout.standalone() ? " groups" : " shards") + " with " + layout.replicas()
-                + " replica(s) each");
+        progress.accept(contender.label() + ": starting " + layout.shards()
+                + (layout.standalone() ? " groups" : " shards") + " with " + layout.replicas() + " replica(s) each");
         try {
             return session.with(
                     () -> Site.ofHosts(layout),
@@ -138,7 +138,6 @@ public final class FaultBench {
     }
 
     private FaultTarget sentinels(Contender contender, Site site, Duration downAfter) {
-        return new SentinelFaultTarget(
-                SentinelGroup.start(layout, site, downAfter), contender.label());
+        return new SentinelFaultTarget(SentinelGroup.start(layout, site, downAfter), contender.label());
     }
 }

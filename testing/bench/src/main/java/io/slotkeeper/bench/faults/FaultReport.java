@@ -111,7 +111,8 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
         if (losses.isEmpty()) {
             return;
         }
-        terminal.line("silence: acknowledged writes of one client beside the partitioned primary, per round: p50 (min-max)");
+        terminal.line(
+                "silence: acknowledged writes of one client beside the partitioned primary, per round: p50 (min-max)");
         Table table = new Table("VARIANT", "LOST>", "ACCEPTED AFTER THE SUCCESSOR'S FIRST WRITE>");
         losses.forEach((name, rounds) -> table.row(
                 Cell.of(name), counts(rounds, PartitionLoss::lost), counts(rounds, PartitionLoss::splitBrain)));
@@ -159,8 +160,12 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
         }
         json.put("unrecovered", each.unrecovered());
         if (!each.losses().isEmpty()) {
-            json.put("lostWrites", each.losses().stream().map(PartitionLoss::lost).toList());
-            json.put("splitBrainWrites", each.losses().stream().map(PartitionLoss::splitBrain).toList());
+            json.put(
+                    "lostWrites",
+                    each.losses().stream().map(PartitionLoss::lost).toList());
+            json.put(
+                    "splitBrainWrites",
+                    each.losses().stream().map(PartitionLoss::splitBrain).toList());
         }
         each.skipReason().ifPresent(reason -> json.put("notMeasured", reason));
         each.failure().ifPresent(reason -> json.put("failure", reason));

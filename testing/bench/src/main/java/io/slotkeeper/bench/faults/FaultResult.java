@@ -12,7 +12,12 @@ import java.util.Optional;
  * @param skipReason why the fault was not measured; empty if it was
  * @param losses what a client beside the partitioned primary lost in each round; empty if there was no such client
  */
-record FaultResult(List<Long> recoveryNanos, int unrecovered, Optional<String> failure, Optional<String> skipReason, List<PartitionLoss> losses) {
+record FaultResult(
+        List<Long> recoveryNanos,
+        int unrecovered,
+        Optional<String> failure,
+        Optional<String> skipReason,
+        List<PartitionLoss> losses) {
     FaultResult {
         recoveryNanos = List.copyOf(recoveryNanos);
         losses = List.copyOf(losses);

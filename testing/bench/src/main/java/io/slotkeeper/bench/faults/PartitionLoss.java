@@ -22,7 +22,10 @@ record PartitionLoss(long lost, long splitBrain) {
     static PartitionLoss of(History client, long successorWroteAt, HostAndPort newPrimary) {
         List<Ack> acks = client.acks();
         HistoryChecker.Report report = new HistoryChecker(List.of(newPrimary)).checkOn(newPrimary, acks);
-        long late = acks.stream().filter(ack -> ack.times().sent() - successorWroteAt > 0).count();
-        return new PartitionLoss((long) report.lost().size() + report.unreadable().size(), late);
+        long late = acks.stream()
+                .filter(ack -> ack.times().sent() - successorWroteAt > 0)
+                .count();
+        return new PartitionLoss(
+                (long) report.lost().size() + report.unreadable().size(), late);
     }
 }

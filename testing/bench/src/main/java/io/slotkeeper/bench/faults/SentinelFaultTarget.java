@@ -25,7 +25,8 @@ record SentinelFaultTarget(SentinelGroup group, String name) implements FaultTar
 
     @Override
     public HostAndPort primaryOf(int shard) {
-        return group.nodes().primaryOf(shard)
+        return group.nodes()
+                .primaryOf(shard)
                 .orElseThrow(() -> new BenchFailure(name + ": shard " + shard + " has no primary now."));
     }
 

@@ -112,7 +112,8 @@ public final class SimulateBench {
      */
     public SimulateBench(Optional<Flaw> flaw, boolean dataFaults, boolean standalone, Consumer<String> progress) {
         this.flags = (standalone ? "--standalone " : "") + (dataFaults ? "--data-faults " : "");
-        this.simulator = new Simulator(flaw.map(EnumSet::of).orElse(EnumSet.noneOf(Flaw.class)), dataFaults, standalone);
+        this.simulator =
+                new Simulator(flaw.map(EnumSet::of).orElse(EnumSet.noneOf(Flaw.class)), dataFaults, standalone);
         this.progress = progress;
     }
 
@@ -128,8 +129,7 @@ public final class SimulateBench {
         double seconds = (System.nanoTime() - start) / 1e9;
         OptionalLong violating = workers.violating();
         String explanation = violating.isPresent() ? simulator.explain(violating.getAsLong()) : "";
-        return new Result(
-                from, workers.totals().seeds(), seconds, workers.totals(), violating, explanation, flags);
+        return new Result(from, workers.totals().seeds(), seconds, workers.totals(), violating, explanation, flags);
     }
 
     /** Returns the trace of one seed's run. */

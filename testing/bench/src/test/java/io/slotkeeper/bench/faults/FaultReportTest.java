@@ -67,7 +67,13 @@ class FaultReportTest {
 
         assertThat(print(report)).containsPattern("slotkeeper +410 \\(410-410\\) +0 \\(0-0\\)");
         assertThat(print(report)).containsPattern("sentinel +4000 \\(4000-4000\\) +3000 \\(3000-3000\\)");
-        assertThat(Json.parse(report.json()).path("variants").path("sentinel").path("silence").path("lostWrites").path(0).asInt())
+        assertThat(Json.parse(report.json())
+                        .path("variants")
+                        .path("sentinel")
+                        .path("silence")
+                        .path("lostWrites")
+                        .path(0)
+                        .asInt())
                 .isEqualTo(4000);
         assertThat(print(report(OURS_CRASH, OURS_ZONE))).doesNotContain("LOST");
     }

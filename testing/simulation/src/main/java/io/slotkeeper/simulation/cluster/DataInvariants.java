@@ -99,7 +99,8 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
             changed.after()
                     .map(Shard::primary)
                     .filter(primary -> !changed.before().map(Shard::primary).equals(Optional.of(primary)))
-                    .ifPresent(primary -> checker.onOperatorChoice(cluster.redis().node(primary.id())));
+                    .ifPresent(
+                            primary -> checker.onOperatorChoice(cluster.redis().node(primary.id())));
         }
         before.map().shards().stream()
                 .filter(shard -> shard.slots().isEmpty())

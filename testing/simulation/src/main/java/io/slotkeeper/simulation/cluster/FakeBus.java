@@ -57,8 +57,8 @@ public final class FakeBus {
                         LeaseTiming.ofLease(LONG_LEASE_MILLIS),
                         grant.peers())
                 : grant;
-        cluster.leaseholderAt(effect.address()).ifPresent(agent -> cluster.network()
-                .send(sender.name(), agent.name(), () -> {
+        cluster.leaseholderAt(effect.address())
+                .ifPresent(agent -> cluster.network().send(sender.name(), agent.name(), () -> {
                     // A grant in flight does not reach the next process of the agent.
                     if (agent.ownsAddress(effect.address())) {
                         agent.guard().onLeaseGranted(given);

@@ -18,7 +18,8 @@ public final class FakeGroups {
      */
     public static FakeAgent addAgent(FakeCluster cluster, String group, String zone, long firstReportMicros) {
         int number = cluster.redis().nodes().size() + 1;
-        AgentIdentity identity = new AgentIdentity("a" + number, "i1", zone, "10.0.0." + number, FIRST_PORT + number, 0);
+        AgentIdentity identity =
+                new AgentIdentity("a" + number, "i1", zone, "10.0.0." + number, FIRST_PORT + number, 0);
         FakeNode node = FakeNode.withoutClusterMode(
                 NodeId.ofAgent(identity.name()),
                 identity.port(),

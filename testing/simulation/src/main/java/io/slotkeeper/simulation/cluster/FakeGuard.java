@@ -179,7 +179,8 @@ final class FakeGuard {
     }
 
     boolean tryUnfence(long epoch) {
-        if (agent.node().isStandalone() && cluster.redis().nodeState(agent.node()).isUnverified()) {
+        if (agent.node().isStandalone()
+                && cluster.redis().nodeState(agent.node()).isUnverified()) {
             return false;
         }
         if (!keeper.mayUnfence(epoch, agent.clockNanos()) && !cluster.has(Flaw.UNFENCED_WITHOUT_LEASE)) {

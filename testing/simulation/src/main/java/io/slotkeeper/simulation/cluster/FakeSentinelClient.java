@@ -40,8 +40,8 @@ public final class FakeSentinelClient {
         if (!asked.process().isUp() || asked.process().isPaused()) {
             return Optional.empty();
         }
-        Optional<NodeId> named =
-                asked.loop().state().map().shard(group).map(shard -> shard.primary().id());
+        Optional<NodeId> named = asked.loop().state().map().shard(group).map(shard -> shard.primary()
+                .id());
         named.filter(id -> !asked.loop().state().maintenance().sentinelTargets().contains(id))
                 .ifPresent(id -> cluster.request(new MaintenanceRequest.SentinelLookup(id)));
         return named.map(cluster.redis()::node)

@@ -67,7 +67,10 @@ final class AvoidableLossCheck {
         newestProtected(shard, replica.data, primary.data)
                 .filter(write -> !isHeldByAnother(write, replica))
                 .ifPresent(write -> require(
-                        isExempt(shard, write, exemptionForConfigFile(primary, replica).or(() -> exemptionForSync(primary, replica))),
+                        isExempt(
+                                shard,
+                                write,
+                                exemptionForConfigFile(primary, replica).or(() -> exemptionForSync(primary, replica))),
                         () -> "a full sync from " + cluster.nameOf(primary) + " overwrites " + write + " of " + shard
                                 + ", which only " + cluster.nameOf(replica) + " holds"));
     }

@@ -27,7 +27,6 @@ public final class FakeNode extends FakeClusterMember {
     /** Null for a node in cluster mode. */
     private final FakeStandalone standalone;
 
-
     public boolean up = true;
     /** Whether an unrelated server has taken this node's address. Other nodes then have no address for this node. */
     public boolean addressTaken;
@@ -278,8 +277,7 @@ public final class FakeNode extends FakeClusterMember {
 
     /** Returns whether the node blocks full syncs. The agent ensures that a fenced node does. */
     boolean blocksFullSyncs() {
-        return syncHeld
-                || (standalone == null ? fenced : standalone.maybeReplaced || (fenced && standalone.hasServed));
+        return syncHeld || (standalone == null ? fenced : standalone.maybeReplaced || (fenced && standalone.hasServed));
     }
 
     /**

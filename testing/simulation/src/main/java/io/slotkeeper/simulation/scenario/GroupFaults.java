@@ -93,8 +93,10 @@ final class GroupFaults {
     static String chain(Storm storm, Fault fault) {
         FakeCluster cluster = storm.cluster();
         FakeNode primary = storm.primary(fault.first()).node();
-        List<FakeNode> replicas =
-                cluster.redis().reachableReplicas(primary).filter(node -> !node.hung).toList();
+        List<FakeNode> replicas = cluster.redis()
+                .reachableReplicas(primary)
+                .filter(node -> !node.hung)
+                .toList();
         if (replicas.size() < 2) {
             return "";
         }

@@ -51,7 +51,8 @@ record GroupOperator(FakeCluster cluster) {
             cluster.trace(() -> "the operator runs REPLICAOF NO ONE on " + cluster.nameOf(node));
             commands.replicaOfNoOne(node);
         } else if (node != primary && !node.follows(primary)) {
-            cluster.trace(() -> "the operator makes " + cluster.nameOf(node) + " a replica of " + cluster.nameOf(primary));
+            cluster.trace(
+                    () -> "the operator makes " + cluster.nameOf(node) + " a replica of " + cluster.nameOf(primary));
             commands.replicaOf(node, primary);
             commands.disconnectClients(node);
         }

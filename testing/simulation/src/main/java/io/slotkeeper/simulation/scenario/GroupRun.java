@@ -79,7 +79,8 @@ final class GroupRun {
     private Optional<String> problem() {
         return cluster.redis().nodes().stream()
                 .filter(node -> !isSettled(node))
-                .map(node -> "a group does not converge: " + new ShardDescriptions(cluster).describe(cluster.shard(node.group())))
+                .map(node -> "a group does not converge: "
+                        + new ShardDescriptions(cluster).describe(cluster.shard(node.group())))
                 .findFirst()
                 .or(() -> clients.stream()
                         .filter(client -> !client.canWrite())

@@ -7,7 +7,8 @@ import io.slotkeeper.simulation.redis.FakeNode;
 /** Describes the real state of a shard's nodes, for the message of a violation. */
 record ShardDescriptions(FakeCluster cluster) {
     String describe(Shard shard) {
-        return shard.id() + "/" + shard.epoch() + " " + shard.state() + " of " + shard.primary().agent()
+        return shard.id() + "/" + shard.epoch() + " " + shard.state() + " of "
+                + shard.primary().agent()
                 + shard.nodes()
                         .map(n -> "; " + describe(cluster.redis().node(n.id())))
                         .toList();

@@ -309,7 +309,8 @@ public final class Storm {
     }
 
     String shard(int number) {
-        return ReadyCluster.shardId(number % scenario.setup().shards(), scenario.groups().isPresent());
+        return ReadyCluster.shardId(
+                number % scenario.setup().shards(), scenario.groups().isPresent());
     }
 
     FakeAgent primary(int number) {

@@ -18,7 +18,8 @@ public final class StagedGroups {
 
     /** Starts an empty server with the boot guard, and its agent. */
     public static FakeAgent start(StagedCluster cluster, String group) {
-        FakeAgent agent = FakeGroups.addAgent(cluster, group, "", 1000L * (cluster.agents().size() + 1));
+        FakeAgent agent = FakeGroups.addAgent(
+                cluster, group, "", 1000L * (cluster.agents().size() + 1));
         cluster.redis().start(agent.node(), true);
         return agent;
     }
@@ -29,7 +30,8 @@ public final class StagedGroups {
         for (String group : groups) {
             IntStream.rangeClosed(0, replicas).forEach(node -> start(cluster, group));
         }
-        if (!cluster.runUntil(() -> cluster.map().shards().size() == groups.length && cluster.isReady(), FORMATION_MILLIS)) {
+        if (!cluster.runUntil(
+                () -> cluster.map().shards().size() == groups.length && cluster.isReady(), FORMATION_MILLIS)) {
             throw new IllegalStateException("the groups were not formed: " + cluster.map() + "\n" + cluster.trace());
         }
         // No agent promotes its node right after its start, and the first history marker takes a moment.

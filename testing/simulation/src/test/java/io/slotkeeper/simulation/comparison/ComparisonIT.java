@@ -31,7 +31,8 @@ class ComparisonIT {
     @ParameterizedTest
     @MethodSource("binaries")
     void simulatedNodesBehaveLikeRealServers(RedisBinary binary) throws InterruptedException {
-        Optional<Comparison.Difference> difference = new Comparisons(binary, false).run(FIRST, COUNT, PARALLELISM, done -> {});
+        Optional<Comparison.Difference> difference =
+                new Comparisons(binary, false).run(FIRST, COUNT, PARALLELISM, done -> {});
         assertThat(difference).as("difference to Redis " + binary.version()).isEmpty();
     }
 

@@ -85,7 +85,8 @@ class FlawTest {
             case BOOT_GUARD_MISSING ->
                 new Detection(GroupScenarios::primaryRestartsEmptyWithoutAgent, "a full sync from a1 overwrites");
             case CLIENTS_KEPT ->
-                new Detection(GroupScenarios::sentinelClientDuringSwitchover, "timed out waiting until the client can write");
+                new Detection(
+                        GroupScenarios::sentinelClientDuringSwitchover, "timed out waiting until the client can write");
             case MEMORY_NOT_WATCHED ->
                 new Detection(DataSafetyScenarios::migrationTargetIsOutOfMemory, "a move evicts keys");
         };

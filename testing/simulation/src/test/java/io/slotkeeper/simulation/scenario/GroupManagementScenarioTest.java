@@ -52,9 +52,13 @@ class GroupManagementScenarioTest {
         assertThat(cluster.shard(GROUP).primary().agent()).isEqualTo("a1");
 
         cluster.redis().standalone().replicaOfNoOne(cluster.agent("a2").node());
-        cluster.redis().standalone().replicaOf(cluster.agent("a1").node(), cluster.agent("a2").node());
+        cluster.redis()
+                .standalone()
+                .replicaOf(cluster.agent("a1").node(), cluster.agent("a2").node());
 
-        await(cluster, "the new primary is published", () -> cluster.primaryOf(GROUP).name().equals("a2"));
+        await(cluster, "the new primary is published", () -> cluster.primaryOf(GROUP)
+                .name()
+                .equals("a2"));
         assertThat(cluster.shard(GROUP).state()).isEqualTo(ShardState.OBSERVED);
         assertThat(cluster.shard(GROUP).epoch()).isEqualTo(2);
         assertNodesUntouched(cluster);
@@ -132,7 +136,8 @@ class GroupManagementScenarioTest {
         cluster.restartUnnoticed(cluster.agent("a2"), true);
         cluster.run(2000);
 
-        assertThat(cluster.consensus().state().history()).anyMatch(entry -> entry.code().equals("RELEASE_ABORTED"));
+        assertThat(cluster.consensus().state().history())
+                .anyMatch(entry -> entry.code().equals("RELEASE_ABORTED"));
         assertThat(cluster.isHealthy()).isTrue();
         assertThat(cluster.agent("a2").node().keys).isEqualTo(100);
     }
@@ -163,7 +168,8 @@ class GroupManagementScenarioTest {
 
     private static ManagementResult request(StagedCluster cluster, ManagementAction action) {
         long id = cluster.request(new ManagementRequest(action, false, Optional.of(GROUP)));
-        await(cluster, "the request is answered", () -> cluster.managementAnswer(id).isPresent());
+        await(cluster, "the request is answered", () -> cluster.managementAnswer(id)
+                .isPresent());
         return cluster.managementAnswer(id).orElseThrow();
     }
 

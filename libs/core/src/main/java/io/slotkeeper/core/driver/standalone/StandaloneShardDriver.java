@@ -39,7 +39,14 @@ public final class StandaloneShardDriver implements ShardDriver {
     @Override
     public AgentCommand promote(Shard shard, Election election, long minOffset, String history, String harmlessRunId) {
         return new AgentCommand.Promote(
-                shard.slots(), SlotSet.empty(), minOffset, history, harmlessRunId, context.leaseOf(shard.id()), List.of(), List.of());
+                shard.slots(),
+                SlotSet.empty(),
+                minOffset,
+                history,
+                harmlessRunId,
+                context.leaseOf(shard.id()),
+                List.of(),
+                List.of());
     }
 
     @Override
@@ -91,7 +98,10 @@ public final class StandaloneShardDriver implements ShardDriver {
     public boolean isPromoted(Shard shard, ReportedNodeState candidate) {
         return candidate.role() == NodeRole.PRIMARY
                 && (!candidate.isUnverified()
-                        || context.state().election(shard.id()).filter(open -> open.cause().equals("PRIMARY_REPLACED")).isPresent());
+                        || context.state()
+                                .election(shard.id())
+                                .filter(open -> open.cause().equals("PRIMARY_REPLACED"))
+                                .isPresent());
     }
 
     /** Before the activation, only the old primary is told to follow the candidate. After a restart, its redis.conf decides. */
@@ -111,7 +121,10 @@ public final class StandaloneShardDriver implements ShardDriver {
 
     private static Optional<ObservedNode> followedByPrimary(ShardView view) {
         return view.primary().isUpAs(NodeRole.REPLICA)
-                ? view.primary().reportedState().flatMap(ReportedNodeState::primary).flatMap(view::replica)
+                ? view.primary()
+                        .reportedState()
+                        .flatMap(ReportedNodeState::primary)
+                        .flatMap(view::replica)
                 : Optional.empty();
     }
 
@@ -125,7 +138,8 @@ public final class StandaloneShardDriver implements ShardDriver {
     public boolean hasNoPrimary(ShardView view) {
         return view.primary().isUpAs(NodeRole.REPLICA)
                 && followedByPrimary(view)
-                        .filter(node -> !node.isUpAs(NodeRole.REPLICA) && view.primary().follows(node.id()))
+                        .filter(node ->
+                                !node.isUpAs(NodeRole.REPLICA) && view.primary().follows(node.id()))
                         .isEmpty();
     }
 
