@@ -107,7 +107,7 @@ class StandaloneDriverIT {
         successor.command("SET", "a", "2");
         RedisProbe demoted = group.client(0);
         GroupHarness.await(() -> demoted.get("a").equals(Optional.of("2")));
-        harness.awaitState(0, state -> state.syncGuard() == SyncGuard.OPEN);
+        harness.awaitState(0, state -> state.linkUp() && state.syncGuard() == SyncGuard.FENCED);
         assertThat(successor.info("sync_full")).isEqualTo("0");
     }
 
@@ -198,6 +198,43 @@ class StandaloneDriverIT {
                 return !writer.command("CLIENT", "ID").equals(connection);
             });
         }
+    }
+
+    @Test
+    void aReplicaServesAFullSyncToABackupButNotToAServer() throws IOException {
+        try (GroupHarness group = GroupHarness.formed(RedisBinary.find(), 2, UnaryOperator.identity());
+                Socket server = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        group.harness.endpoint(1).port());
+                Socket backup = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        group.harness.endpoint(1).port())) {
+            AgentHarness harness = group.harness;
+            RedisProbe replica = group.client(1);
+            replica.command("CONFIG", "SET", SyncGuard.SETTING, SyncGuard.OPEN.value());
+            GroupHarness.await(() -> replica.config(SyncGuard.SETTING).equals(SyncGuard.FENCED.value()));
+
+            requestFullSync(server, 7000);
+            GroupHarness.await(
+                    () -> replica.command("INFO", "replication").toString().contains("state=wait_bgsave"));
+            long later = System.nanoTime() + 1_500_000_000L;
+            harness.await(1, report -> report.sentNanos() > later);
+            assertThat(replica.command("INFO", "replication").toString()).contains("state=wait_bgsave");
+            assertThat(replica.config(SyncGuard.SETTING)).isEqualTo(SyncGuard.FENCED.value());
+
+            requestFullSync(backup, 0);
+            GroupHarness.await(
+                    () -> !replica.command("INFO", "replication").toString().contains("state=wait_bgsave")
+                            && replica.info("sync_full").equals("2"));
+        }
+    }
+
+    private static void requestFullSync(Socket socket, int port) throws IOException {
+        socket.setSoTimeout(15_000);
+        socket.getOutputStream()
+                .write(("REPLCONF listening-port " + port + " capa eof\r\n").getBytes(StandardCharsets.US_ASCII));
+        assertThat(socket.getInputStream().readNBytes(5)).asString().isEqualTo("+OK\r\n");
+        socket.getOutputStream().write("PSYNC ? -1\r\n".getBytes(StandardCharsets.US_ASCII));
     }
 
     @Test

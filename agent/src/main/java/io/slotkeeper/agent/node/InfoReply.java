@@ -182,6 +182,17 @@ public final class InfoReply {
         return lines.contains("state=wait_bgsave");
     }
 
+    /** Returns whether a backup or an import is waiting for an RDB. Unlike a server, it announces no port. */
+    boolean hasWaitingTool() {
+        for (int i = 0; has("slave" + i); i++) {
+            String replica = text("slave" + i);
+            if (replica.contains("state=wait_bgsave") && isMigrationReader(replica)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private int countWithinMaxLag(boolean migrationReaders) {
         int count = 0;
         for (int i = 0; has("slave" + i); i++) {

@@ -187,9 +187,12 @@ public final class NodeProbe {
         return process;
     }
 
-    /** Returns whether a client has requested an RDB from this node and is still waiting for it. */
+    /**
+     * Returns whether a client that may have an RDB of a replica is waiting for one. In a group, no server may: it could be
+     * the primary, restarted with an outdated {@code replicaof} line.
+     */
     boolean isSyncRequested() {
-        return replication.hasWaitingReplica();
+        return topology.isStandalone() ? replication.hasWaitingTool() : replication.hasWaitingReplica();
     }
 
     /**

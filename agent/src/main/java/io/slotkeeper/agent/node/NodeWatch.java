@@ -101,7 +101,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.settings = settings;
         this.mode = mode;
         this.schedule = new ProbeSchedule(vertx, timing, this::tick);
-        this.syncGuard = new SyncGuardKeeper(this, options.redis(), mode::fence, listener::isConfirmedPrimary);
+        this.syncGuard = new SyncGuardKeeper(
+                this, options.redis(), mode::fence, listener::isConfirmedPrimary, settings::isManaged);
         this.osProcess = new NodeProcess(vertx, options.timing(), this::onExitAlarm);
         this.shutdown = new ShutdownFence(this, settings, mode::fence, osProcess, this::server);
         this.exitWatch = new ProcessExitWatch(vertx, shutdown::checkLiveness, this::onProcessExit);

@@ -25,13 +25,19 @@ final class SyncGuardKeeper {
     private final RedisAddress address;
     private final Supplier<List<Request>> fence;
     private final BooleanSupplier confirmedPrimary;
+    private final BooleanSupplier managed;
     private boolean changing;
     private boolean fencing;
     /** The run ID of the process if it has accepted writes since it became a primary; otherwise empty. */
     private String servingRunId = "";
 
     SyncGuardKeeper(
-            NodeCommands node, RedisAddress address, Supplier<List<Request>> fence, BooleanSupplier confirmedPrimary) {
+            NodeCommands node,
+            RedisAddress address,
+            Supplier<List<Request>> fence,
+            BooleanSupplier confirmedPrimary,
+            BooleanSupplier managed) {
+        this.managed = managed;
         this.node = node;
         this.address = address;
         this.fence = fence;
@@ -95,12 +101,15 @@ final class SyncGuardKeeper {
         } else if (!nodeState.fenced()) {
             servingRunId = nodeState.runId();
         }
-        if (guard == SyncGuard.FENCED && !nodeState.fenced()) {
-            if (isCurrent(nodeState, nodeState.role() == NodeRole.PRIMARY, nodeState.linkUp())) {
+        if (nodeState.isStandalone() && nodeState.role() == NodeRole.REPLICA) {
+            guardGroupReplica(nodeState, syncRequested);
+        } else if (guard == SyncGuard.FENCED && !nodeState.fenced()) {
+            if (isCurrent(nodeState)) {
                 change(
                         nodeState,
                         SyncGuard.OPEN,
-                        (info, fenced) -> !fenced && isCurrent(nodeState, info.isPrimary(), info.linkUp()));
+                        (info, fenced) ->
+                                !fenced && isCurrent(nodeState) && (info.isPrimary() || !nodeState.isStandalone()));
             }
         } else if (guard == SyncGuard.OPEN && nodeState.fenced() && mayHaveSuccessor(nodeState)) {
             // A fenced primary may have been replaced and still win through gossip. Its successor then becomes its
@@ -113,9 +122,19 @@ final class SyncGuardKeeper {
         }
     }
 
+    /** A group's replica serves a full sync only to a backup or an import, and only while its link is up. */
+    private void guardGroupReplica(ReportedNodeState nodeState, boolean syncRequested) {
+        boolean open = nodeState.syncGuard() == SyncGuard.OPEN;
+        if (!open && syncRequested && nodeState.linkUp()) {
+            change(nodeState, SyncGuard.OPEN, (info, fenced) -> info.linkUp());
+        } else if (open && !syncRequested) {
+            change(nodeState, SyncGuard.FENCED, (info, fenced) -> !info.isPrimary() && managed.getAsBoolean());
+        }
+    }
+
     /** Returns whether the node's data cannot be that of a replaced primary. In a cluster, gossip takes care of that. */
-    private boolean isCurrent(ReportedNodeState nodeState, boolean primary, boolean linkUp) {
-        return !nodeState.isStandalone() || (primary ? confirmedPrimary.getAsBoolean() : linkUp);
+    private boolean isCurrent(ReportedNodeState nodeState) {
+        return !nodeState.isStandalone() || confirmedPrimary.getAsBoolean();
     }
 
     /** The primary of a new group keeps its boot fence until its replicas have synced, and has no successor. */

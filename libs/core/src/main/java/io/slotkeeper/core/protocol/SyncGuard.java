@@ -15,7 +15,9 @@ package io.slotkeeper.core.protocol;
  * OPEN        the primary is fenced                                    FENCED
  * OPEN        a standalone primary is paused for a switchover          FENCED
  * FENCED      the fence is lifted                                      OPEN
- * FENCED      in a group: the node has a lease, or its link is up      OPEN
+ * OPEN        a standalone replica has no backup waiting               FENCED
+ * FENCED      a standalone primary has a lease                         OPEN
+ * FENCED      a backup waits at a standalone replica that is in sync   OPEN
  * </pre>
  */
 public enum SyncGuard {
@@ -25,7 +27,7 @@ public enum SyncGuard {
     UNVERIFIED(999_999_999),
     /** The node was promoted, so its data is authoritative. The leader has not compared it with the other nodes yet. */
     ELECTED(999_999_998),
-    /** The primary is fenced. It may have been replaced, and must not overwrite its successor. */
+    /** The primary is fenced. It may have been replaced, and must not overwrite its successor. Also a replica of a group. */
     FENCED(999_999_997);
 
     /** The setting that stores the state. */

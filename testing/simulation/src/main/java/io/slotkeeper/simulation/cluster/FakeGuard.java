@@ -93,16 +93,21 @@ final class FakeGuard {
         return keeper.enforcesLease() && keeper.mayServe(agent.clockNanos());
     }
 
-    /** A standalone node that may have been replaced serves no full sync until its data is current again. */
+    /** A standalone replica serves no full sync, and neither does a primary that may have been replaced. */
     private void updateSyncGuard(FakeNode node) {
         FakeStandalone standalone = node.standalone();
+        if (!node.isPrimary()) {
+            standalone.hasServed = false;
+            standalone.maybeReplaced |= node.configured;
+            return;
+        }
         if (node.fenced) {
             standalone.maybeReplaced |= standalone.hasServed;
             return;
         }
-        standalone.hasServed = node.isPrimary();
+        standalone.hasServed = true;
         boolean serves = isLeased() && !node.isPaused(cluster.nanos());
-        standalone.maybeReplaced &= !(node.isPrimary() ? serves : node.link.up);
+        standalone.maybeReplaced &= !serves;
     }
 
     void onLeaseGranted(LeaseGrant grant) {

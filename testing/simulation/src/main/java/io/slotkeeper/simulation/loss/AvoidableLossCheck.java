@@ -67,23 +67,9 @@ final class AvoidableLossCheck {
         newestProtected(shard, replica.data, primary.data)
                 .filter(write -> !isHeldByAnother(write, replica))
                 .ifPresent(write -> require(
-                        isExempt(
-                                shard,
-                                write,
-                                exemptionForConfigFile(primary, replica).or(() -> exemptionForSync(primary, replica))),
+                        isExempt(shard, write, exemptionForSync(primary, replica)),
                         () -> "a full sync from " + cluster.nameOf(primary) + " overwrites " + write + " of " + shard
                                 + ", which only " + cluster.nameOf(replica) + " holds"));
-    }
-
-    /** A starting server asks for this full sync by itself, and a replica whose link is up serves it. */
-    private static Optional<Exemption> exemptionForConfigFile(FakeNode source, FakeNode target) {
-        boolean applies = target.isStandalone()
-                && target.standalone().configuredPrimary.equals(Optional.of(source))
-                && !target.link.synced
-                && !source.isPrimary()
-                && source.link.up
-                && !source.follows(target);
-        return applies ? Optional.of(Exemption.REPLICAOF_OUTDATED_REPLICA) : Optional.empty();
     }
 
     private Optional<Exemption> exemptionForSync(FakeNode primary, FakeNode replica) {

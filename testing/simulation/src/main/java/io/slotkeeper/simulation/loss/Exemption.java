@@ -11,8 +11,6 @@ public enum Exemption {
     PRIMARY_FOLLOWS_NO_NODE(
             "a demoted primary of Redis 7.2 or 8 could not be promoted again, and the operator ran a failover"),
     RESTART_WHILE_RELEASED("a node restarted while its group was released, so Slotkeeper reported no loss"),
-    REPLICAOF_OUTDATED_REPLICA(
-            "a node restarted with a replicaof line, and copied a replica that still followed a former primary or a sibling"),
     AGENT_DOWN_DURING_FAULT(
             "a fault was skipped or shortened, because a primary's agent would have been down during another fault");
 

@@ -123,6 +123,9 @@ public final class FakeAgentCommands {
         node.fenced = false;
         node.syncHeld = false;
         node.config = command.originalConfig();
+        if (node.isStandalone()) {
+            node.standalone().maybeReplaced = false;
+        }
         return Result.DONE;
     }
 

@@ -24,7 +24,7 @@ public final class FakeStandalone {
     /** Whether an agent has seen this process accept writes. Only then does it block full syncs during a fence. */
     public boolean hasServed;
 
-    /** Whether the agent blocks full syncs because another node may have replaced this one as the primary. */
+    /** Whether the agent blocks full syncs because this node is a replica, or may have been replaced as the primary. */
     public boolean maybeReplaced;
 
     /** How often the server has closed all its client connections, by {@code CLIENT KILL} or by exiting. */
