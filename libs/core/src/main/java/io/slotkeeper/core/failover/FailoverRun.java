@@ -233,7 +233,11 @@ final class FailoverRun extends PromotionRun {
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
             finish();
         } else if (outcome.report().isPresent() && outcome.kind() != CommandOutcome.Kind.UNKNOWN) {
-            abort(code, reason);
+            if (mayHaveLostPromotion()) {
+                abandonCandidate("may have restarted");
+            } else {
+                abort(code, reason);
+            }
         }
     }
 

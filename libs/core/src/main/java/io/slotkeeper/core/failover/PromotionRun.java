@@ -91,6 +91,14 @@ abstract class PromotionRun {
         return observed.isDown() && wasPromoted(observed);
     }
 
+    /** Returns whether a restart may have undone the promotion. A new leader does not know which process was elected. */
+    boolean mayHaveLostPromotion() {
+        ObservedNode successor = context.observed(candidate);
+        return !driver.keepsRoleOnRestart()
+                && successor.isUpWithState()
+                && !successor.runId().equals(times.candidateRunId());
+    }
+
     private boolean wasPromoted(ObservedNode observed) {
         return observed.reportedState().filter(v -> driver.isPromoted(shard, v)).isPresent();
     }
@@ -104,7 +112,7 @@ abstract class PromotionRun {
     boolean tryEndForSilentCandidate(long promoteDeadlineNanos) {
         switch (silentCandidate.judge(promoteDeadlineNanos)) {
             case PROMOTED -> activate();
-            case LOST -> abandonCandidate();
+            case LOST -> abandonCandidate("is unreachable");
             case OPEN -> {}
         }
         return isEnding();
@@ -114,9 +122,10 @@ abstract class PromotionRun {
      * Aborts the election of a lost candidate. From then on, the old primary's data counts as newer than the
      * candidate's only if the old primary still has all of it.
      */
-    private void abandonCandidate() {
+    void abandonCandidate(String condition) {
         ObservedNode old = context.observed(oldPrimary);
-        String reason = candidate.address() + " is unreachable; writes that it accepted as a primary, if any, are lost";
+        String reason =
+                candidate.address() + " " + condition + "; writes that it accepted as a primary, if any, are lost";
         if (!old.isUpAs(NodeRole.PRIMARY)) {
             abort(AbortCode.CANDIDATE_GONE, reason);
         } else if (old.reportedState().filter(ReportedNodeState::isUnverified).isPresent()) {

@@ -237,14 +237,6 @@ final class SwitchoverRun extends PromotionRun {
         }
     }
 
-    /** Returns whether a restart may have undone the promotion. A new leader does not know which process was elected. */
-    private boolean mayHaveLostPromotion() {
-        ObservedNode successor = context.observed(candidate);
-        return !driver.keepsRoleOnRestart()
-                && successor.isUpWithState()
-                && !successor.runId().equals(times.candidateRunId());
-    }
-
     private void resumeWrites() {
         commandPending = true;
         sendCommand(oldPrimary, driver.demote(candidate), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {

@@ -67,9 +67,20 @@ final class AvoidableLossCheck {
         newestProtected(shard, replica.data, primary.data)
                 .filter(write -> !isHeldByAnother(write, replica))
                 .ifPresent(write -> require(
-                        isExempt(shard, write, exemptionForSync(primary, replica)),
+                        isExempt(
+                                shard,
+                                write,
+                                exemptionWhileReleased(shard, write).or(() -> exemptionForSync(primary, replica))),
                         () -> "a full sync from " + cluster.nameOf(primary) + " overwrites " + write + " of " + shard
                                 + ", which only " + cluster.nameOf(replica) + " holds"));
+    }
+
+    /** The nodes of a released group have their own settings again, so nothing blocks a full sync. */
+    private Optional<Exemption> exemptionWhileReleased(String shard, Write write) {
+        return cluster.restartedUnmanagedSince(
+                        shard, ledger.acknowledgement(write).nanos())
+                ? Optional.of(Exemption.RESTART_WHILE_RELEASED)
+                : Optional.empty();
     }
 
     private Optional<Exemption> exemptionForSync(FakeNode primary, FakeNode replica) {

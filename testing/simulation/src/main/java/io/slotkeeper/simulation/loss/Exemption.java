@@ -10,7 +10,8 @@ public enum Exemption {
     NO_LINEAGE("a primary of Redis 6.2, which stores no replication history, restarted and its data was kept"),
     PRIMARY_FOLLOWS_NO_NODE(
             "a demoted primary of Redis 7.2 or 8 could not be promoted again, and the operator ran a failover"),
-    RESTART_WHILE_RELEASED("a node restarted while its group was released, so Slotkeeper reported no loss"),
+    RESTART_WHILE_RELEASED(
+            "a node restarted while its group was released, so Slotkeeper neither prevented nor reported a loss"),
     AGENT_DOWN_DURING_FAULT(
             "a fault was skipped or shortened, because a primary's agent would have been down during another fault");
 

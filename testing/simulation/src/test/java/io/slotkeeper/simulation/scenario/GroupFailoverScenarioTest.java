@@ -3,6 +3,7 @@ package io.slotkeeper.simulation.scenario;
 import static io.slotkeeper.simulation.scenario.FlawFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.ElectionKind;
@@ -160,6 +161,21 @@ class GroupFailoverScenarioTest {
 
         awaitAllHold(100);
         assertThat(cluster.consensus().records()).anyMatch(ElectionAborted.class::isInstance);
+    }
+
+    @Test
+    void aFailoverWhoseCandidateRestartsWithoutAReplyReportsAPossibleLoss() {
+        cluster.request(new PromotionRequest(ElectionKind.FAILOVER, GROUP, Optional.of("a2"), 1000));
+        second.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
+        await(cluster, "the promotion is sent", () -> !cluster.sent(AgentCommand.Promote.class)
+                .isEmpty());
+
+        cluster.restartUnnoticed(second, false);
+
+        awaitAllHold(100);
+        assertThat(cluster.consensus().records())
+                .anyMatch(record -> record instanceof ElectionAborted aborted
+                        && aborted.text().contains("are lost"));
     }
 
     @Test
