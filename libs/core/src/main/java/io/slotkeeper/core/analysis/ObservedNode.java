@@ -1,5 +1,6 @@
 package io.slotkeeper.core.analysis;
 
+import java.util.OptionalInt;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentReport;
@@ -233,6 +234,11 @@ public record ObservedNode(
     /** Returns the product and version of the server; empty if its agent has not reported them. */
     public Optional<ServerRelease> release() {
         return condition.flatMap(NodeCondition::release);
+    }
+
+    /** Returns the promotion priority. A lower number is preferred, and 0 means that the node is never promoted automatically. */
+    public int priority() {
+        return condition.map(NodeCondition::priority).orElse(OptionalInt.empty()).orElse(NodeCondition.DEFAULT_PRIORITY);
     }
 
     public BootGuard bootGuard() {

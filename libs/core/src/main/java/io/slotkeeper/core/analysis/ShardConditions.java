@@ -24,15 +24,13 @@ public final class ShardConditions {
      *
      * <p>A primary that was emptied by {@code FLUSHALL} does not match, because it keeps the replication id that its
      * replicas share. A primary that has just started, and therefore blocks full syncs, is judged by {@link DataComparison}:
-     * it may have loaded old data, or accepted a few writes before it was checked. A shard without slots has no data to
-     * lose.
+     * it may have loaded old data, or accepted a few writes before it was checked. A shard without slots has no data to lose. If the shard protects confirmed writes, every
+     * restart matches.
      */
     public static boolean restartedEmpty(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
                 && !view.shard().slots().isEmpty()
-                && view.anyReplica(replica -> blocksFullSyncs(view)
-                        ? hasMoreData(view, replica)
-                        : holdsLostData(replica, view.primary().reportedState().orElseThrow()));
+                && (view.hasPrimaryRestarted() || view.anyReplica(replica -> blocksFullSyncs(view) ? hasMoreData(view, replica) : holdsLostData(replica, view.primary().reportedState().orElseThrow())));
     }
 
     private static boolean blocksFullSyncs(ShardView view) {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param moving the slots that operations are migrating, between any shards
  * @param unclaimedSlots the slots that this shard received from a lost shard, and that its primary may not have claimed yet
  * @param isOnlyShard this is the only shard of the cluster
+ * @param checkpoint present if the shard protects confirmed writes
  */
 public record ShardView(
         Shard shard,
@@ -29,9 +30,28 @@ public record ShardView(
         List<ObservedNode> replicas,
         SlotSet moving,
         SlotSet unclaimedSlots,
-        boolean isOnlyShard) {
+        boolean isOnlyShard, Optional<Checkpoint> checkpoint) {
     public ShardView {
         replicas = List.copyOf(replicas);
+    }
+
+    /** Creates the view of a shard that does not protect confirmed writes. */
+    public ShardView(Shard shard, ObservedNode primary, List<ObservedNode> replicas, SlotSet moving, SlotSet unclaimedSlots, boolean isOnlyShard) {
+        this(shard, primary, replicas, moving, unclaimedSlots, isOnlyShard, Optional.empty());
+    }
+
+    /**
+     * Returns whether the shard protects confirmed writes, and the primary's process is not the one that accepted them. Nothing
+     * proves that its disk had them all.
+     */
+    public boolean hasPrimaryRestarted() {
+        if (checkpoint.isEmpty()) {
+            return false;
+        }
+        String runId = primary.runId();
+        return checkpoint.get().isPending()
+                ? isPrimaryUnverified()
+                : !runId.isEmpty() && !runId.equals(checkpoint.get().primaryRunId());
     }
 
     public Stream<ObservedNode> nodes() {

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.context;
 
+import io.slotkeeper.core.analysis.ConfirmedWrites;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ProcessContinuity;
 import io.slotkeeper.core.analysis.ShardView;
@@ -291,7 +292,8 @@ public abstract sealed class ClusterModel permits LoopContext {
                         .toList(),
                 moving,
                 state.maintenance().unclaimedSlots(shard.id()),
-                state.map().shards().size() == 1);
+                state.map().shards().size() == 1,
+ shard.slots().isEmpty() ? Optional.empty() : state.checkpoint(shard.id()));
     }
 
     /**
@@ -331,6 +333,24 @@ public abstract sealed class ClusterModel permits LoopContext {
         Map<NodeId, Exclusion> excluded = new HashMap<>();
         state.maintenance().drained().keySet().forEach(node -> excluded.put(node, Exclusion.DRAINED));
         state.maintenance().membership().joining().forEach(node -> excluded.put(node, Exclusion.JOINING));
+        return excluded;
+    }
+
+    /** Returns whether a node has priority 0, according to the log or to a report that the log does not reflect yet. */
+    public boolean isStandby(ObservedNode node) {
+        return node.priority() == 0 || state.maintenance().replicaRoles().standbys().contains(node.id());
+    }
+
+    /** Like {@link #notPromotable()}, but also excludes the shard's standbys and the replicas that may lack confirmed writes. */
+    public Map<NodeId, Exclusion> notPromotableAutomatically(ShardView view) {
+        Map<NodeId, Exclusion> excluded = notPromotable();
+        for (ObservedNode replica : view.replicas()) {
+            if (isStandby(replica)) {
+                excluded.putIfAbsent(replica.id(), Exclusion.STANDBY);
+            } else if (ConfirmedWrites.doubt(view, replica).isPresent()) {
+                excluded.putIfAbsent(replica.id(), Exclusion.MAY_LACK_CONFIRMED_WRITES);
+            }
+        }
         return excluded;
     }
 

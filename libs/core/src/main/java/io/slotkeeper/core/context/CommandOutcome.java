@@ -1,5 +1,8 @@
 package io.slotkeeper.core.context;
 
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import java.util.Map;
@@ -49,5 +52,12 @@ public record CommandOutcome(
 
     public boolean done() {
         return kind == Kind.DONE;
+    }
+
+    /** Returns the state in the reply to a {@code Report}, if the node was probed after the command was sent. */
+    public Optional<ReportedNodeState> currentState() {
+        return done() && !stats().containsKey(AgentCommand.Report.OUTDATED)
+                ? report().filter(latest -> latest.process() == ProcessState.UP).flatMap(AgentReport::nodeState)
+                : Optional.empty();
     }
 }

@@ -1,5 +1,8 @@
 package io.slotkeeper.core.control;
 
+import io.slotkeeper.core.replication.Standbys;
+import io.slotkeeper.core.failover.Failback;
+import io.slotkeeper.core.replication.InSyncSets;
 import io.slotkeeper.core.adopt.Adoption;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
@@ -78,6 +81,9 @@ final class Leadership {
     private final SentinelClients sentinelClients;
     private final Leases leases;
     private final StrictWrites strictWrites;
+    private final InSyncSets inSyncSets;
+    private final Standbys standbys;
+    private final Failback failback;
     private final WriteFailureSwitchover writeFailures;
     private final Promotions promotions;
     private final Failovers failovers;
@@ -120,7 +126,10 @@ final class Leadership {
         strictWrites = new StrictWrites(context);
         promotions = new Promotions(context, leases);
         failovers = new Failovers(context, promotions, leases);
-        writeFailures = new WriteFailureSwitchover(context, promotions);
+        inSyncSets = new InSyncSets(context);
+standbys = new Standbys(context);
+failback = new Failback(context, promotions);
+writeFailures = new WriteFailureSwitchover(context, promotions);
         RepairDispatcher dispatcher = new RepairDispatcher(context);
         reconciler = new Reconciler(context, leases, dispatcher);
         observedRepairs = new ObservedRepairs(context);
@@ -290,8 +299,10 @@ final class Leadership {
         context.watchLinks(shard);
         promotions.reconcile(shard);
         failovers.reconcile(shard);
-        if (context.isManaging(shard)) {
-            strictWrites.reconcile(shard);
+        inSyncSets.reconcile(shard);
+if (context.isManaging(shard)) { strictWrites.reconcile(shard);
+standbys.reconcile(shard);
+failback.reconcile(shard);
             writeFailures.reconcile(shard);
             drains.reconcile(shard);
             replicaAdmission.reconcile(shard);

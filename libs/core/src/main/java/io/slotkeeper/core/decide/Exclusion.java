@@ -18,6 +18,8 @@ public enum Exclusion {
     FORMER_HOLDS_MORE(
             "a former primary may have newer data and is about to rejoin as a replica; the node with the most data is promoted after that"),
     JOINING("it has just joined, and the primary's agent has not acknowledged it yet"),
+    STANDBY("it has priority 0, so it is promoted only by a request that names it"),
+    MAY_LACK_CONFIRMED_WRITES("it may lack confirmed writes"),
     FAILED_RECENTLY("its promotion failed a moment ago");
 
     private final String text;

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  * 4 CANNOT_FENCE         the primary hangs, and its agent cannot kill it
  * 5 MIN_INTERVAL         the shard's last failover is too recent
  * 6 NO_ELIGIBLE_REPLICA  no replica can be promoted; REPLICAS_LAG if a replica is excluded only by its lag
+ *                        CONFIRMED_WRITES_AT_RISK if that is for the sake of confirmed writes
  * 7 REPLICA_AWAITED      see {@link PendingReplicas}
  * </pre>
  *
@@ -57,18 +58,22 @@ public record FailoverPlanner(FailoverSettings settings) {
                 settings.maxLagBytes(),
                 context.primariesByZone(),
                 context.excluded(),
-                finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY);
-        List<ObservedNode> eligible = ranking.eligible();
+                finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY && view.checkpoint().isEmpty(), settings.preferredZone()); List<ObservedNode> eligible = ranking.eligible();
         Optional<SkipReason> guard = guard(view, finding, context)
                 .or(() -> eligible.isEmpty()
                         ? Optional.of(noCandidateReason(ranking))
-                        : PendingReplicas.reasonToWait(view, eligible.get(0)));
+                        : reasonToWait(view, eligible.get(0)));
         if (guard.isPresent()) {
             return new Decision.Skip(finding, guard.get(), skipText(finding, guard.get(), ranking));
         }
         ObservedNode best = eligible.get(0);
         boolean fenceFirst = finding.code().action() == Action.FENCE_AND_PROMOTE;
         return new Decision.Promote(finding, best, fenceFirst, LossEstimate.bytes(view, best));
+    }
+
+    /** A candidate that provably has all confirmed writes need not wait for other replicas. */
+    private static Optional<SkipReason> reasonToWait(ShardView view, ObservedNode candidate) {
+        return view.checkpoint().isPresent() ? Optional.empty() : PendingReplicas.reasonToWait(view, candidate);
     }
 
     private Optional<SkipReason> guard(ShardView view, Finding finding, GuardContext context) {
@@ -115,6 +120,10 @@ public record FailoverPlanner(FailoverSettings settings) {
     }
 
     private static SkipReason noCandidateReason(ReplicaRanking ranking) {
+        if (ranking.view().hasPrimaryRestarted()
+                || ranking.view().anyReplica(replica -> ranking.exclusion(replica).equals(Optional.of(Exclusion.MAY_LACK_CONFIRMED_WRITES)))) {
+            return SkipReason.CONFIRMED_WRITES_AT_RISK;
+        }
         boolean onlyLag = ranking.view().replicas().stream()
                 .map(ranking::exclusion)
                 .flatMap(Optional::stream)
@@ -124,7 +133,7 @@ public record FailoverPlanner(FailoverSettings settings) {
 
     private static String skipText(Finding finding, SkipReason reason, ReplicaRanking ranking) {
         String reasonText = reason.text();
-        if (reason == SkipReason.NO_ELIGIBLE_REPLICA || reason == SkipReason.REPLICAS_LAG) {
+        if (reason == SkipReason.NO_ELIGIBLE_REPLICA || reason == SkipReason.REPLICAS_LAG || reason == SkipReason.CONFIRMED_WRITES_AT_RISK) {
             reasonText += ranking.view().replicas().isEmpty()
                     ? " (the shard has none)"
                     : " (" + describeReplicas(ranking) + ")";
@@ -143,6 +152,7 @@ public record FailoverPlanner(FailoverSettings settings) {
                         + view.shard().id() + "` ends a pause of this shard.";
             case REPLICAS_LAG, REPLICA_AWAITED ->
                 failover + " promotes the best replica anyway; writes that it has not received are lost.";
+            case CONFIRMED_WRITES_AT_RISK -> " " + forceAdvice(view);
             case NO_ELIGIBLE_REPLICA ->
                 view.anyReplica(ObservedNode::isBlocked)
                         ? " A blocked replica is promoted as soon as it answers."
@@ -151,8 +161,13 @@ public record FailoverPlanner(FailoverSettings settings) {
         };
     }
 
-    /**
-     * Returns the advice for permanent data loss if all replicas are silent or down. Only the operator can know whether
+    /** Returns the operator's options while a shard waits for the sake of its confirmed writes. */
+    public static String forceAdvice(ShardView view) {
+        return "The failover continues by itself if a silent replica returns without a restart. `slotkeeper failover "
+                + view.shard().id() + " --force` continues with the best data that is available now, and may lose confirmed writes.";
+    }
+
+    /** Returns the advice for permanent data loss if all replicas are silent or down. Only the operator can know whether
      * the data will come back.
      */
     private static String lastResort(ShardView view) {
@@ -163,7 +178,7 @@ public record FailoverPlanner(FailoverSettings settings) {
     private static String describeReplicas(ReplicaRanking ranking) {
         return ranking.view().replicas().stream()
                 .map(r -> r.name() + ": "
-                        + ranking.exclusion(r).map(Exclusion::text).orElse("eligible"))
+                        + ranking.describeExclusion(r).orElse("eligible"))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -11,13 +11,16 @@ package io.slotkeeper.core.decide;
  * @param maxLeaderLagMillis the event loop delay above which the leader does not act on missing heartbeats, 10 or more
  * @param promotePartitioned whether to replace a silent primary after its lease has expired, even if a replica's agent
  *     can still reach it
+ * @param preferredZone the zone in which primaries should run; empty for none
+ * @param failbackAfterMillis how long a shard must be healthy before it switches over to a preferred replica, 1000 to
+ *     86400000; 0 for never
  */
 public record FailoverSettings(
         long minIntervalMillis,
         long maxLagBytes,
         double maxFailureRatio,
         long maxLeaderLagMillis,
-        boolean promotePartitioned) {
+        boolean promotePartitioned, String preferredZone, long failbackAfterMillis) {
     public FailoverSettings {
         if (minIntervalMillis < 0 || minIntervalMillis > 3_600_000) {
             throw new IllegalArgumentException(
@@ -31,10 +34,18 @@ public record FailoverSettings(
             throw new IllegalArgumentException(
                     "max-failure-ratio is " + maxFailureRatio + "; it must be more than 0 and at most 1");
         }
+        if (failbackAfterMillis != 0 && (failbackAfterMillis < 1000 || failbackAfterMillis > 86_400_000)) {
+            throw new IllegalArgumentException("failback-after is " + failbackAfterMillis + " ms; it must be 0, or 1 s to 24 h");
+        }
         if (maxLeaderLagMillis < 10) {
             throw new IllegalArgumentException(
                     "max-leader-lag is " + maxLeaderLagMillis + " ms; it must be 10 ms or more");
         }
+    }
+
+    /** Creates settings without a preferred zone or failback. */
+    public FailoverSettings(long minIntervalMillis, long maxLagBytes, double maxFailureRatio, long maxLeaderLagMillis, boolean promotePartitioned) {
+        this(minIntervalMillis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promotePartitioned, "", 0);
     }
 
     public static FailoverSettings defaults() {
@@ -43,11 +54,16 @@ public record FailoverSettings(
 
     /** Returns a copy with a different minimum time between two failovers of a shard. */
     public FailoverSettings withMinIntervalMillis(long millis) {
-        return new FailoverSettings(millis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promotePartitioned);
+        return new FailoverSettings(millis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promotePartitioned, preferredZone, failbackAfterMillis);
     }
 
     /** Returns a copy with a different policy for partitioned primaries. */
     public FailoverSettings withPromotePartitioned(boolean promote) {
-        return new FailoverSettings(minIntervalMillis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promote);
+        return new FailoverSettings(minIntervalMillis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promote, preferredZone, failbackAfterMillis);
+    }
+
+    /** Returns a copy with another preferred zone and failback delay. */
+    public FailoverSettings withPreference(String zone, long afterMillis) {
+        return new FailoverSettings(minIntervalMillis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promotePartitioned, zone, afterMillis);
     }
 }

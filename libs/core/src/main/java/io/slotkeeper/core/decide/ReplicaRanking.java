@@ -1,5 +1,6 @@
 package io.slotkeeper.core.decide;
 
+import io.slotkeeper.core.analysis.ConfirmedWrites;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
@@ -21,11 +22,12 @@ import java.util.Optional;
  *   <li>the highest replication offset;
  *   <li>the ability to accept writes;
  *   <li>the oldest server version;
+ *   <li>the preferred zone, and then the priority;
  *   <li>the zone with the fewest primaries;
  *   <li>the lowest node ID.
  * </ol>
  *
- * <p>While the primary is up with its data, no write can be lost, so criteria 2 and 3 come before the offset.
+ * <p>While the primary is up with its data, no write can be lost, so criteria 2 to 4 come before the offset.
  *
  * @param view the shard
  * @param maxLagBytes the replication lag above which a replica is excluded
@@ -33,28 +35,30 @@ import java.util.Optional;
  * @param excluded replicas that must not be promoted although they are otherwise healthy
  * @param lastResort whether to include replicas that have not synced with the primary since they started. Their data
  *     from disk may be old, so synced replicas are preferred
+ * @param preferredZone the zone in which primaries should run; empty for none
  */
 public record ReplicaRanking(
         ShardView view,
         long maxLagBytes,
         Map<String, Integer> primariesByZone,
         Map<NodeId, Exclusion> excluded,
-        boolean lastResort) {
+        boolean lastResort, String preferredZone) {
     /** The minimum value that Redis accepts for {@code repl-backlog-size}. */
     private static final long MIN_BACKLOG_BYTES = 16_384;
 
     /** Returns the replicas that can be promoted, best first. */
     public List<ObservedNode> eligible() {
+        Comparator<ObservedNode> preference = PrimaryPreference.order(preferredZone);
+        boolean lossless = view.primary().isUp() && !lastResort && !view.hasPrimaryRestarted();
         Comparator<ObservedNode> best = Comparator.comparing((ObservedNode replica) -> lastResort && holdsKeys(replica))
                 .thenComparingLong(replica -> lastResort ? coveredHistories(replica) : 0)
                 .thenComparing(ReplicaRanking::isSynced)
-                .thenComparing(replica -> view.primary().isUp()
-                        && !lastResort
-                        && replica.obstacle().isEmpty())
-                .thenComparing(replica -> view.primary().isUp() && !lastResort && servesAllReplicas(replica))
+                .thenComparing(replica -> lossless && replica.obstacle().isEmpty())
+                .thenComparing(replica -> lossless && servesAllReplicas(replica))
+.thenComparing((one, other) -> lossless ? preference.compare(one, other) : 0)
                 .thenComparingLong(ObservedNode::offset)
                 .thenComparing(replica -> replica.obstacle().isEmpty())
-                .thenComparing(this::servesAllReplicas)
+                .thenComparing(this::servesAllReplicas).thenComparing(preference)
                 .reversed()
                 .thenComparingInt(r -> primariesByZone.getOrDefault(r.node().zone(), 0))
                 .thenComparing(ObservedNode::id);
@@ -152,5 +156,12 @@ public record ReplicaRanking(
             return Optional.of(exclusion);
         }
         return view.lagBytes(replica) > maxLagBytes ? Optional.of(Exclusion.LAGGING) : Optional.empty();
+    }
+
+    /** Returns why the replica cannot be promoted, as a clause that follows its name; empty if it is eligible. */
+    public Optional<String> describeExclusion(ObservedNode replica) {
+        return exclusion(replica).map(exclusion -> exclusion == Exclusion.MAY_LACK_CONFIRMED_WRITES
+                ? ConfirmedWrites.doubt(view, replica).orElse(exclusion.text())
+                : exclusion.text());
     }
 }

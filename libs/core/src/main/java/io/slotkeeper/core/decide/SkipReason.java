@@ -10,6 +10,8 @@ public enum SkipReason {
     NO_ELIGIBLE_REPLICA("no replica can be promoted"),
     /** The replicas that are otherwise eligible lag too far behind. */
     REPLICAS_LAG("the replication lag of every available replica is too large"),
+    /** No replica provably has all confirmed writes. */
+    CONFIRMED_WRITES_AT_RISK("no replica is known to have all confirmed writes"),
     /** A replica that is not up yet may have more data than the available replicas. */
     REPLICA_AWAITED("waiting for another replica that may have newer data"),
     /** The old primary may still accept writes on the other side of a partition. */

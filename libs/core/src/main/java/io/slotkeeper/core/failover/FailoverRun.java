@@ -26,6 +26,7 @@ import java.util.Optional;
  *            or it has hung for too long
  * PROMOTING  another node accepts writes for the slots       send Fence to that node first; it may be an
  *                                                            earlier primary that has come back
+ *            the candidate may lack confirmed writes         wait or give up; see {@link CandidateProof}
  *            otherwise                                       send Promote
  *            Promote succeeds                                activate the new primary
  *            Promote fails                                   abort
@@ -55,6 +56,7 @@ final class FailoverRun extends PromotionRun {
     private final long beganNanos;
     private final CandidateWatch watch;
     private final FenceEvidence evidence;
+    private final CandidateProof proof;
 
     private boolean commandPending;
     private boolean abortCheckPending;
@@ -78,6 +80,7 @@ final class FailoverRun extends PromotionRun {
         promoteDeadlineNanos = beganNanos;
         watch = new CandidateWatch(context, election, shard, times.candidateRunId());
         evidence = new FenceEvidence(context, leases, election, shard, times.downRunId());
+        proof = new CandidateProof(context, election, shard, this::advanceIfIdle);
         evidence.recordIfDown(context.observed(oldPrimary));
     }
 
@@ -130,7 +133,13 @@ final class FailoverRun extends PromotionRun {
 
     @Override
     void onLeadershipConfirmed() {
-        if (waitsForConfirmation && !isEnding() && !abortCheckPending && !commandPending) {
+        if (waitsForConfirmation) {
+            advanceIfIdle();
+        }
+    }
+
+    private void advanceIfIdle() {
+        if (!isEnding() && !abortCheckPending && !commandPending) {
             advance();
         }
     }
@@ -249,6 +258,11 @@ final class FailoverRun extends PromotionRun {
         }
         if (watch.hasLessThanWhenElected()) {
             giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " may have lost data since it was chosen");
+            return;
+        }
+        if (!proof.advance()) {
+            commandPending = false;
+            proof.failure().ifPresent(doubt -> giveUp(AbortCode.CANDIDATE_BEHIND, doubt));
             return;
         }
         String candidateRunId = watch.pinProcess();

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.analysis.Checkpoint;
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.DataComparison;
 import io.slotkeeper.core.analysis.Finding;
@@ -106,7 +107,7 @@ public final class Failovers {
             if (!backoff.isBackingOff(shard) && promotions.mayElect(shard.id())) {
                 promote(view, promote);
             }
-        } else if (decision instanceof Decision.Skip skip && skip.reason() == SkipReason.NO_ELIGIBLE_REPLICA) {
+        } else if (decision instanceof Decision.Skip skip && (skip.reason() == SkipReason.NO_ELIGIBLE_REPLICA || skip.reason() == SkipReason.CONFIRMED_WRITES_AT_RISK)) {
             if (!freshReports.requestAndCheckPending(
                     shard.id(), FreshReports.Reason.NO_CANDIDATE, () -> reportingReplicas(view))) {
                 events.onDecision(shard.id(), decision);
@@ -136,6 +137,10 @@ public final class Failovers {
      * it loaded at its start or, if it never stopped, what it held when it was fenced.
      */
     private void onUnelectedPrimary(ShardView view, ObservedNode successor) {
+        if (view.checkpoint().filter(checkpoint -> !wasRunningReplica(checkpoint, successor)).isPresent()) {
+            electWithConfirmedWrites(view);
+            return;
+        }
         if (!view.primary().isUpAs(NodeRole.REPLICA)) {
             acceptSuccessor(view, successor);
             return;
@@ -172,11 +177,37 @@ public final class Failovers {
         if (context.now().millisSince(since) <= context.options().detection().silenceAfterMillis()) {
             return;
         }
+        if (view.checkpoint().isPresent()) {
+            electWithConfirmedWrites(view);
+            return;
+        }
         ObservedNode candidate = chooseByData(view);
         if (!drivers.of(view.shard()).canTakeOver(candidate)) {
             askOperator(view, candidate);
         } else if (!backoff.isBackingOff(view.shard())) {
             reinstate(view, candidate);
+        }
+    }
+
+    /** Such a node becomes a primary only if the operator promotes it. */
+    private static boolean wasRunningReplica(Checkpoint checkpoint, ObservedNode node) {
+        return checkpoint.processOf(node.id()).filter(process -> process.isProcessOf(node)).isPresent();
+    }
+
+    /** Elects a node that provably has all confirmed writes, after the primary has lost its role without an election. */
+    private void electWithConfirmedWrites(ShardView view) {
+        Map<NodeId, Exclusion> excluded = context.notPromotableAutomatically(view);
+        Optional<ObservedNode> candidate = view.primary().isUpWithState() && !view.hasPrimaryRestarted()
+                ? Optional.of(view.primary())
+                : view.replicas().stream()
+                        .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && !excluded.containsKey(replica.id()))
+                        .max(Comparator.comparingLong(ObservedNode::offset));
+        if (candidate.isEmpty()) {
+            String problem = ShardNames.capitalized(view.shard()) + " has no primary, and no node is known to have all confirmed writes.";
+            events.onDecision(view.shard().id(), new Decision.Skip(
+                    new Finding(AnalysisCode.WRONG_PRIMARY, problem), SkipReason.CONFIRMED_WRITES_AT_RISK, problem + " " + FailoverPlanner.forceAdvice(view)));
+        } else if (!backoff.isBackingOff(view.shard())) {
+            reinstate(view, candidate.get());
         }
     }
 
@@ -310,7 +341,7 @@ public final class Failovers {
     private ReplicaRanking ranking(ShardView view) {
         GuardContext guards = guards(view.shard());
         return new ReplicaRanking(
-                view, context.options().failover().maxLagBytes(), guards.primariesByZone(), guards.excluded(), false);
+                view, context.options().failover().maxLagBytes(), guards.primariesByZone(), guards.excluded(), false, context.options().failover().preferredZone());
     }
 
     private long detectMicros(ObservedNode primary) {
@@ -347,7 +378,8 @@ public final class Failovers {
         view.replicas().stream()
                 .filter(replica -> ShardConditions.mustWaitForFormerPrimary(view, replica))
                 .forEach(replica -> excluded.put(replica.id(), Exclusion.FORMER_HOLDS_MORE));
-        excluded.putAll(promotions.excluded());
+        promotions.failedRecently().forEach(node -> excluded.put(node, Exclusion.FAILED_RECENTLY));
+        excluded.putAll(context.notPromotableAutomatically(view));
         if (ShardConditions.restartedEmpty(view)
                 && !view.anyReplica(other -> other.isUp() && !excluded.containsKey(other.id()))) {
             // Retry at once: only an election fences the restarted primary, and any writes that it accepts until then

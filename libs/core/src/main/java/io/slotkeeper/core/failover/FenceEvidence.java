@@ -125,7 +125,11 @@ final class FenceEvidence {
         }
     }
 
+    /** A standby is no peer of the lease, so the old primary may outlast it. Only the operator can rule that out. */
     boolean mayRelyOnLeaseExpiry() {
+        if (context.state().maintenance().replicaRoles().standbys().contains(election.candidate())) {
+            return election.cause().equals(Promotions.FAILOVER_FORCED);
+        }
         return isRequested() || isCause(AnalysisCode.PRIMARY_UNREACHABLE) || isCause(AnalysisCode.PRIMARY_PARTITIONED);
     }
 
@@ -141,7 +145,7 @@ final class FenceEvidence {
     }
 
     private boolean isRequested() {
-        return election.cause().equals(Promotions.FAILOVER_REQUESTED);
+        return election.cause().equals(Promotions.FAILOVER_REQUESTED) || election.cause().equals(Promotions.FAILOVER_FORCED);
     }
 
     private boolean isCause(AnalysisCode code) {

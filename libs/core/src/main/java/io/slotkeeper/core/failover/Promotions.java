@@ -39,6 +39,9 @@ public final class Promotions {
     /** The cause of a manual failover. */
     static final String FAILOVER_REQUESTED = "FAILOVER_REQUESTED";
 
+    /** The cause of a manual failover that gives up a guarantee. */
+    static final String FAILOVER_FORCED = "FAILOVER_FORCED";
+
     private static final long FAILED_RECENTLY_MILLIS = 3000;
     /** How long a promotion may exceed its timeout before its request is answered with {@code OUTCOME_UNKNOWN}. */
     private static final long ANSWER_MARGIN_MILLIS = 4000;
@@ -52,6 +55,7 @@ public final class Promotions {
     private final ShardDrivers drivers;
     private final RequestChecks checks;
     private final DataConflictResolver conflicts;
+    private final RestartOverride restartOverride;
     private final Map<String, PromotionRun> runs = new HashMap<>();
     /** Completed promotions whose request is not answered yet, because the new primary does not serve clients yet. */
     private final Map<String, PromotionRun> rejoining = new HashMap<>();
@@ -84,6 +88,7 @@ public final class Promotions {
         this.drivers = new ShardDrivers(context);
         this.checks = new RequestChecks(context, drivers);
         this.conflicts = new DataConflictResolver(context);
+this.restartOverride = new RestartOverride(context);
     }
 
     /**
@@ -108,6 +113,10 @@ public final class Promotions {
 
     /** Handles a request for a failover or switchover. The callback runs once. */
     public void onRequest(PromotionRequest request, Consumer<PromotionResult> answer) {
+        if (restartOverride.handles(request)) {
+            restartOverride.onRequest(request, answer);
+            return;
+        }
         Optional<Shard> decided = checks.shardKeepingPrimary(request);
         if (decided.isPresent()) {
             conflicts.keepPrimary(decided.get(), request, answer);
@@ -118,10 +127,9 @@ public final class Promotions {
     }
 
     /** Starts an automatic switchover. The reason must be a complete sentence. The callback runs once. */
-    void switchOver(String shard, AnalysisCode cause, String reason, Consumer<PromotionResult> answer) {
+    void switchOver(String shard, Optional<String> to, String cause, String reason, Consumer<PromotionResult> answer) {
         PromotionRequest request = new PromotionRequest(
-                ElectionKind.SWITCHOVER, shard, Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS);
-        begin(request, cause.name(), "was started automatically. " + reason, answer);
+                ElectionKind.SWITCHOVER, shard, to, PromotionRequest.DEFAULT_TIMEOUT_MILLIS); begin(request, cause, "was started automatically. " + reason, answer);
     }
 
     private void begin(PromotionRequest request, String cause, String reason, Consumer<PromotionResult> answer) {
@@ -135,8 +143,7 @@ public final class Promotions {
         String warning = VersionSkew.warning(context.view(shard), candidate);
         String lossText = (request.kind() == ElectionKind.SWITCHOVER
                         ? "No acknowledged write is lost."
-                        : LossEstimate.describe(context.view(shard), candidate))
-                + warning;
+                        : LossEstimate.describe(context.view(shard), candidate)) + checked.givenUp() + warning;
         if (request.dryRun()) {
             answer.accept(new PromotionResult.Planned(context.state().map().version(), candidate.node(), lossText));
             return;
@@ -145,7 +152,7 @@ public final class Promotions {
                 + candidate.name() + " " + reason
                 + (request.kind() == ElectionKind.SWITCHOVER ? warning : " " + lossText);
         long loss = request.kind() == ElectionKind.SWITCHOVER ? 0 : LossEstimate.bytes(context.view(shard), candidate);
-        PrimaryElected record = record(shard, candidate, request.kind(), cause, loss, text);
+        PrimaryElected record = record(shard, candidate, request.kind(), checked.givenUp().isEmpty() ? cause : FAILOVER_FORCED, loss, text);
         propose(
                 record,
                 new Origin(
@@ -179,6 +186,7 @@ public final class Promotions {
     }
 
     public void onApplied(SlotMapRecord record, ApplyOutcome outcome) {
+        restartOverride.onApplied(record);
         if (record instanceof PrimaryElected elected) {
             if (outcome.rejection().isPresent()) {
                 answer(
@@ -277,6 +285,7 @@ public final class Promotions {
     }
 
     public void onProposalFailed(SlotMapRecord record, String reason) {
+        restartOverride.onProposalFailed(record, reason);
         if (record instanceof PrimaryElected elected) {
             answer(
                     elected.election(),
@@ -329,20 +338,16 @@ public final class Promotions {
     }
 
     /**
-     * Returns the replicas that must not be promoted automatically although they are otherwise healthy. Also drops
-     * expired failures.
+     * Returns the nodes whose promotion has failed a moment ago, and drops expired failures.
      */
-    Map<NodeId, Exclusion> excluded() {
+    List<NodeId> failedRecently() {
         failures.entrySet()
                 .removeIf(failed -> context.now().millisSince(failed.getValue().nanos()) > FAILED_RECENTLY_MILLIS
                         || !context.observed(failed.getKey())
                                 .runId()
                                 .equals(failed.getValue().runId()));
-        Map<NodeId, Exclusion> excluded = new HashMap<>();
-        failures.keySet().forEach(node -> excluded.put(node.id(), Exclusion.FAILED_RECENTLY));
-        excluded.putAll(context.notPromotable());
-        return excluded;
-    }
+        return failures.keySet().stream().map(Node::id).toList();
+}
 
     private void answer(Election election, PromotionResult result) {
         Origin origin = origins.remove(key(election));

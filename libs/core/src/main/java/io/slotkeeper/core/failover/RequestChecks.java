@@ -35,12 +35,12 @@ final class RequestChecks {
     private final ShardDrivers drivers;
     private final NodeNames names;
 
-    /** The result of the validation: either a refusal, or the shard and the replica to promote. */
-    record Checked(Optional<Result.Refused> refusal, Optional<Shard> shard, Optional<ObservedNode> candidate) {
-        static Checked refused(RefusalCode code, String text) {
-            return new Checked(Optional.of(new Result.Refused(code, text)), Optional.empty(), Optional.empty());
-        }
-    }
+    /** The result of the validation: either a refusal, or the shard and the replica to promote.
+     *
+     * @param givenUp sentences about the guarantees that a forced failover gives up, each after a space
+     */
+    record Checked(Optional<Result.Refused> refusal, Optional<Shard> shard, Optional<ObservedNode> candidate, String givenUp) { static Checked refused(RefusalCode code, String text) {
+            return new Checked(Optional.of(new Result.Refused(code, text)), Optional.empty(), Optional.empty(), ""); } }
 
     RequestChecks(LoopContext context, ShardDrivers drivers) {
         this.context = context;
@@ -83,7 +83,7 @@ final class RequestChecks {
         ShardView view = context.view(shard);
         Checked checked = checkPrimary(request, view)
                 .or(() -> checkTarget(request, shard))
-                .orElseGet(() -> choose(request, view));
+                .orElseGet(() -> new RequestedCandidate(context, drivers.of(shard), request, view).choose());
         boolean switchover = request.kind() == ElectionKind.SWITCHOVER;
         return switchover && checked.refusal().isEmpty() && view.isPrimaryUnverified() ? unverified(view) : checked;
     }
@@ -127,7 +127,7 @@ final class RequestChecks {
      * Returns whether the shard has a data conflict: Slotkeeper cannot determine whether the primary's data or a
      * replica's should be kept.
      */
-    private static boolean hasDataConflict(ShardView view) {
+    static boolean hasDataConflict(ShardView view) {
         return ShardAnalyzer.analyze(view).stream().anyMatch(finding -> finding.code() == AnalysisCode.COPY_WITHHELD)
                 || view.anyReplica(replica -> ShardConditions.wouldLoseKeysAsReplica(view, replica));
     }
@@ -227,98 +227,6 @@ final class RequestChecks {
                 : Optional.of(Checked.refused(
                         RefusalCode.NOT_A_REPLICA,
                         "'" + to + "' is not a replica of " + shard.id() + "; its replicas are " + replicas(shard)));
-    }
-
-    private Checked choose(PromotionRequest request, ShardView view) {
-        ShardDriver driver = drivers.of(view.shard());
-        long maxLag = request.kind() == ElectionKind.SWITCHOVER
-                ? context.options().failover().maxLagBytes()
-                : Long.MAX_VALUE;
-        ReplicaRanking ranking = new ReplicaRanking(
-                view,
-                maxLag,
-                Map.of(),
-                context.notPromotable(),
-                request.kind() == ElectionKind.FAILOVER
-                        && (!view.primary().isUp()
-                                || hasDataConflict(view)
-                                || ShardConditions.restartedEmpty(view)
-                                || driver.hasNoPrimary(view)));
-        Function<ObservedNode, Optional<String>> obstacleOf = replica -> request.kind() == ElectionKind.SWITCHOVER
-                ? replicationObstacle(view, replica).or(() -> driver.switchoverObstacle(view, replica))
-                : Optional.empty();
-        Optional<ObservedNode> requested = request.to().flatMap(names::resolve).flatMap(to -> view.replicas().stream()
-                .filter(r -> r.id().equals(to.id()))
-                .findFirst());
-        if (requested.isPresent()) {
-            return checkRequested(ranking, obstacleOf, requested.get());
-        }
-        return ranking.eligible().stream()
-                .filter(r -> obstacleOf.apply(r).isEmpty())
-                .findFirst()
-                .map(best -> accepted(view, best))
-                .orElseGet(() -> Checked.refused(
-                        RefusalCode.NO_ELIGIBLE_REPLICA,
-                        "no replica of " + view.shard().id() + " can take over" + reasons(ranking, obstacleOf)));
-    }
-
-    private static Checked checkRequested(
-            ReplicaRanking ranking, Function<ObservedNode, Optional<String>> obstacleOf, ObservedNode requested) {
-        Optional<Exclusion> exclusion = ranking.exclusion(requested);
-        Optional<String> reason = exclusion.map(Exclusion::text).or(() -> obstacleOf.apply(requested));
-        RefusalCode code = exclusion.map(RequestChecks::codeOf).orElse(RefusalCode.REPLICA_NOT_IN_SYNC);
-        return reason.map(text -> Checked.refused(code, "replica " + requested.name() + " cannot take over: " + text))
-                .orElseGet(() -> accepted(ranking.view(), requested));
-    }
-
-    /**
-     * Returns why the replica cannot be the target of a switchover, if so. Offsets are comparable only within one
-     * replication ID, so a switchover to a replica with another ID would lose writes.
-     */
-    private static Optional<String> replicationObstacle(ShardView view, ObservedNode replica) {
-        boolean inSync = replica.follows(view.primary().id()) && view.lagBytes(replica) >= 0;
-        return inSync
-                ? replica.obstacle()
-                        .filter(obstacle -> !isEquallyFull(view, obstacle))
-                        .map(obstacle ->
-                                "it would reject clients, because " + obstacle.text() + "; " + obstacle.remedy())
-                : Optional.of("its replication link to the primary is not up; wait until it is in sync");
-    }
-
-    /**
-     * Returns whether both nodes have reached {@code maxmemory}. Such a switchover makes nothing worse for clients, and
-     * it must remain possible to drain the primary.
-     */
-    private static boolean isEquallyFull(ShardView view, WriteObstacle ofReplica) {
-        return ofReplica == WriteObstacle.MEMORY_FULL
-                && view.primary().obstacle().equals(Optional.of(ofReplica));
-    }
-
-    private static Checked accepted(ShardView view, ObservedNode candidate) {
-        return new Checked(Optional.empty(), Optional.of(view.shard()), Optional.of(candidate));
-    }
-
-    private static RefusalCode codeOf(Exclusion exclusion) {
-        return switch (exclusion) {
-            case AGENT_SILENT, NOT_UP, FAILED_RECENTLY -> RefusalCode.REPLICA_DOWN;
-            case DRAINED -> RefusalCode.NODE_DRAINED;
-            case NOT_A_REPLICA, FOLLOWS_ANOTHER, NOT_SYNCED, CUT_OFF, LAGGING, FORMER_HOLDS_MORE, JOINING ->
-                RefusalCode.REPLICA_NOT_IN_SYNC;
-        };
-    }
-
-    private static String reasons(ReplicaRanking ranking, Function<ObservedNode, Optional<String>> obstacleOf) {
-        if (ranking.view().replicas().isEmpty()) {
-            return ": the shard has no replicas";
-        }
-        return ": "
-                + ranking.view().replicas().stream()
-                        .map(r -> r.name() + ": "
-                                + ranking.exclusion(r)
-                                        .map(Exclusion::text)
-                                        .or(() -> obstacleOf.apply(r))
-                                        .orElse("eligible"))
-                        .collect(Collectors.joining(", "));
     }
 
     private static String replicas(Shard shard) {

@@ -233,7 +233,7 @@ public final class Leases {
                         session.report().sentNanos(),
                         nodeState.get().runId(),
                         length,
-                        shard.replicas().stream().map(this::peerOf).toList())));
+                        peersOf(shard))));
     }
 
     /**
@@ -254,6 +254,10 @@ public final class Leases {
                                 nodeState.runId(),
                                 timing,
                                 List.of(UNREACHABLE_PEER)))));
+    }
+
+    private List<LeasePeer> peersOf(Shard shard) {
+        return context.state().maintenance().replicaRoles().promotable(shard).stream().map(this::peerOf).toList();
     }
 
     private LeasePeer peerOf(Node replica) {
@@ -325,7 +329,7 @@ public final class Leases {
                             report.sentNanos() - length.leaseNanos(),
                             promoted.get().runId(),
                             length,
-                            shard.replicas().stream().map(this::peerOf).toList())));
+                            peersOf(shard))));
         }
     }
 }

@@ -112,7 +112,7 @@ public final class StrictWrites {
                     view.shard(),
                     0,
                     "WRITES_NEED_NO_REPLICA",
-                    "The write-safety setting is now lease, so writes to shard "
+                    "The write-safety setting is no longer strict, so writes to shard "
                             + view.shard().id() + " no longer require a replica.");
         } else if (view.nodes().filter(ObservedNode::isUp).noneMatch(StrictWrites::needsReplica)) {
             decide(

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.map;
 
+import java.util.OptionalInt;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import java.util.Collection;
@@ -21,7 +22,7 @@ import java.util.TreeSet;
  */
 public final class SlotMap {
     private static final SlotMap EMPTY =
-            new SlotMap(0, new TreeMap<>(), List.of(), new String[KeySlot.SLOTS], new TreeMap<>(), new TreeSet<>());
+            new SlotMap(0, new TreeMap<>(), List.of(), new String[KeySlot.SLOTS], new TreeMap<>(), new TreeSet<>(), Map.of());
 
     private final long version;
     private final NavigableMap<String, Shard> shards;
@@ -29,6 +30,7 @@ public final class SlotMap {
     private final String[] owners;
     private final SortedMap<String, Address> externalAddresses;
     private final SortedSet<NodeId> downNodes;
+    private final SortedMap<String, InSyncSet> inSyncSets;
     private final List<Shard> sortedShards;
     private final Map<NodeId, Shard> shardsOfNodes = new HashMap<>();
     private final int lostNodes;
@@ -39,8 +41,7 @@ public final class SlotMap {
             List<SlotMove> migrations,
             String[] owners,
             SortedMap<String, Address> externalAddresses,
-            SortedSet<NodeId> downNodes) {
-        this.version = version;
+            SortedSet<NodeId> downNodes, Map<String, InSyncSet> inSyncSets) { this.version = version;
         this.shards = shards;
         this.migrations = migrations;
         this.owners = owners;
@@ -55,6 +56,8 @@ public final class SlotMap {
         this.lostNodes = lost;
         this.downNodes = new TreeSet<>(downNodes);
         this.downNodes.retainAll(shardsOfNodes.keySet());
+this.inSyncSets = new TreeMap<>(inSyncSets);
+this.inSyncSets.keySet().retainAll(shards.keySet());
     }
 
     /** Returns the initial map: version 0, without shards. */
@@ -74,7 +77,7 @@ public final class SlotMap {
                 throw new IllegalArgumentException("shard " + shard.id() + " appears twice in the slot map");
             }
         }
-        return new SlotMap(version, byId, List.copyOf(migrations), ownersOf(byId), new TreeMap<>(), new TreeSet<>());
+        return new SlotMap(version, byId, List.copyOf(migrations), ownersOf(byId), new TreeMap<>(), new TreeSet<>(), Map.of());
     }
 
     /**
@@ -100,7 +103,7 @@ public final class SlotMap {
                 delta.migrations().orElse(migrations),
                 sameSlots ? owners : ownersOf(next),
                 externalAddresses,
-                downNodes);
+                downNodes, inSyncSets);
     }
 
     /**
@@ -109,12 +112,34 @@ public final class SlotMap {
      * @param addresses the addresses by agent name. A node that is not listed has only its own address
      */
     public SlotMap withExternalAddresses(SortedMap<String, Address> addresses) {
-        return new SlotMap(version, shards, migrations, owners, new TreeMap<>(addresses), downNodes);
+        return new SlotMap(version, shards, migrations, owners, new TreeMap<>(addresses), downNodes, inSyncSets);
     }
 
     /** Returns a copy in which exactly these nodes are down. Nodes that are in no shard are ignored. */
     public SlotMap withDownNodes(Collection<NodeId> nodes) {
-        return new SlotMap(version, shards, migrations, owners, externalAddresses, new TreeSet<>(nodes));
+        return new SlotMap(version, shards, migrations, owners, externalAddresses, new TreeSet<>(nodes), inSyncSets);
+    }
+
+    /** Returns a copy with exactly these in-sync sets, by shard ID. Those of unknown shards are ignored. */
+    public SlotMap withInSyncSets(Map<String, InSyncSet> sets) {
+        return new SlotMap(version, shards, migrations, owners, externalAddresses, downNodes, sets);
+    }
+
+    /** Returns the in-sync sets by shard ID. Only shards that protect confirmed writes have one. */
+    public SortedMap<String, InSyncSet> inSyncSets() {
+        return Collections.unmodifiableSortedMap(inSyncSets);
+    }
+
+    /**
+     * Returns how many replicas must acknowledge a write to the shard's primary for it to be confirmed; empty if the shard
+     * does not protect confirmed writes. During a failover that is every replica, and therefore also the candidate.
+     */
+    public OptionalInt acksOf(Shard shard) {
+        InSyncSet set = inSyncSets.get(shard.id());
+        if (set == null) {
+            return OptionalInt.empty();
+        }
+        return OptionalInt.of(shard.state() == ShardState.FAILING_OVER ? Math.max(set.acks(), shard.replicas().size()) : set.acks());
     }
 
     /** Returns the nodes that clients should not connect to. */
@@ -228,12 +253,12 @@ public final class SlotMap {
                 && shards.equals(that.shards)
                 && migrations.equals(that.migrations)
                 && externalAddresses.equals(that.externalAddresses)
-                && downNodes.equals(that.downNodes);
+                && downNodes.equals(that.downNodes) && inSyncSets.equals(that.inSyncSets);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(version, shards, migrations, externalAddresses, downNodes);
+        return Objects.hash(version, shards, migrations, externalAddresses, downNodes, inSyncSets);
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.slotkeeper.core.plan.Grouping;
 /**
  * The behavior that operators can choose. It must be the same on all coordinators.
  *
- * @param writeSafety how an isolated primary is stopped from accepting writes
+ * @param writeSafety how acknowledged writes are protected
  * @param shardLoss how to handle a shard whose nodes are all down
  * @param foreignChange how to handle slots and managed configuration that were changed outside Slotkeeper
  * @param spares how to use nodes that are in no shard

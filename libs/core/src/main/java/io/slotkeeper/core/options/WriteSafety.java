@@ -1,6 +1,6 @@
 package io.slotkeeper.core.options;
 
-/** How an isolated primary is stopped from accepting writes. */
+/** How acknowledged writes are protected. */
 public enum WriteSafety {
     /** The agent fences the primary when its lease expires. */
     LEASE,
@@ -8,5 +8,7 @@ public enum WriteSafety {
      * Like {@link #LEASE}. In addition, the server itself rejects writes when no replica has acknowledged for one to
      * two seconds.
      */
-    STRICT
+    STRICT,
+    /** Like {@link #LEASE}. In addition, a write that {@code WAIT} has confirmed survives every automatic failover. */
+    CONFIRMED
 }

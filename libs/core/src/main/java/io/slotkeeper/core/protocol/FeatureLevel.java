@@ -15,7 +15,7 @@ public final class FeatureLevel {
      */
     public static final int V0_2 = 1;
 
-    /** Release 0.3.0: the tagged {@link Heartbeat}, down nodes in the slot map, disconnecting Sentinel clients, and groups without cluster mode. */
+    /** Release 0.3.0: the tagged {@link Heartbeat}, down nodes in the slot map, disconnecting Sentinel clients, groups without cluster mode, confirmed writes, and standbys. */
     public static final int V0_3 = 2;
 
     /** The level of this release. */

@@ -1,5 +1,7 @@
 package io.slotkeeper.core.protocol;
 
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
@@ -17,6 +19,9 @@ import java.util.TreeMap;
  * @param facts the values by name
  */
 public record NodeCondition(String agent, String instance, SortedMap<String, String> facts) {
+    /** The priority of a node that reports none. It is also the default of {@code replica-priority}. */
+    public static final int DEFAULT_PRIORITY = 100;
+
     private static final int FORMAT = 1;
     private static final String OBSTACLE = "obstacle";
     private static final String USER = "user:";
@@ -29,6 +34,9 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String BOOT_GUARD = "boot-guard";
     private static final String IMPORT_SOURCE = "import-source";
     private static final String IMPORT_RUNNING = "import-running";
+    private static final String PRIORITY = "priority";
+    private static final String REPLICAS = "replicas";
+    private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
 
     public NodeCondition {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
@@ -136,6 +144,34 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
             updated.put(IMPORT_RUNNING, Boolean.toString(unfinished.running()));
         });
         return new NodeCondition(agent, instance, updated);
+    }
+
+    /**
+     * Returns a copy with facts about replication.
+     *
+     * @param priority the promotion priority. As in Redis, a lower number is preferred, and 0 means never automatically
+     * @param connectedReplicas the number of connected replicas that can answer {@code WAIT}, so without backups and imports
+     */
+    public NodeCondition withReplication(int priority, int connectedReplicas) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(PRIORITY, Integer.toString(priority));
+        updated.put(REPLICAS, Integer.toString(connectedReplicas));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns the priority of {@link #withReplication}. Agents of release 0.2 do not report it. */
+    public OptionalInt priority() {
+        return count(PRIORITY);
+    }
+
+    /** Returns the replica count of {@link #withReplication}. */
+    public OptionalInt connectedReplicas() {
+        return count(REPLICAS);
+    }
+
+    private OptionalInt count(String name) {
+        String value = facts.get(name);
+        return value != null && COUNT.matcher(value).matches() ? OptionalInt.of(Integer.parseInt(value)) : OptionalInt.empty();
     }
 
     /** Returns the import of {@link #withImport}. Agents of release 0.2 do not report it. */

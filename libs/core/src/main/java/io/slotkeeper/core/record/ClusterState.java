@@ -1,5 +1,7 @@
 package io.slotkeeper.core.record;
 
+import io.slotkeeper.core.analysis.Checkpoint;
+import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -192,6 +194,25 @@ public record ClusterState(
         return with(map.withDownNodes(nodes));
     }
 
+    /** Returns the shard's checkpoint, if it protects confirmed writes. */
+    public Optional<Checkpoint> checkpoint(String shard) {
+        return map.inSyncSets().containsKey(shard) ? Optional.ofNullable(maintenance.replicaRoles().checkpoints().get(shard)) : Optional.empty();
+    }
+
+    ClusterState withInSyncSet(String shard, Checkpoint checkpoint, int acks) {
+        return withInSyncSets(SortedMaps.with(map.inSyncSets(), shard, new InSyncSet(checkpoint.members(), acks)))
+                .withMaintenance(maintenance.withReplicaRoles(maintenance.replicaRoles().withCheckpoint(shard, checkpoint)));
+    }
+
+    ClusterState withoutInSyncSet(String shard) {
+        return withInSyncSets(SortedMaps.without(map.inSyncSets(), shard))
+                .withMaintenance(maintenance.withReplicaRoles(maintenance.replicaRoles().withoutCheckpoint(shard)));
+    }
+
+    ClusterState withInSyncSets(Map<String, InSyncSet> sets) {
+        return with(map.withInSyncSets(sets));
+    }
+
     private ClusterState with(SlotMap next) {
         return new ClusterState(
                 clusterId, settings, next, nodes, elections, electedEpochs, history, nextSequence, maintenance);
@@ -205,8 +226,8 @@ public record ClusterState(
 
     ClusterState withoutNode(NodeId node) {
         SortedMap<NodeId, Node> next = SortedMaps.without(nodes, node);
-        return new ClusterState(
-                clusterId, settings, map, next, elections, electedEpochs, history, nextSequence, maintenance);
+        Maintenance remaining = maintenance.withReplicaRoles(maintenance.replicaRoles().withStandby(node, false));
+        return new ClusterState(clusterId, settings, map, next, elections, electedEpochs, history, nextSequence, remaining);
     }
 
     ClusterState withElection(Election election) {

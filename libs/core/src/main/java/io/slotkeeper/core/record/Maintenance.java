@@ -28,6 +28,7 @@ import java.util.TreeSet;
  * @param leases the maximum lease duration of each shard in milliseconds, if it differs from the configured duration
  * @param declared the managed users, settings and functions
  * @param sentinelTargets the nodes that Sentinel clients were directed to, and may still be connected to
+ * @param replicaRoles the checkpoints of confirmed writes, and the standbys
  */
 public record Maintenance(
         SortedMap<String, Long> requiredReplicas,
@@ -39,7 +40,7 @@ public record Maintenance(
         Membership membership,
         SortedMap<String, Long> leases,
         Declared declared,
-        SortedSet<NodeId> sentinelTargets) {
+        SortedSet<NodeId> sentinelTargets, ReplicaRoles replicaRoles) {
     /** The shard key that stands for all shards. */
     public static final String CLUSTER = "";
 
@@ -72,7 +73,7 @@ public record Maintenance(
                 Membership.none(),
                 new TreeMap<>(),
                 Declared.NONE,
-                new TreeSet<>());
+                new TreeSet<>(), ReplicaRoles.NONE);
     }
 
     /** Returns how many replicas a write to the shard needs, or empty if Slotkeeper does not control that setting. */
@@ -109,7 +110,7 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     /** Returns the maximum lease duration of a shard's primary in milliseconds, or 0 for the configured duration. */
@@ -128,7 +129,7 @@ public record Maintenance(
                 membership,
                 leases,
                 next,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     Maintenance withSentinelTargets(Collection<NodeId> nodes) {
@@ -142,7 +143,7 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                new TreeSet<>(nodes));
+                new TreeSet<>(nodes), replicaRoles);
     }
 
     Maintenance withLeases(Map<String, Long> all) {
@@ -156,7 +157,7 @@ public record Maintenance(
                 membership,
                 new TreeMap<>(all),
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     Maintenance withLease(String shard, long millis) {
@@ -172,7 +173,7 @@ public record Maintenance(
                 membership,
                 next,
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     Maintenance withPause(String shard, Pause pause) {
@@ -187,7 +188,7 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     Maintenance withoutPause(String shard) {
@@ -202,12 +203,12 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     /** Removes all decisions about a shard, because a new shard may reuse its id. */
     Maintenance withoutShard(String shard) {
-        return withRequiredReplicas(shard, OptionalLong.empty())
+        return withRequiredReplicas(shard, OptionalLong.empty()).withReplicaRoles(replicaRoles.withoutCheckpoint(shard))
                 .withoutPause(shard)
                 .withLease(shard, 0)
                 .withUnclaimedSlots(shard, SlotSet.empty());
@@ -234,7 +235,7 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     Maintenance withDrained(NodeId node, String runId) {
@@ -249,7 +250,7 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     Maintenance withoutDrained(NodeId node) {
@@ -264,7 +265,7 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     Maintenance withMembership(Membership next) {
@@ -278,7 +279,7 @@ public record Maintenance(
                 next,
                 leases,
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     Maintenance withOperations(Operations next) {
@@ -292,7 +293,7 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
     }
 
     Maintenance withManagement(ManagementState next) {
@@ -306,6 +307,10 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets);
+                sentinelTargets, replicaRoles);
+    }
+
+    Maintenance withReplicaRoles(ReplicaRoles next) {
+        return new Maintenance(requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, leases, declared, sentinelTargets, next);
     }
 }

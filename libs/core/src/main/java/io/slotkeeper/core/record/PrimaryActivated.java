@@ -1,5 +1,7 @@
 package io.slotkeeper.core.record;
 
+import io.slotkeeper.core.analysis.Checkpoint;
+import java.util.Optional;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
@@ -39,14 +41,31 @@ public record PrimaryActivated(String shard, long epoch, Map<String, Long> stats
         Shard before = state.map().shard(shard).orElseThrow();
         Shard after = before.withPrimary(election.candidate(), epoch);
         var delta = state.deltaOf(election.cause(), List.of(after));
+        // The other replicas do not follow the new primary yet, so its writes must not depend on them.
+        Maintenance maintenance = state.maintenance().withNoReplicasRequired(shard);
         return ApplyOutcome.changed(
-                state.withMap(delta)
-                        .withoutElection(shard)
-                        // The other replicas do not follow the new primary yet, so its writes must not depend on them.
-                        .withMaintenance(state.maintenance().withNoReplicasRequired(shard))
+                restartInSyncSet(state.withMap(delta).withMaintenance(maintenance), election).withoutElection(shard)
+                        
                         .withHistory(
                                 atMillis, shard, type(), election.cause(), historyText(before.primary(), after), stats),
                 delta);
+    }
+
+    /**
+     * Empties the in-sync set until the new primary's first checkpoint. After a failover, clients do not wait for the old primary.
+     * Nothing is known about a primary that was promoted outside Slotkeeper, so its set begins anew.
+     */
+    private ClusterState restartInSyncSet(ClusterState state, Election election) {
+        Optional<Checkpoint> before = state.checkpoint(shard);
+        if (before.isEmpty()) {
+            return state;
+        }
+        if (election.cause().equals("PRIMARY_REPLACED")) {
+            return state.withoutInSyncSet(shard);
+        }
+        int published = state.map().inSyncSets().get(shard).acks();
+        int acks = election.kind() == ElectionKind.SWITCHOVER ? published : Math.max(1, published - 1);
+        return state.withInSyncSet(shard, Checkpoint.pending(Math.min(acks, before.get().minAcks())), acks);
     }
 
     private static String historyText(Node oldPrimary, Shard after) {

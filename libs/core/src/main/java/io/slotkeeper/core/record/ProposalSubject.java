@@ -18,4 +18,9 @@ public final class ProposalSubject {
     public static String lease(String shard) {
         return "lease " + shard;
     }
+
+    /** Returns the subject of a shard's in-sync set. */
+    public static String inSyncSet(String shard) {
+        return "in-sync " + shard;
+    }
 }

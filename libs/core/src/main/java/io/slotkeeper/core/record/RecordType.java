@@ -60,7 +60,10 @@ public enum RecordType {
     DECLARATION_CHANGED(61, DeclarationChanged.class, FeatureLevel.V0_2),
     DOWN_NODES_CHANGED(62, DownNodesChanged.class, FeatureLevel.V0_3),
     SENTINEL_TARGET_CHANGED(63, SentinelTargetChanged.class, FeatureLevel.V0_3),
-    GROUP_CHANGED(64, GroupChanged.class, FeatureLevel.V0_3);
+    GROUP_CHANGED(64, GroupChanged.class, FeatureLevel.V0_3),
+    CHECKPOINT_TAKEN(65, CheckpointTaken.class, FeatureLevel.V0_3),
+    IN_SYNC_SET_ENDED(66, InSyncSetEnded.class, FeatureLevel.V0_3),
+    STANDBY_CHANGED(67, StandbyChanged.class, FeatureLevel.V0_3);
 
     private static final Map<Class<?>, RecordType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));

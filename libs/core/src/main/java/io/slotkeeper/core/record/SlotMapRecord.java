@@ -12,7 +12,7 @@ public sealed interface SlotMapRecord
                 SizeChanged,
                 ShardsPlanned,
                 ShardFormed,
-                GroupChanged,
+                GroupChanged, CheckpointTaken, InSyncSetEnded, StandbyChanged,
                 PrimaryElected,
                 PrimaryActivated,
                 ElectionAborted,

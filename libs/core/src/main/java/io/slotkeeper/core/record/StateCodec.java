@@ -1,5 +1,6 @@
 package io.slotkeeper.core.record;
 
+import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.codec.BinaryInput;
 import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.FieldCodec;
@@ -39,6 +40,9 @@ public final class StateCodec {
     /** Format 4, followed by the {@link ClientState}. Written only if that is not empty. */
     private static final int WITH_CLIENT_STATE = 5;
 
+    /** Format 5, followed by the {@link ReplicaState}. Written only if that is not empty. */
+    private static final int WITH_REPLICA_STATE = 6;
+
     private StateCodec() {}
 
     public static byte[] encode(ClusterState state) {
@@ -62,14 +66,15 @@ public final class StateCodec {
             out.putList(state.operations().copyEnds(), FieldCodec::write);
         }
         if (format >= WITH_CLIENT_STATE) {
-            FieldCodec.write(out, ClientState.of(state));
-        }
+            FieldCodec.write(out, ClientState.of(state)); }
+if (format >= WITH_REPLICA_STATE) { FieldCodec.write(out, ReplicaState.of(state)); }
         return out.toByteArray();
     }
 
     /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
-        if (!ClientState.of(state).isEmpty()) {
+        if (!state.maintenance().replicaRoles().equals(ReplicaRoles.NONE)) { return WITH_REPLICA_STATE; }
+if (!ClientState.of(state).isEmpty()) {
             return WITH_CLIENT_STATE;
         }
         if (!state.operations().copyEnds().isEmpty()) {
@@ -89,7 +94,7 @@ public final class StateCodec {
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
         int format = in.getByte();
-        if (format < FORMAT || format > WITH_CLIENT_STATE) {
+        if (format < FORMAT || format > WITH_REPLICA_STATE) {
             throw new LaterReleaseException("snapshot format " + format);
         }
         return in.getWhole(i -> {
@@ -100,9 +105,8 @@ public final class StateCodec {
             if (format >= WITH_COPY_ENDS) {
                 state = withCopyEnds(state, i);
             }
-            return format >= WITH_CLIENT_STATE
-                    ? FieldCodec.read(i, ClientState.class).addTo(state)
-                    : state;
+            if (format >= WITH_CLIENT_STATE) { state = FieldCodec.read(i, ClientState.class).addTo(state); }
+            return format >= WITH_REPLICA_STATE ? FieldCodec.read(i, ReplicaState.class).addTo(state) : state;
         });
     }
 
@@ -149,6 +153,17 @@ public final class StateCodec {
         ClusterState addTo(ClusterState state) {
             return state.withDownNodes(downNodes)
                     .withMaintenance(state.maintenance().withSentinelTargets(sentinelTargets));
+        }
+    }
+
+    /** The state of confirmed writes and standbys. */
+    private record ReplicaState(SortedMap<String, InSyncSet> inSyncSets, ReplicaRoles roles) {
+        static ReplicaState of(ClusterState state) {
+            return new ReplicaState(state.map().inSyncSets(), state.maintenance().replicaRoles());
+        }
+
+        ClusterState addTo(ClusterState state) {
+            return state.withInSyncSets(inSyncSets).withMaintenance(state.maintenance().withReplicaRoles(roles));
         }
     }
 
@@ -214,8 +229,7 @@ public final class StateCodec {
                             new Operations(operations, nextOperation, List.of()),
                             membership,
                             new TreeMap<>(),
-                            Declared.NONE,
-                            new TreeSet<>()));
+                            Declared.NONE, new TreeSet<>(), ReplicaRoles.NONE));
         }
     }
 }

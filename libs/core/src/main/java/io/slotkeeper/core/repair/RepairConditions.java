@@ -298,8 +298,7 @@ final class RepairConditions {
     static boolean canAllowFullSync(RepairCase c) {
         return c.isPrimaryOfMap()
                 && c.reportsRole(NodeRole.PRIMARY)
-                && c.reported().fullSyncBlocked()
-                && (hasNothingToLose(c)
+                && c.reported().fullSyncBlocked() && !c.shard().hasPrimaryRestarted() && (hasNothingToLose(c)
                         || (c.isProcessKnown()
                                 && c.isDataKnown()
                                 && c.shard().replicas().stream()

@@ -13,9 +13,10 @@ import java.util.Optional;
  *     replica
  * @param timeoutMillis for a switchover: how long writes may stay paused before the switchover is rolled back
  * @param dryRun only report which replica would be promoted, and the expected data loss
+ * @param zone the zone of the replica to promote; empty for any
+ * @param force for a failover: accept the loss of confirmed writes, and that a standby's primary may still be running
  */
-public record PromotionRequest(ElectionKind kind, String shard, Optional<String> to, long timeoutMillis, boolean dryRun)
-        implements Request<PromotionResult> {
+public record PromotionRequest(ElectionKind kind, String shard, Optional<String> to, long timeoutMillis, boolean dryRun, Optional<String> zone, boolean force) implements Request<PromotionResult> {
     /** The default of {@link #timeoutMillis()}. */
     public static final long DEFAULT_TIMEOUT_MILLIS = 2000;
 
@@ -24,6 +25,17 @@ public record PromotionRequest(ElectionKind kind, String shard, Optional<String>
         Objects.requireNonNull(shard);
         Objects.requireNonNull(to);
         checkTimeout(timeoutMillis);
+        if (to.isPresent() && zone.isPresent()) {
+            throw new IllegalArgumentException("name either a replica or a zone, not both");
+        }
+        if (force && kind == ElectionKind.SWITCHOVER) {
+            throw new IllegalArgumentException("a switchover loses nothing, and cannot be forced; use failover");
+        }
+    }
+
+    /** Creates a request that names no zone and is not forced. */
+    public PromotionRequest(ElectionKind kind, String shard, Optional<String> to, long timeoutMillis, boolean dryRun) {
+        this(kind, shard, to, timeoutMillis, dryRun, Optional.empty(), false);
     }
 
     /** Creates a request that is not a dry run. */

@@ -1,0 +1,84 @@
+package io.slotkeeper.core.failover;
+
+import io.slotkeeper.core.record.Election;
+import java.util.HashSet;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.analysis.ConfirmedWrites;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.ProcessState;
+import java.util.Optional;
+import io.slotkeeper.core.analysis.ObservedNode;
+import java.util.Set;
+import io.slotkeeper.core.map.InSyncSet;
+/**
+ * Checks for a {@link FailoverRun}, just before the promotion, that the candidate has all confirmed writes. While all replicas
+ * are in sync, that needs no message. Otherwise the other replicas must report after the last write that can be confirmed:
+ *
+ * <ul>
+ *   <li>If the old primary's process has ended, they report at once.
+ *   <li>If it may still run, it can replicate earlier writes and answer {@code WAIT}, even while it is fenced. The reports then
+ *       wait until no client can use the map from before the election.
+ * </ul>
+ */
+final class CandidateProof {
+    private static final long REPORT_TIMEOUT_MILLIS = 1500;
+
+    private final LoopContext context;
+    private final Election election;
+    private final Shard shard;
+    private final Runnable onReply;
+    private final long beganNanos;
+    private final Set<NodeId> pending = new HashSet<>();
+    private final Set<NodeId> reported = new HashSet<>();
+    private boolean requested;
+    private boolean proven;
+
+    CandidateProof(LoopContext context, Election election, Shard shard, Runnable onReply) {
+        this.context = context;
+        this.election = election;
+        this.shard = shard;
+        this.onReply = onReply;
+        this.beganNanos = context.now().nanos();
+        this.proven = election.cause().equals(Promotions.FAILOVER_FORCED);
+    }
+
+    /** Returns whether the proof is complete, and requests the reports that it needs. The caller then pins the process. */
+    boolean advance() {
+        proven = proven || doubt().isEmpty();
+        ShardView view = context.view(shard);
+        boolean quiet = view.primary().isDown()
+                || view.hasPrimaryRestarted()
+                || context.now().millisSince(beganNanos) >= InSyncSet.EXPIRY_MILLIS;
+        if (!proven && !requested && quiet) {
+            requested = true;
+            view.replicas().stream().filter(ObservedNode::agentAlive).forEach(this::requestReport);
+        }
+        return proven;
+    }
+
+    private void requestReport(ObservedNode replica) {
+        pending.add(replica.id());
+        context.send(replica.node(), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, REPORT_TIMEOUT_MILLIS, outcome -> {
+            pending.remove(replica.id());
+            if (outcome.currentState().isPresent() || outcome.report().filter(report -> report.process() != ProcessState.UP).isPresent()) {
+                reported.add(replica.id());
+            }
+            onReply.run();
+        });
+    }
+
+    /** Returns why the proof has failed, once all reports are in. */
+    Optional<String> failure() {
+        return requested && pending.isEmpty() ? doubt() : Optional.empty();
+    }
+
+    private Optional<String> doubt() {
+        ShardView view = context.view(shard);
+        ObservedNode candidate = view.replica(election.candidate()).orElse(view.primary());
+        
+        return ConfirmedWrites.doubt(view, candidate, replica -> reported.contains(replica.id()));
+    }
+}

@@ -1,0 +1,80 @@
+package io.slotkeeper.core.replication;
+
+import java.util.OptionalLong;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.protocol.AgentCommand;
+import java.util.function.Consumer;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.analysis.Checkpoint;
+import io.slotkeeper.core.record.CheckpointTaken;
+import io.slotkeeper.core.map.Node;
+import java.util.List;
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.context.CommandOutcome;
+/**
+ * Makes a planned {@link Checkpoint} true, and then proposes it. The order matters:
+ *
+ * <ol>
+ *   <li>The replicas' processes are noted, in the plan.
+ *   <li>The primary reports its offset afterwards, so that offset includes all that earlier processes have acknowledged.
+ *   <li>Every member reports that offset or a higher one.
+ * </ol>
+ */
+final class CheckpointRound {
+    private final LoopContext context;
+    private final Shard shard;
+    private final Checkpoint plan;
+    private final Runnable onReply;
+    private final long beganNanos;
+    private OptionalLong offset = OptionalLong.empty();
+
+    CheckpointRound(LoopContext context, Shard shard, Checkpoint plan, Runnable onReply) {
+        this.context = context;
+        this.shard = shard;
+        this.plan = plan;
+        this.onReply = onReply;
+        this.beganNanos = context.now().nanos();
+    }
+
+    void start() {
+        requestReport(shard.primary(), outcome -> outcome.currentState()
+                .filter(state -> state.runId().equals(plan.primaryRunId()) && state.replicationId().equals(plan.replicationId()))
+                .ifPresent(this::onPrimaryOffset));
+    }
+
+    private void onPrimaryOffset(ReportedNodeState primary) {
+        offset = OptionalLong.of(primary.offset());
+        // The members' next heartbeats would do, but clients may be waiting for a replica that is down.
+        shard.replicas().stream()
+                .filter(replica -> plan.members().contains(replica.id()))
+                .forEach(member -> requestReport(member, outcome -> onReply.run()));
+        onReply.run();
+    }
+
+    private void requestReport(Node node, Consumer<CommandOutcome> callback) {
+        context.send(node, "", 0, new AgentCommand.Report(), Long.MAX_VALUE, ReplicaTracker.MAX_DELAY_MILLIS, callback);
+    }
+
+    /** Proposes the checkpoint once it is true. Returns whether the round goes on. */
+    boolean advance(ShardView view) {
+        List<ObservedNode> members = view.replicas().stream().filter(replica -> plan.members().contains(replica.id())).toList();
+        boolean possible = view.shard().epoch() == shard.epoch()
+                && members.size() == plan.members().size()
+                && members.stream().allMatch(this::isUnchanged)
+                && context.now().millisSince(beganNanos) <= 2 * ReplicaTracker.MAX_DELAY_MILLIS;
+        if (possible && offset.isPresent() && members.stream().allMatch(member -> member.offset() >= offset.getAsLong())) {
+            context.propose(new CheckpointTaken(shard.id(), shard.epoch(), plan, context.now().epochMillis()));
+            return false;
+        }
+        return possible;
+    }
+
+    private boolean isUnchanged(ObservedNode member) {
+        return member.isUpAs(NodeRole.REPLICA)
+                && plan.processOf(member.id()).orElseThrow().isProcessOf(member)
+                && member.reportedState().filter(state -> state.synced() && state.replicationId().equals(plan.replicationId())).isPresent();
+    }
+}

@@ -1,0 +1,96 @@
+package io.slotkeeper.core.replication;
+
+import java.util.Map;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.record.ManagementMode;
+import java.util.HashMap;
+import io.slotkeeper.core.record.ProposalSubject;
+import io.slotkeeper.core.map.ShardNames;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.record.InSyncSetEnded;
+import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.context.LoopContext;
+import java.util.Optional;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.options.WriteSafety;
+/**
+ * Maintains each shard's in-sync set and {@link Checkpoint} under {@code write-safety confirmed}. Every change is a
+ * {@link CheckpointRound}, so a replica is a member only once it has caught up, and clients wait for fewer replicas only after the
+ * commit.
+ *
+ * <pre>
+ * condition                                                        the next checkpoint
+ * a member is down, disconnected, or does not keep up              drops it, and lowers acks and minAcks
+ * another replica keeps up                                         adds it, and raises acks
+ * no client can still use a lower value than acks                  raises minAcks to acks
+ * a replica has stopped, restarted or connected, or was removed    records that, so that a proof can rule it out
+ * foreign replicas have come or gone                               records their number
+ * </pre>
+ */
+public final class InSyncSets {
+    private final LoopContext context;
+    private final Map<String, ReplicaTracker> trackers = new HashMap<>();
+    private final Map<String, CheckpointRound> rounds = new HashMap<>();
+
+    public InSyncSets(LoopContext context) {
+        this.context = context;
+    }
+
+    public void reconcile(Shard shard) {
+        boolean enabled = context.options().policies().writeSafety() == WriteSafety.CONFIRMED;
+        if (!enabled && context.state().map().inSyncSets().isEmpty()) {
+            return;
+        }
+        Optional<String> obstacle = enabled ? obstacle(shard) : Optional.of("write-safety is no longer confirmed");
+        if (obstacle.isPresent() && context.state().checkpoint(shard.id()).isPresent()) {
+            String text = ShardNames.capitalized(shard) + " no longer protects confirmed writes, because " + obstacle.get() + ".";
+            context.propose(new InSyncSetEnded(shard.id(), "IN_SYNC_SET_ENDED", text, context.now().epochMillis()));
+        }
+        ShardView view = context.view(shard);
+        if (obstacle.isPresent() || !hasServingPrimary(view) || !context.isReadable(RecordType.CHECKPOINT_TAKEN)) {
+            trackers.remove(shard.id());
+            rounds.remove(shard.id());
+        } else {
+            advance(view);
+        }
+    }
+
+    private Optional<String> obstacle(Shard shard) {
+        if (!shard.state().isManaged() || context.management().mode() != ManagementMode.IN_CHARGE) {
+            return Optional.of("Slotkeeper does not manage it");
+        }
+        return context.state().maintenance().replicaRoles().promotable(shard).isEmpty()
+                ? Optional.of("it has no replica that could be promoted")
+                : Optional.empty();
+    }
+
+    private boolean hasServingPrimary(ShardView view) {
+        return view.shard().state() == ShardState.ACTIVE
+                && context.isManaging()
+                && view.primary().isUpAs(NodeRole.PRIMARY)
+                && !view.isPrimaryUnverified()
+                && !view.hasPrimaryRestarted();
+    }
+
+    private void advance(ShardView view) {
+        String shard = view.shard().id();
+        ReplicaTracker tracker = trackers.computeIfAbsent(shard, id -> new ReplicaTracker(context));
+        tracker.update(view);
+        CheckpointRound round = rounds.get(shard);
+        if (round != null && !round.advance(view)) {
+            rounds.remove(shard);
+        }
+        if (!rounds.containsKey(shard) && !context.isProposing(ProposalSubject.inSyncSet(shard))) {
+            tracker.nextCheckpoint(view).ifPresent(checkpoint -> {
+                CheckpointRound started = new CheckpointRound(context, view.shard(), checkpoint, () -> reconcile(shard));
+                rounds.put(shard, started);
+                started.start();
+            });
+        }
+    }
+
+    private void reconcile(String shard) {
+        context.state().map().shard(shard).ifPresent(this::reconcile);
+    }
+}
