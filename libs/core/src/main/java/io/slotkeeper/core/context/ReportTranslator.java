@@ -1,5 +1,6 @@
 package io.slotkeeper.core.context;
 
+import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -72,7 +73,10 @@ public final class ReportTranslator {
                 .orElse(report);
     }
 
-    /** A server without a group name, beside coordinators that wait for several shards, most likely lacks {@code cluster-enabled}. */
+    /**
+     * A server without a group name most likely lacks {@code cluster-enabled} if the coordinators wait for several
+     * shards, or if other servers run in cluster mode.
+     */
     private boolean expectsCluster(Optional<GroupReport> group) {
         SlotMap map = model.state().map();
         if (!map.shards().isEmpty()) {
@@ -80,7 +84,16 @@ public final class ReportTranslator {
         }
         return group.map(GroupReport::group).orElse("").isEmpty()
                 && !model.options().adopt()
-                && model.options().desiredSize().shards() > 1;
+                && (model.options().desiredSize().shards() > 1 || isClusterModeReported());
+    }
+
+    private boolean isClusterModeReported() {
+        return model.detector().sessions().stream()
+                .map(AgentSession::report)
+                .filter(report -> model.detector().isAlive(report.identity().name(), model.now()))
+                .anyMatch(report -> report.nodeState()
+                        .filter(state -> !state.isStandalone())
+                        .isPresent());
     }
 
     /** Returns the node at an address. A member of the replica's own group comes first, and then a node whose agent is alive. */
