@@ -1,9 +1,10 @@
 package io.slotkeeper.core.analysis;
 
 import io.slotkeeper.core.map.NodeId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Comparator;
+
 /**
  * The committed facts from which {@link ConfirmedWrites} proves that a replica has all confirmed writes of its shard:
  *
@@ -20,10 +21,17 @@ import java.util.Comparator;
  * @param foreignReplicas the number of other servers that replicate from the primary, and therefore answer {@code WAIT}
  */
 public record Checkpoint(
-        String primaryRunId, String replicationId, int minAcks, List<NodeId> members, List<ReplicaProcess> replicas, int foreignReplicas) {
+        String primaryRunId,
+        String replicationId,
+        int minAcks,
+        List<NodeId> members,
+        List<ReplicaProcess> replicas,
+        int foreignReplicas) {
     public Checkpoint {
         members = members.stream().sorted().toList();
-        replicas = replicas.stream().sorted(Comparator.comparing(ReplicaProcess::node)).toList();
+        replicas = replicas.stream()
+                .sorted(Comparator.comparing(ReplicaProcess::node))
+                .toList();
     }
 
     /** Returns the state right after a promotion, in which nothing can be proved about any replica. */

@@ -1,12 +1,13 @@
 package io.slotkeeper.core.analysis;
 
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import java.util.Collections;
-import java.util.ArrayList;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.Optional;
+import java.util.function.Predicate;
+
 /**
  * Proves that a node has all confirmed writes of its shard. Pure.
  *
@@ -42,7 +43,8 @@ public final class ConfirmedWrites {
      * @param isFinal whether a replica's report was made after the last write that any client can confirm
      */
     public static Optional<String> doubt(ShardView view, ObservedNode candidate, Predicate<ObservedNode> isFinal) {
-        return view.checkpoint().flatMap(checkpoint -> new ConfirmedWrites(view, checkpoint).findDoubt(candidate, isFinal));
+        return view.checkpoint()
+                .flatMap(checkpoint -> new ConfirmedWrites(view, checkpoint).findDoubt(candidate, isFinal));
     }
 
     private Optional<String> findDoubt(ObservedNode candidate, Predicate<ObservedNode> isFinal) {
@@ -50,9 +52,10 @@ public final class ConfirmedWrites {
             return view.hasPrimaryRestarted() ? Optional.of("it has restarted") : Optional.empty();
         }
         if (!hasCheckpointData(candidate)) {
-            return Optional.of(checkpoint.members().contains(candidate.id())
-                    ? "it has restarted or resynced since it was last known to be in sync"
-                    : "it is not in the in-sync set");
+            return Optional.of(
+                    checkpoint.members().contains(candidate.id())
+                            ? "it has restarted or resynced since it was last known to be in sync"
+                            : "it is not in the in-sync set");
         }
         List<String> ahead = new ArrayList<>();
         for (ObservedNode other : view.replicas()) {
@@ -86,12 +89,16 @@ public final class ConfirmedWrites {
             return false;
         }
         String replicationId = other.reportedState().orElseThrow().replicationId();
-        boolean neverConnected = replicationId.equals(before.orElseThrow().replicationId()) && !replicationId.equals(checkpoint.replicationId());
+        boolean neverConnected = replicationId.equals(before.orElseThrow().replicationId())
+                && !replicationId.equals(checkpoint.replicationId());
         return neverConnected || (hasPrimaryStream(other) && isAtLeastAsFar(candidate, other));
     }
 
     private boolean isSameProcess(ObservedNode replica) {
-        return checkpoint.processOf(replica.id()).filter(process -> process.isProcessOf(replica)).isPresent();
+        return checkpoint
+                .processOf(replica.id())
+                .filter(process -> process.isProcessOf(replica))
+                .isPresent();
     }
 
     /**
@@ -101,7 +108,8 @@ public final class ConfirmedWrites {
     private boolean hasPrimaryStream(ObservedNode replica) {
         Optional<String> continuation = view.primary()
                 .reportedState()
-                .filter(primary -> primary.isUnverified() && primary.resumePoint().replicationId().equals(checkpoint.replicationId()))
+                .filter(primary -> primary.isUnverified()
+                        && primary.resumePoint().replicationId().equals(checkpoint.replicationId()))
                 .map(ReportedNodeState::replicationId);
         return replica.reportedState()
                 .filter(ReportedNodeState::synced)
@@ -111,7 +119,10 @@ public final class ConfirmedWrites {
     }
 
     private static boolean isAtLeastAsFar(ObservedNode candidate, ObservedNode other) {
-        return candidate.reportedState().filter(ReportedNodeState::synced).map(ReportedNodeState::replicationId)
+        return candidate
+                        .reportedState()
+                        .filter(ReportedNodeState::synced)
+                        .map(ReportedNodeState::replicationId)
                         .equals(other.reportedState().map(ReportedNodeState::replicationId))
                 && candidate.offset() >= other.offset();
     }

@@ -45,7 +45,9 @@ final class FindingMessages {
 
     static String restartedEmpty(ShardView view) {
         return "Primary " + view.primary().name()
-                + (view.hasPrimaryRestarted() ? " has restarted and may lack confirmed writes." : " has restarted and lacks, or may lack, data that a replica still holds.");
+                + (view.hasPrimaryRestarted()
+                        ? " has restarted and may lack confirmed writes."
+                        : " has restarted and lacks, or may lack, data that a replica still holds.");
     }
 
     /** Names both commands with which the operator can choose the data to keep. */

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.analysis;
 
-import java.util.OptionalInt;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentReport;
@@ -16,6 +15,7 @@ import io.slotkeeper.core.protocol.ServerRelease;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * A snapshot of everything that the leader knows about one node.
@@ -238,7 +238,10 @@ public record ObservedNode(
 
     /** Returns the promotion priority. A lower number is preferred, and 0 means that the node is never promoted automatically. */
     public int priority() {
-        return condition.map(NodeCondition::priority).orElse(OptionalInt.empty()).orElse(NodeCondition.DEFAULT_PRIORITY);
+        return condition
+                .map(NodeCondition::priority)
+                .orElse(OptionalInt.empty())
+                .orElse(NodeCondition.DEFAULT_PRIORITY);
     }
 
     public BootGuard bootGuard() {

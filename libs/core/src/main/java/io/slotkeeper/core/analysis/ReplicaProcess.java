@@ -1,11 +1,12 @@
 package io.slotkeeper.core.analysis;
 
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
+
 /**
  * A replica as its agent reported it before a {@link Checkpoint}. A later report shows whether it may have acknowledged writes
  * since then.
@@ -45,7 +46,8 @@ public record ReplicaProcess(NodeId node, String runId, String replicationId, St
         return isAbsent(replica)
                 && replica.report()
                         .filter(report -> report.identity().instance().equals(agentInstance))
-                        .filter(report -> report.sentNanos() - agentNanos <= 1000 * Math.max(report.downMicros(), report.silentMicros()))
+                        .filter(report -> report.sentNanos() - agentNanos
+                                <= 1000 * Math.max(report.downMicros(), report.silentMicros()))
                         .isPresent();
     }
 
@@ -55,7 +57,8 @@ public record ReplicaProcess(NodeId node, String runId, String replicationId, St
             return !isAbsentSince(replica);
         }
         ReplicaProcess current = of(replica);
-        return replica.isUpAs(NodeRole.REPLICA) && !(runId.equals(current.runId) && replicationId.equals(current.replicationId));
+        return replica.isUpAs(NodeRole.REPLICA)
+                && !(runId.equals(current.runId) && replicationId.equals(current.replicationId));
     }
 
     private static boolean isAbsent(ObservedNode replica) {

@@ -30,7 +30,11 @@ public final class ShardConditions {
     public static boolean restartedEmpty(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
                 && !view.shard().slots().isEmpty()
-                && (view.hasPrimaryRestarted() || view.anyReplica(replica -> blocksFullSyncs(view) ? hasMoreData(view, replica) : holdsLostData(replica, view.primary().reportedState().orElseThrow())));
+                && (view.hasPrimaryRestarted()
+                        || view.anyReplica(replica -> blocksFullSyncs(view)
+                                ? hasMoreData(view, replica)
+                                : holdsLostData(
+                                        replica, view.primary().reportedState().orElseThrow())));
     }
 
     private static boolean blocksFullSyncs(ShardView view) {

@@ -30,13 +30,20 @@ public record ShardView(
         List<ObservedNode> replicas,
         SlotSet moving,
         SlotSet unclaimedSlots,
-        boolean isOnlyShard, Optional<Checkpoint> checkpoint) {
+        boolean isOnlyShard,
+        Optional<Checkpoint> checkpoint) {
     public ShardView {
         replicas = List.copyOf(replicas);
     }
 
     /** Creates the view of a shard that does not protect confirmed writes. */
-    public ShardView(Shard shard, ObservedNode primary, List<ObservedNode> replicas, SlotSet moving, SlotSet unclaimedSlots, boolean isOnlyShard) {
+    public ShardView(
+            Shard shard,
+            ObservedNode primary,
+            List<ObservedNode> replicas,
+            SlotSet moving,
+            SlotSet unclaimedSlots,
+            boolean isOnlyShard) {
         this(shard, primary, replicas, moving, unclaimedSlots, isOnlyShard, Optional.empty());
     }
 

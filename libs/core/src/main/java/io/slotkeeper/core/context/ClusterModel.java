@@ -293,7 +293,7 @@ public abstract sealed class ClusterModel permits LoopContext {
                 moving,
                 state.maintenance().unclaimedSlots(shard.id()),
                 state.map().shards().size() == 1,
- shard.slots().isEmpty() ? Optional.empty() : state.checkpoint(shard.id()));
+                shard.slots().isEmpty() ? Optional.empty() : state.checkpoint(shard.id()));
     }
 
     /**
@@ -338,7 +338,8 @@ public abstract sealed class ClusterModel permits LoopContext {
 
     /** Returns whether a node has priority 0, according to the log or to a report that the log does not reflect yet. */
     public boolean isStandby(ObservedNode node) {
-        return node.priority() == 0 || state.maintenance().replicaRoles().standbys().contains(node.id());
+        return node.priority() == 0
+                || state.maintenance().replicaRoles().standbys().contains(node.id());
     }
 
     /** Like {@link #notPromotable()}, but also excludes the shard's standbys and the replicas that may lack confirmed writes. */

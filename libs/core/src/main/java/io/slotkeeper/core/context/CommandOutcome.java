@@ -1,10 +1,10 @@
 package io.slotkeeper.core.context;
 
-import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Map;
 import java.util.Optional;
 

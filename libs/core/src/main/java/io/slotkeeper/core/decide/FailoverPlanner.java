@@ -58,7 +58,10 @@ public record FailoverPlanner(FailoverSettings settings) {
                 settings.maxLagBytes(),
                 context.primariesByZone(),
                 context.excluded(),
-                finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY && view.checkpoint().isEmpty(), settings.preferredZone()); List<ObservedNode> eligible = ranking.eligible();
+                finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY
+                        && view.checkpoint().isEmpty(),
+                settings.preferredZone());
+        List<ObservedNode> eligible = ranking.eligible();
         Optional<SkipReason> guard = guard(view, finding, context)
                 .or(() -> eligible.isEmpty()
                         ? Optional.of(noCandidateReason(ranking))
@@ -121,7 +124,8 @@ public record FailoverPlanner(FailoverSettings settings) {
 
     private static SkipReason noCandidateReason(ReplicaRanking ranking) {
         if (ranking.view().hasPrimaryRestarted()
-                || ranking.view().anyReplica(replica -> ranking.exclusion(replica).equals(Optional.of(Exclusion.MAY_LACK_CONFIRMED_WRITES)))) {
+                || ranking.view().anyReplica(replica -> ranking.exclusion(replica)
+                        .equals(Optional.of(Exclusion.MAY_LACK_CONFIRMED_WRITES)))) {
             return SkipReason.CONFIRMED_WRITES_AT_RISK;
         }
         boolean onlyLag = ranking.view().replicas().stream()
@@ -133,7 +137,9 @@ public record FailoverPlanner(FailoverSettings settings) {
 
     private static String skipText(Finding finding, SkipReason reason, ReplicaRanking ranking) {
         String reasonText = reason.text();
-        if (reason == SkipReason.NO_ELIGIBLE_REPLICA || reason == SkipReason.REPLICAS_LAG || reason == SkipReason.CONFIRMED_WRITES_AT_RISK) {
+        if (reason == SkipReason.NO_ELIGIBLE_REPLICA
+                || reason == SkipReason.REPLICAS_LAG
+                || reason == SkipReason.CONFIRMED_WRITES_AT_RISK) {
             reasonText += ranking.view().replicas().isEmpty()
                     ? " (the shard has none)"
                     : " (" + describeReplicas(ranking) + ")";
@@ -164,7 +170,8 @@ public record FailoverPlanner(FailoverSettings settings) {
     /** Returns the operator's options while a shard waits for the sake of its confirmed writes. */
     public static String forceAdvice(ShardView view) {
         return "The failover continues by itself if a silent replica returns without a restart. `slotkeeper failover "
-                + view.shard().id() + " --force` continues with the best data that is available now, and may lose confirmed writes.";
+                + view.shard().id()
+                + " --force` continues with the best data that is available now, and may lose confirmed writes.";
     }
 
     /** Returns the advice for permanent data loss if all replicas are silent or down. Only the operator can know whether
@@ -177,8 +184,7 @@ public record FailoverPlanner(FailoverSettings settings) {
 
     private static String describeReplicas(ReplicaRanking ranking) {
         return ranking.view().replicas().stream()
-                .map(r -> r.name() + ": "
-                        + ranking.describeExclusion(r).orElse("eligible"))
+                .map(r -> r.name() + ": " + ranking.describeExclusion(r).orElse("eligible"))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -20,7 +20,9 @@ public record FailoverSettings(
         long maxLagBytes,
         double maxFailureRatio,
         long maxLeaderLagMillis,
-        boolean promotePartitioned, String preferredZone, long failbackAfterMillis) {
+        boolean promotePartitioned,
+        String preferredZone,
+        long failbackAfterMillis) {
     public FailoverSettings {
         if (minIntervalMillis < 0 || minIntervalMillis > 3_600_000) {
             throw new IllegalArgumentException(
@@ -35,7 +37,8 @@ public record FailoverSettings(
                     "max-failure-ratio is " + maxFailureRatio + "; it must be more than 0 and at most 1");
         }
         if (failbackAfterMillis != 0 && (failbackAfterMillis < 1000 || failbackAfterMillis > 86_400_000)) {
-            throw new IllegalArgumentException("failback-after is " + failbackAfterMillis + " ms; it must be 0, or 1 s to 24 h");
+            throw new IllegalArgumentException(
+                    "failback-after is " + failbackAfterMillis + " ms; it must be 0, or 1 s to 24 h");
         }
         if (maxLeaderLagMillis < 10) {
             throw new IllegalArgumentException(
@@ -44,7 +47,12 @@ public record FailoverSettings(
     }
 
     /** Creates settings without a preferred zone or failback. */
-    public FailoverSettings(long minIntervalMillis, long maxLagBytes, double maxFailureRatio, long maxLeaderLagMillis, boolean promotePartitioned) {
+    public FailoverSettings(
+            long minIntervalMillis,
+            long maxLagBytes,
+            double maxFailureRatio,
+            long maxLeaderLagMillis,
+            boolean promotePartitioned) {
         this(minIntervalMillis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promotePartitioned, "", 0);
     }
 
@@ -54,16 +62,37 @@ public record FailoverSettings(
 
     /** Returns a copy with a different minimum time between two failovers of a shard. */
     public FailoverSettings withMinIntervalMillis(long millis) {
-        return new FailoverSettings(millis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promotePartitioned, preferredZone, failbackAfterMillis);
+        return new FailoverSettings(
+                millis,
+                maxLagBytes,
+                maxFailureRatio,
+                maxLeaderLagMillis,
+                promotePartitioned,
+                preferredZone,
+                failbackAfterMillis);
     }
 
     /** Returns a copy with a different policy for partitioned primaries. */
     public FailoverSettings withPromotePartitioned(boolean promote) {
-        return new FailoverSettings(minIntervalMillis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promote, preferredZone, failbackAfterMillis);
+        return new FailoverSettings(
+                minIntervalMillis,
+                maxLagBytes,
+                maxFailureRatio,
+                maxLeaderLagMillis,
+                promote,
+                preferredZone,
+                failbackAfterMillis);
     }
 
     /** Returns a copy with another preferred zone and failback delay. */
     public FailoverSettings withPreference(String zone, long afterMillis) {
-        return new FailoverSettings(minIntervalMillis, maxLagBytes, maxFailureRatio, maxLeaderLagMillis, promotePartitioned, zone, afterMillis);
+        return new FailoverSettings(
+                minIntervalMillis,
+                maxLagBytes,
+                maxFailureRatio,
+                maxLeaderLagMillis,
+                promotePartitioned,
+                zone,
+                afterMillis);
     }
 }

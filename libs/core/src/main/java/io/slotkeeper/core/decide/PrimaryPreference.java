@@ -2,6 +2,7 @@ package io.slotkeeper.core.decide;
 
 import io.slotkeeper.core.analysis.ObservedNode;
 import java.util.Comparator;
+
 /** Orders nodes by how much the operator wants them to be primaries: by the preferred zone, and then by priority. */
 public final class PrimaryPreference {
     private PrimaryPreference() {}
@@ -13,7 +14,8 @@ public final class PrimaryPreference {
      */
     public static Comparator<ObservedNode> order(String preferredZone) {
         return Comparator.comparing((ObservedNode node) -> node.priority() > 0)
-                .thenComparing(node -> !preferredZone.isEmpty() && node.node().zone().equals(preferredZone))
+                .thenComparing(
+                        node -> !preferredZone.isEmpty() && node.node().zone().equals(preferredZone))
                 .thenComparingInt(node -> -node.priority());
     }
 }

@@ -42,7 +42,8 @@ public record ReplicaRanking(
         long maxLagBytes,
         Map<String, Integer> primariesByZone,
         Map<NodeId, Exclusion> excluded,
-        boolean lastResort, String preferredZone) {
+        boolean lastResort,
+        String preferredZone) {
     /** The minimum value that Redis accepts for {@code repl-backlog-size}. */
     private static final long MIN_BACKLOG_BYTES = 16_384;
 
@@ -55,10 +56,11 @@ public record ReplicaRanking(
                 .thenComparing(ReplicaRanking::isSynced)
                 .thenComparing(replica -> lossless && replica.obstacle().isEmpty())
                 .thenComparing(replica -> lossless && servesAllReplicas(replica))
-.thenComparing((one, other) -> lossless ? preference.compare(one, other) : 0)
+                .thenComparing((one, other) -> lossless ? preference.compare(one, other) : 0)
                 .thenComparingLong(ObservedNode::offset)
                 .thenComparing(replica -> replica.obstacle().isEmpty())
-                .thenComparing(this::servesAllReplicas).thenComparing(preference)
+                .thenComparing(this::servesAllReplicas)
+                .thenComparing(preference)
                 .reversed()
                 .thenComparingInt(r -> primariesByZone.getOrDefault(r.node().zone(), 0))
                 .thenComparing(ObservedNode::id);
@@ -160,8 +162,9 @@ public record ReplicaRanking(
 
     /** Returns why the replica cannot be promoted, as a clause that follows its name; empty if it is eligible. */
     public Optional<String> describeExclusion(ObservedNode replica) {
-        return exclusion(replica).map(exclusion -> exclusion == Exclusion.MAY_LACK_CONFIRMED_WRITES
-                ? ConfirmedWrites.doubt(view, replica).orElse(exclusion.text())
-                : exclusion.text());
+        return exclusion(replica)
+                .map(exclusion -> exclusion == Exclusion.MAY_LACK_CONFIRMED_WRITES
+                        ? ConfirmedWrites.doubt(view, replica).orElse(exclusion.text())
+                        : exclusion.text());
     }
 }

@@ -6,7 +6,9 @@ import io.slotkeeper.core.request.RefusalCode;
 public enum AbortCode {
     PROMOTION_FAILED("The replica could not be promoted", RefusalCode.REPLICA_DOWN),
     CANDIDATE_GONE("The replica that was chosen for promotion has failed", RefusalCode.REPLICA_DOWN),
-    CANDIDATE_BEHIND("The replica that was chosen for promotion may lack confirmed writes", RefusalCode.CONFIRMED_WRITES_AT_RISK),
+    CANDIDATE_BEHIND(
+            "The replica that was chosen for promotion may lack confirmed writes",
+            RefusalCode.CONFIRMED_WRITES_AT_RISK),
     FENCE_FAILED("The old primary could not be fenced", RefusalCode.PRIMARY_NOT_FENCED),
     PAUSE_FAILED("Writes on the primary could not be paused", RefusalCode.PRIMARY_DOWN),
     HISTORY_CHANGED("The replica is not in sync with the primary's current process", RefusalCode.REPLICA_NOT_IN_SYNC),

@@ -42,7 +42,12 @@ final class BlockedReplicas {
      */
     static boolean hasAlternative(ClusterModel cluster, ShardView view) {
         ReplicaRanking ranking = new ReplicaRanking(
-                view, cluster.options().failover().maxLagBytes(), Map.of(), cluster.notPromotableAutomatically(view), false, "");
+                view,
+                cluster.options().failover().maxLagBytes(),
+                Map.of(),
+                cluster.notPromotableAutomatically(view),
+                false,
+                "");
         return !ranking.eligible().isEmpty();
     }
 

@@ -1,18 +1,19 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.analysis.ConfirmedWrites;
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.InSyncSet;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.Election;
 import java.util.HashSet;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.analysis.ConfirmedWrites;
-import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
-import io.slotkeeper.core.analysis.ObservedNode;
 import java.util.Set;
-import io.slotkeeper.core.map.InSyncSet;
+
 /**
  * Checks for a {@link FailoverRun}, just before the promotion, that the candidate has all confirmed writes. While all replicas
  * are in sync, that needs no message. Otherwise the other replicas must report after the last write that can be confirmed:
@@ -61,13 +62,17 @@ final class CandidateProof {
 
     private void requestReport(ObservedNode replica) {
         pending.add(replica.id());
-        context.send(replica.node(), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, REPORT_TIMEOUT_MILLIS, outcome -> {
-            pending.remove(replica.id());
-            if (outcome.currentState().isPresent() || outcome.report().filter(report -> report.process() != ProcessState.UP).isPresent()) {
-                reported.add(replica.id());
-            }
-            onReply.run();
-        });
+        context.send(
+                replica.node(), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, REPORT_TIMEOUT_MILLIS, outcome -> {
+                    pending.remove(replica.id());
+                    if (outcome.currentState().isPresent()
+                            || outcome.report()
+                                    .filter(report -> report.process() != ProcessState.UP)
+                                    .isPresent()) {
+                        reported.add(replica.id());
+                    }
+                    onReply.run();
+                });
     }
 
     /** Returns why the proof has failed, once all reports are in. */
@@ -78,7 +83,7 @@ final class CandidateProof {
     private Optional<String> doubt() {
         ShardView view = context.view(shard);
         ObservedNode candidate = view.replica(election.candidate()).orElse(view.primary());
-        
+
         return ConfirmedWrites.doubt(view, candidate, replica -> reported.contains(replica.id()));
     }
 }

@@ -1,20 +1,21 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
-import java.util.Map;
-import java.util.HashMap;
-import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.decide.PrimaryPreference;
 import io.slotkeeper.core.analysis.VersionSkew;
+import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.decide.Exclusion;
+import io.slotkeeper.core.decide.PrimaryPreference;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.map.Shard;
-import java.util.List;
-import java.util.Optional;
-import io.slotkeeper.core.analysis.ObservedNode;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * Switches a shard over to a replica that the operator prefers to its primary; see {@link PrimaryPreference}. The shard must have
  * been healthy, with the same processes, for {@code failback-after}. One shard switches at a time, and none does during an
@@ -50,23 +51,28 @@ public final class Failback {
                 (id, known) -> known != null && known.epoch == shard.epoch() && known.runIds.equals(runIds)
                         ? known
                         : new QuietPeriod(shard.epoch(), runIds, context.now().nanos()));
-        if (context.now().millisSince(period.sinceNanos) >= afterMillis && !switching && context.state().elections().isEmpty()) {
+        if (context.now().millisSince(period.sinceNanos) >= afterMillis
+                && !switching
+                && context.state().elections().isEmpty()) {
             periods.remove(shard.id());
             switching = true;
             promotions.switchOver(
                     shard.id(),
                     Optional.of(preferred.get().id().hex()),
                     "FAILBACK",
-                    "Its zone or priority is preferred to that of " + view.primary().name() + ".",
+                    "Its zone or priority is preferred to that of "
+                            + view.primary().name() + ".",
                     result -> switching = false);
         }
     }
 
     private Optional<ObservedNode> preferredReplica(ShardView view) {
-        Comparator<ObservedNode> order = PrimaryPreference.order(context.options().failover().preferredZone());
+        Comparator<ObservedNode> order =
+                PrimaryPreference.order(context.options().failover().preferredZone());
         Map<NodeId, Exclusion> excluded = context.notPromotable();
         return view.replicas().stream()
-                .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && replica.condition().isPresent())
+                .filter(replica ->
+                        replica.isUpAs(NodeRole.REPLICA) && replica.condition().isPresent())
                 .filter(replica -> !context.isStandby(replica) && !excluded.containsKey(replica.id()))
                 .filter(replica -> order.compare(replica, view.primary()) > 0)
                 .max(order);

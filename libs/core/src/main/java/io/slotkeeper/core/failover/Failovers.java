@@ -1,7 +1,7 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.Checkpoint;
 import io.slotkeeper.core.analysis.AnalysisCode;
+import io.slotkeeper.core.analysis.Checkpoint;
 import io.slotkeeper.core.analysis.DataComparison;
 import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.ObservedNode;
@@ -107,7 +107,9 @@ public final class Failovers {
             if (!backoff.isBackingOff(shard) && promotions.mayElect(shard.id())) {
                 promote(view, promote);
             }
-        } else if (decision instanceof Decision.Skip skip && (skip.reason() == SkipReason.NO_ELIGIBLE_REPLICA || skip.reason() == SkipReason.CONFIRMED_WRITES_AT_RISK)) {
+        } else if (decision instanceof Decision.Skip skip
+                && (skip.reason() == SkipReason.NO_ELIGIBLE_REPLICA
+                        || skip.reason() == SkipReason.CONFIRMED_WRITES_AT_RISK)) {
             if (!freshReports.requestAndCheckPending(
                     shard.id(), FreshReports.Reason.NO_CANDIDATE, () -> reportingReplicas(view))) {
                 events.onDecision(shard.id(), decision);
@@ -137,7 +139,9 @@ public final class Failovers {
      * it loaded at its start or, if it never stopped, what it held when it was fenced.
      */
     private void onUnelectedPrimary(ShardView view, ObservedNode successor) {
-        if (view.checkpoint().filter(checkpoint -> !wasRunningReplica(checkpoint, successor)).isPresent()) {
+        if (view.checkpoint()
+                .filter(checkpoint -> !wasRunningReplica(checkpoint, successor))
+                .isPresent()) {
             electWithConfirmedWrites(view);
             return;
         }
@@ -191,7 +195,10 @@ public final class Failovers {
 
     /** Such a node becomes a primary only if the operator promotes it. */
     private static boolean wasRunningReplica(Checkpoint checkpoint, ObservedNode node) {
-        return checkpoint.processOf(node.id()).filter(process -> process.isProcessOf(node)).isPresent();
+        return checkpoint
+                .processOf(node.id())
+                .filter(process -> process.isProcessOf(node))
+                .isPresent();
     }
 
     /** Elects a node that provably has all confirmed writes, after the primary has lost its role without an election. */
@@ -203,9 +210,14 @@ public final class Failovers {
                         .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && !excluded.containsKey(replica.id()))
                         .max(Comparator.comparingLong(ObservedNode::offset));
         if (candidate.isEmpty()) {
-            String problem = ShardNames.capitalized(view.shard()) + " has no primary, and no node is known to have all confirmed writes.";
-            events.onDecision(view.shard().id(), new Decision.Skip(
-                    new Finding(AnalysisCode.WRONG_PRIMARY, problem), SkipReason.CONFIRMED_WRITES_AT_RISK, problem + " " + FailoverPlanner.forceAdvice(view)));
+            String problem = ShardNames.capitalized(view.shard())
+                    + " has no primary, and no node is known to have all confirmed writes.";
+            events.onDecision(
+                    view.shard().id(),
+                    new Decision.Skip(
+                            new Finding(AnalysisCode.WRONG_PRIMARY, problem),
+                            SkipReason.CONFIRMED_WRITES_AT_RISK,
+                            problem + " " + FailoverPlanner.forceAdvice(view)));
         } else if (!backoff.isBackingOff(view.shard())) {
             reinstate(view, candidate.get());
         }
@@ -341,7 +353,12 @@ public final class Failovers {
     private ReplicaRanking ranking(ShardView view) {
         GuardContext guards = guards(view.shard());
         return new ReplicaRanking(
-                view, context.options().failover().maxLagBytes(), guards.primariesByZone(), guards.excluded(), false, context.options().failover().preferredZone());
+                view,
+                context.options().failover().maxLagBytes(),
+                guards.primariesByZone(),
+                guards.excluded(),
+                false,
+                context.options().failover().preferredZone());
     }
 
     private long detectMicros(ObservedNode primary) {

@@ -145,7 +145,8 @@ final class FenceEvidence {
     }
 
     private boolean isRequested() {
-        return election.cause().equals(Promotions.FAILOVER_REQUESTED) || election.cause().equals(Promotions.FAILOVER_FORCED);
+        return election.cause().equals(Promotions.FAILOVER_REQUESTED)
+                || election.cause().equals(Promotions.FAILOVER_FORCED);
     }
 
     private boolean isCause(AnalysisCode code) {

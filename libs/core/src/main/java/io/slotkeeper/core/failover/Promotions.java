@@ -1,12 +1,10 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.Effect.ReportEvent.Level;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.decide.LossEstimate;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
@@ -88,7 +86,7 @@ public final class Promotions {
         this.drivers = new ShardDrivers(context);
         this.checks = new RequestChecks(context, drivers);
         this.conflicts = new DataConflictResolver(context);
-this.restartOverride = new RestartOverride(context);
+        this.restartOverride = new RestartOverride(context);
     }
 
     /**
@@ -128,8 +126,9 @@ this.restartOverride = new RestartOverride(context);
 
     /** Starts an automatic switchover. The reason must be a complete sentence. The callback runs once. */
     void switchOver(String shard, Optional<String> to, String cause, String reason, Consumer<PromotionResult> answer) {
-        PromotionRequest request = new PromotionRequest(
-                ElectionKind.SWITCHOVER, shard, to, PromotionRequest.DEFAULT_TIMEOUT_MILLIS); begin(request, cause, "was started automatically. " + reason, answer);
+        PromotionRequest request =
+                new PromotionRequest(ElectionKind.SWITCHOVER, shard, to, PromotionRequest.DEFAULT_TIMEOUT_MILLIS);
+        begin(request, cause, "was started automatically. " + reason, answer);
     }
 
     private void begin(PromotionRequest request, String cause, String reason, Consumer<PromotionResult> answer) {
@@ -143,7 +142,9 @@ this.restartOverride = new RestartOverride(context);
         String warning = VersionSkew.warning(context.view(shard), candidate);
         String lossText = (request.kind() == ElectionKind.SWITCHOVER
                         ? "No acknowledged write is lost."
-                        : LossEstimate.describe(context.view(shard), candidate)) + checked.givenUp() + warning;
+                        : LossEstimate.describe(context.view(shard), candidate))
+                + checked.givenUp()
+                + warning;
         if (request.dryRun()) {
             answer.accept(new PromotionResult.Planned(context.state().map().version(), candidate.node(), lossText));
             return;
@@ -152,7 +153,8 @@ this.restartOverride = new RestartOverride(context);
                 + candidate.name() + " " + reason
                 + (request.kind() == ElectionKind.SWITCHOVER ? warning : " " + lossText);
         long loss = request.kind() == ElectionKind.SWITCHOVER ? 0 : LossEstimate.bytes(context.view(shard), candidate);
-        PrimaryElected record = record(shard, candidate, request.kind(), checked.givenUp().isEmpty() ? cause : FAILOVER_FORCED, loss, text);
+        PrimaryElected record = record(
+                shard, candidate, request.kind(), checked.givenUp().isEmpty() ? cause : FAILOVER_FORCED, loss, text);
         propose(
                 record,
                 new Origin(
@@ -347,7 +349,7 @@ this.restartOverride = new RestartOverride(context);
                                 .runId()
                                 .equals(failed.getValue().runId()));
         return failures.keySet().stream().map(Node::id).toList();
-}
+    }
 
     private void answer(Election election, PromotionResult result) {
         Origin origin = origins.remove(key(election));

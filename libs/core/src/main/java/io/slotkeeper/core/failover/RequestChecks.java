@@ -8,25 +8,19 @@ import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NodeNames;
 import io.slotkeeper.core.context.NotManaging;
-import io.slotkeeper.core.decide.Exclusion;
-import io.slotkeeper.core.decide.ReplicaRanking;
-import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Validates a {@link PromotionRequest} against the slot map and the node reports, and chooses the candidate. */
@@ -39,8 +33,12 @@ final class RequestChecks {
      *
      * @param givenUp sentences about the guarantees that a forced failover gives up, each after a space
      */
-    record Checked(Optional<Result.Refused> refusal, Optional<Shard> shard, Optional<ObservedNode> candidate, String givenUp) { static Checked refused(RefusalCode code, String text) {
-            return new Checked(Optional.of(new Result.Refused(code, text)), Optional.empty(), Optional.empty(), ""); } }
+    record Checked(
+            Optional<Result.Refused> refusal, Optional<Shard> shard, Optional<ObservedNode> candidate, String givenUp) {
+        static Checked refused(RefusalCode code, String text) {
+            return new Checked(Optional.of(new Result.Refused(code, text)), Optional.empty(), Optional.empty(), "");
+        }
+    }
 
     RequestChecks(LoopContext context, ShardDrivers drivers) {
         this.context = context;

@@ -1,26 +1,27 @@
 package io.slotkeeper.core.failover;
 
-import java.util.Map;
-import java.util.stream.Collectors;
 import io.slotkeeper.core.analysis.ConfirmedWrites;
-import java.util.Optional;
-import io.slotkeeper.core.decide.ReplicaRanking;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.analysis.ShardConditions;
-import io.slotkeeper.core.context.NodeNames;
-import java.util.List;
-import io.slotkeeper.core.request.PromotionRequest;
-import io.slotkeeper.core.decide.FailoverSettings;
-import io.slotkeeper.core.record.ElectionKind;
-import java.util.ArrayList;
 import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.decide.Exclusion;
-import io.slotkeeper.core.request.RefusalCode;
-import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.analysis.ShardConditions;
+import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.protocol.WriteObstacle;
+import io.slotkeeper.core.context.NodeNames;
+import io.slotkeeper.core.decide.Exclusion;
+import io.slotkeeper.core.decide.FailoverSettings;
+import io.slotkeeper.core.decide.ReplicaRanking;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.failover.RequestChecks.Checked;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.WriteObstacle;
+import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.request.PromotionRequest;
+import io.slotkeeper.core.request.RefusalCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
 /** Chooses the replica for a {@link PromotionRequest} whose shard and primary {@link RequestChecks} has accepted. */
 record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequest request, ShardView view) {
     Checked choose() {
@@ -29,15 +30,19 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
             return refusal.get();
         }
         ReplicaRanking ranking = ranking();
-        Optional<ObservedNode> named = request.to().flatMap(new NodeNames(context)::resolve).flatMap(node -> view.replica(node.id()));
+        Optional<ObservedNode> named =
+                request.to().flatMap(new NodeNames(context)::resolve).flatMap(node -> view.replica(node.id()));
         if (named.isPresent()) {
-            RefusalCode code = ranking.exclusion(named.get()).map(RequestedCandidate::codeOf).orElse(RefusalCode.REPLICA_NOT_IN_SYNC);
+            RefusalCode code = ranking.exclusion(named.get())
+                    .map(RequestedCandidate::codeOf)
+                    .orElse(RefusalCode.REPLICA_NOT_IN_SYNC);
             return obstacle(ranking, named.get())
                     .map(text -> Checked.refused(code, "replica " + named.get().name() + " cannot take over: " + text))
                     .orElseGet(() -> checkRisks(named.get()));
         }
         List<ObservedNode> eligible = ranking.eligible().stream()
-                .filter(replica -> isInZone(replica) && obstacle(ranking, replica).isEmpty())
+                .filter(replica ->
+                        isInZone(replica) && obstacle(ranking, replica).isEmpty())
                 .toList();
         return eligible.stream()
                 .filter(replica -> risks(replica).isEmpty())
@@ -45,7 +50,8 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
                 .or(() -> eligible.stream().findFirst())
                 .map(this::checkRisks)
                 .orElseGet(() -> Checked.refused(
-                        RefusalCode.NO_ELIGIBLE_REPLICA, "no replica of " + view.shard().id() + " can take over: " + reasons(ranking)));
+                        RefusalCode.NO_ELIGIBLE_REPLICA,
+                        "no replica of " + view.shard().id() + " can take over: " + reasons(ranking)));
     }
 
     private boolean isSwitchover() {
@@ -58,18 +64,23 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
 
     private Optional<Checked> checkZone(String zone) {
         if (isSwitchover() && isInZone(view.primary())) {
-            return Optional.of(Checked.refused(RefusalCode.ALREADY_PRIMARY, "the primary of " + view.shard().id() + " is already in zone '" + zone + "'"));
+            return Optional.of(Checked.refused(
+                    RefusalCode.ALREADY_PRIMARY,
+                    "the primary of " + view.shard().id() + " is already in zone '" + zone + "'"));
         }
         return view.anyReplica(this::isInZone)
                 ? Optional.empty()
-                : Optional.of(Checked.refused(RefusalCode.NO_ELIGIBLE_REPLICA, view.shard().id() + " has no replica in zone '" + zone + "'"));
+                : Optional.of(Checked.refused(
+                        RefusalCode.NO_ELIGIBLE_REPLICA, view.shard().id() + " has no replica in zone '" + zone + "'"));
     }
 
     /** A standby qualifies only if the request names it or its zone. */
     private ReplicaRanking ranking() {
         Map<NodeId, Exclusion> excluded = context.notPromotable();
         if (request.to().isEmpty() && request.zone().isEmpty()) {
-            view.replicas().stream().filter(context::isStandby).forEach(replica -> excluded.putIfAbsent(replica.id(), Exclusion.STANDBY));
+            view.replicas().stream()
+                    .filter(context::isStandby)
+                    .forEach(replica -> excluded.putIfAbsent(replica.id(), Exclusion.STANDBY));
         }
         boolean lastResort = !isSwitchover()
                 && (!view.primary().isUp()
@@ -77,7 +88,13 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
                         || ShardConditions.restartedEmpty(view)
                         || driver.hasNoPrimary(view));
         FailoverSettings settings = context.options().failover();
-        return new ReplicaRanking(view, isSwitchover() ? settings.maxLagBytes() : Long.MAX_VALUE, Map.of(), excluded, lastResort, settings.preferredZone());
+        return new ReplicaRanking(
+                view,
+                isSwitchover() ? settings.maxLagBytes() : Long.MAX_VALUE,
+                Map.of(),
+                excluded,
+                lastResort,
+                settings.preferredZone());
     }
 
     private Optional<String> obstacle(ReplicaRanking ranking, ObservedNode replica) {
@@ -98,13 +115,15 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
         if (context.isStandby(candidate) && !view.primary().agentAlive()) {
             risks.add(new Risk(
                     RefusalCode.PRIMARY_NOT_FENCED,
-                    candidate.name() + " has priority 0 and no part in the lease of " + view.primary().name()
+                    candidate.name() + " has priority 0 and no part in the lease of "
+                            + view.primary().name()
                             + ", which keeps accepting writes if it is only cut off; make sure that it has stopped"));
         }
         ConfirmedWrites.doubt(view, candidate)
                 .ifPresent(doubt -> risks.add(new Risk(
                         RefusalCode.CONFIRMED_WRITES_AT_RISK,
-                        "confirmed writes after offset " + candidate.offset() + " of " + candidate.name() + " may be lost, because " + doubt)));
+                        "confirmed writes after offset " + candidate.offset() + " of " + candidate.name()
+                                + " may be lost, because " + doubt)));
         return risks;
     }
 
@@ -112,9 +131,13 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
         List<Risk> risks = risks(candidate);
         if (!risks.isEmpty() && !request.force()) {
             return Checked.refused(
-                    risks.get(0).code(), risks.stream().map(Risk::text).collect(Collectors.joining("; and ")) + "; add --force to accept that");
+                    risks.get(0).code(),
+                    risks.stream().map(Risk::text).collect(Collectors.joining("; and "))
+                            + "; add --force to accept that");
         }
-        String givenUp = risks.stream().map(risk -> " It is forced: " + risk.text() + ".").collect(Collectors.joining());
+        String givenUp = risks.stream()
+                .map(risk -> " It is forced: " + risk.text() + ".")
+                .collect(Collectors.joining());
         return new Checked(Optional.empty(), Optional.of(view.shard()), Optional.of(candidate), givenUp);
     }
 
@@ -145,20 +168,20 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
         return switch (exclusion) {
             case AGENT_SILENT, NOT_UP, FAILED_RECENTLY -> RefusalCode.REPLICA_DOWN;
             case STANDBY -> RefusalCode.NO_ELIGIBLE_REPLICA;
-case MAY_LACK_CONFIRMED_WRITES -> RefusalCode.CONFIRMED_WRITES_AT_RISK;
-case DRAINED -> RefusalCode.NODE_DRAINED;
+            case MAY_LACK_CONFIRMED_WRITES -> RefusalCode.CONFIRMED_WRITES_AT_RISK;
+            case DRAINED -> RefusalCode.NODE_DRAINED;
             case NOT_A_REPLICA, FOLLOWS_ANOTHER, NOT_SYNCED, CUT_OFF, LAGGING, FORMER_HOLDS_MORE, JOINING ->
                 RefusalCode.REPLICA_NOT_IN_SYNC;
         };
     }
-
 
     private String reasons(ReplicaRanking ranking) {
         return view.replicas().isEmpty()
                 ? "the shard has no replicas"
                 : view.replicas().stream()
                         .filter(this::isInZone)
-                        .map(replica -> replica.name() + ": " + obstacle(ranking, replica).orElse("eligible"))
+                        .map(replica -> replica.name() + ": "
+                                + obstacle(ranking, replica).orElse("eligible"))
                         .collect(Collectors.joining(", "));
     }
 }

@@ -1,21 +1,22 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.context.NodeNames;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.record.InSyncSetEnded;
 import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.request.Result;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Consumer;
-import io.slotkeeper.core.record.InSyncSetEnded;
-import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.context.NodeNames;
 import java.util.Optional;
-import io.slotkeeper.core.map.SlotMap;
-import io.slotkeeper.core.request.Result;
+import java.util.function.Consumer;
+
 /**
  * Handles a forced failover of a shard whose primary has restarted and may lack confirmed writes. The primary's disk may well hold
  * the best data, so this ends the in-sync set instead of promoting a replica, and the ordinary data comparison decides.
@@ -32,47 +33,62 @@ final class RestartOverride {
     boolean handles(PromotionRequest request) {
         return request.kind() == ElectionKind.FAILOVER
                 && request.zone().isEmpty()
-                && context.state().map().shard(request.shard())
+                && context.state()
+                        .map()
+                        .shard(request.shard())
                         .filter(shard -> shard.state() == ShardState.ACTIVE && context.isManaging(shard))
                         .map(context::view)
-                        .filter(view -> view.hasPrimaryRestarted() && view.primary().isUp())
+                        .filter(view ->
+                                view.hasPrimaryRestarted() && view.primary().isUp())
                         .filter(view -> request.to().isEmpty()
                                 ? request.force()
-                                : new NodeNames(context).resolve(request.to().get()).equals(Optional.of(view.primary().node())))
+                                : new NodeNames(context)
+                                        .resolve(request.to().get())
+                                        .equals(Optional.of(view.primary().node())))
                         .isPresent();
     }
 
     void onRequest(PromotionRequest request, Consumer<PromotionResult> answer) {
-        Node primary = context.state().map().shard(request.shard()).orElseThrow().primary();
-        String loss = "The data that " + primary.label() + " has loaded is compared with its replicas', and the newest is kept."
+        Node primary =
+                context.state().map().shard(request.shard()).orElseThrow().primary();
+        String loss = "The data that " + primary.label()
+                + " has loaded is compared with its replicas', and the newest is kept."
                 + " Confirmed writes that are on none of the available nodes are lost.";
-        InSyncSetEnded record = new InSyncSetEnded(request.shard(), Promotions.FAILOVER_FORCED, loss, context.now().epochMillis());
+        InSyncSetEnded record = new InSyncSetEnded(
+                request.shard(), Promotions.FAILOVER_FORCED, loss, context.now().epochMillis());
         if (!request.force()) {
             answer.accept(new Result.Refused(
-                    RefusalCode.CONFIRMED_WRITES_AT_RISK, primary.label() + " has restarted and may lack confirmed writes; add --force to accept that"));
+                    RefusalCode.CONFIRMED_WRITES_AT_RISK,
+                    primary.label() + " has restarted and may lack confirmed writes; add --force to accept that"));
         } else if (request.dryRun()) {
             answer.accept(new PromotionResult.Planned(context.state().map().version(), primary, loss));
         } else if (context.propose(record)) {
             waiting.put(record, answer);
         } else {
-            answer.accept(new Result.Refused(RefusalCode.OPERATION_IN_PROGRESS, "a conflicting change is being committed; try again"));
+            answer.accept(new Result.Refused(
+                    RefusalCode.OPERATION_IN_PROGRESS, "a conflicting change is being committed; try again"));
         }
     }
 
     void onApplied(SlotMapRecord record) {
         if (record instanceof InSyncSetEnded ended && waiting.containsKey(ended)) {
             SlotMap map = context.state().map();
-            waiting.remove(ended).accept(map.shard(ended.shard())
-                    .<PromotionResult>map(shard -> new PromotionResult.Promoted(map.version(), shard.primary(), 0, 0, ended.text()))
-                    .orElseGet(() -> new Result.Refused(RefusalCode.UNKNOWN_SHARD, map.unknownShardMessage(ended.shard()))));
+            waiting.remove(ended)
+                    .accept(map.shard(ended.shard())
+                            .<PromotionResult>map(shard ->
+                                    new PromotionResult.Promoted(map.version(), shard.primary(), 0, 0, ended.text()))
+                            .orElseGet(() -> new Result.Refused(
+                                    RefusalCode.UNKNOWN_SHARD, map.unknownShardMessage(ended.shard()))));
         }
     }
 
     void onProposalFailed(SlotMapRecord record, String reason) {
         if (record instanceof InSyncSetEnded ended && waiting.containsKey(ended)) {
-            waiting.remove(ended).accept(new Result.Refused(
-                    RefusalCode.OUTCOME_UNKNOWN,
-                    "the decision may or may not have been committed (" + reason + "); check `slotkeeper status` before you repeat the request"));
+            waiting.remove(ended)
+                    .accept(new Result.Refused(
+                            RefusalCode.OUTCOME_UNKNOWN,
+                            "the decision may or may not have been committed (" + reason
+                                    + "); check `slotkeeper status` before you repeat the request"));
         }
     }
 }

@@ -72,7 +72,11 @@ public final class WriteFailureSwitchover {
             int count = before == null ? 1 : before.count + 1;
             attempts.put(shard.id(), new Attempts(count, context.now().nanos(), before == null ? "" : before.refusal));
             promotions.switchOver(
-                    shard.id(), Optional.empty(), finding.get().code().name(), finding.get().text(), result -> onResult(shard.id(), result));
+                    shard.id(),
+                    Optional.empty(),
+                    finding.get().code().name(),
+                    finding.get().text(),
+                    result -> onResult(shard.id(), result));
         }
     }
 

@@ -257,7 +257,9 @@ public final class Leases {
     }
 
     private List<LeasePeer> peersOf(Shard shard) {
-        return context.state().maintenance().replicaRoles().promotable(shard).stream().map(this::peerOf).toList();
+        return context.state().maintenance().replicaRoles().promotable(shard).stream()
+                .map(this::peerOf)
+                .toList();
     }
 
     private LeasePeer peerOf(Node replica) {

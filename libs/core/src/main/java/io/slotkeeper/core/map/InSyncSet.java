@@ -1,6 +1,7 @@
 package io.slotkeeper.core.map;
 
 import java.util.List;
+
 /**
  * What clients need to confirm writes to a shard under {@code write-safety confirmed}.
  *

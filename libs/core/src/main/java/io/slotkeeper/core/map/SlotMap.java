@@ -1,6 +1,5 @@
 package io.slotkeeper.core.map;
 
-import java.util.OptionalInt;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import java.util.Collection;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,8 +21,8 @@ import java.util.TreeSet;
  * the previous one unless a slot changes its owner.
  */
 public final class SlotMap {
-    private static final SlotMap EMPTY =
-            new SlotMap(0, new TreeMap<>(), List.of(), new String[KeySlot.SLOTS], new TreeMap<>(), new TreeSet<>(), Map.of());
+    private static final SlotMap EMPTY = new SlotMap(
+            0, new TreeMap<>(), List.of(), new String[KeySlot.SLOTS], new TreeMap<>(), new TreeSet<>(), Map.of());
 
     private final long version;
     private final NavigableMap<String, Shard> shards;
@@ -41,7 +41,9 @@ public final class SlotMap {
             List<SlotMove> migrations,
             String[] owners,
             SortedMap<String, Address> externalAddresses,
-            SortedSet<NodeId> downNodes, Map<String, InSyncSet> inSyncSets) { this.version = version;
+            SortedSet<NodeId> downNodes,
+            Map<String, InSyncSet> inSyncSets) {
+        this.version = version;
         this.shards = shards;
         this.migrations = migrations;
         this.owners = owners;
@@ -56,8 +58,8 @@ public final class SlotMap {
         this.lostNodes = lost;
         this.downNodes = new TreeSet<>(downNodes);
         this.downNodes.retainAll(shardsOfNodes.keySet());
-this.inSyncSets = new TreeMap<>(inSyncSets);
-this.inSyncSets.keySet().retainAll(shards.keySet());
+        this.inSyncSets = new TreeMap<>(inSyncSets);
+        this.inSyncSets.keySet().retainAll(shards.keySet());
     }
 
     /** Returns the initial map: version 0, without shards. */
@@ -77,7 +79,8 @@ this.inSyncSets.keySet().retainAll(shards.keySet());
                 throw new IllegalArgumentException("shard " + shard.id() + " appears twice in the slot map");
             }
         }
-        return new SlotMap(version, byId, List.copyOf(migrations), ownersOf(byId), new TreeMap<>(), new TreeSet<>(), Map.of());
+        return new SlotMap(
+                version, byId, List.copyOf(migrations), ownersOf(byId), new TreeMap<>(), new TreeSet<>(), Map.of());
     }
 
     /**
@@ -103,7 +106,8 @@ this.inSyncSets.keySet().retainAll(shards.keySet());
                 delta.migrations().orElse(migrations),
                 sameSlots ? owners : ownersOf(next),
                 externalAddresses,
-                downNodes, inSyncSets);
+                downNodes,
+                inSyncSets);
     }
 
     /**
@@ -139,7 +143,10 @@ this.inSyncSets.keySet().retainAll(shards.keySet());
         if (set == null) {
             return OptionalInt.empty();
         }
-        return OptionalInt.of(shard.state() == ShardState.FAILING_OVER ? Math.max(set.acks(), shard.replicas().size()) : set.acks());
+        return OptionalInt.of(
+                shard.state() == ShardState.FAILING_OVER
+                        ? Math.max(set.acks(), shard.replicas().size())
+                        : set.acks());
     }
 
     /** Returns the nodes that clients should not connect to. */
@@ -253,7 +260,8 @@ this.inSyncSets.keySet().retainAll(shards.keySet());
                 && shards.equals(that.shards)
                 && migrations.equals(that.migrations)
                 && externalAddresses.equals(that.externalAddresses)
-                && downNodes.equals(that.downNodes) && inSyncSets.equals(that.inSyncSets);
+                && downNodes.equals(that.downNodes)
+                && inSyncSets.equals(that.inSyncSets);
     }
 
     @Override

@@ -28,7 +28,9 @@ public final class ReplicaAdmission {
         List<NodeId> joining = replicas.stream()
                 .filter(context.state().maintenance().membership().joining()::contains)
                 .toList();
-        long expected = ViewDigest.ofNodes(context.state().maintenance().replicaRoles().promotable(shard).stream().map(Node::id).toList());
+        long expected = ViewDigest.ofNodes(context.state().maintenance().replicaRoles().promotable(shard).stream()
+                .map(Node::id)
+                .toList());
         boolean acknowledged = context.sessionOf(shard.primary())
                 .filter(session -> session.report().guardStatus().peersDigest() == expected)
                 .isPresent();

@@ -1,14 +1,14 @@
 package io.slotkeeper.core.protocol;
 
-import java.util.OptionalInt;
-import java.util.regex.Pattern;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The {@link Heartbeat} section about write obstacles, ACL users, functions and the managed configuration. Readers
@@ -171,7 +171,9 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     private OptionalInt count(String name) {
         String value = facts.get(name);
-        return value != null && COUNT.matcher(value).matches() ? OptionalInt.of(Integer.parseInt(value)) : OptionalInt.empty();
+        return value != null && COUNT.matcher(value).matches()
+                ? OptionalInt.of(Integer.parseInt(value))
+                : OptionalInt.empty();
     }
 
     /** Returns the import of {@link #withImport}. Agents of release 0.2 do not report it. */

@@ -1,14 +1,15 @@
 package io.slotkeeper.core.record;
 
-import java.util.Map;
-import io.slotkeeper.core.map.SlotMapDelta;
-import io.slotkeeper.core.map.ShardNames;
-import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.analysis.Checkpoint;
 import io.slotkeeper.core.map.Node;
-import java.util.List;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMapDelta;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
+import java.util.List;
+import java.util.Map;
+
 /**
  * Replaces a shard's {@link Checkpoint}, and with it the in-sync set. Clients then wait for as many acknowledgments as the set
  * has members, but for at least one.
@@ -30,7 +31,8 @@ public record CheckpointTaken(String shard, long epoch, Checkpoint checkpoint, l
     public ApplyOutcome applyTo(ClusterState state) {
         Shard current = state.map().shard(shard).orElse(null);
         if (current == null || current.epoch() != epoch || current.state() != ShardState.ACTIVE) {
-            return ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "shard " + shard + " has changed since the checkpoint");
+            return ApplyOutcome.rejected(
+                    state, RejectReason.STALE_EPOCH, "shard " + shard + " has changed since the checkpoint");
         }
         int acks = Math.max(1, checkpoint.members().size());
         ClusterState next = state.withInSyncSet(shard, checkpoint, acks);
@@ -39,7 +41,9 @@ public record CheckpointTaken(String shard, long epoch, Checkpoint checkpoint, l
         }
         SlotMapDelta delta = state.deltaOf(CODE, List.of(current));
         return ApplyOutcome.changed(
-                next.withMap(delta).withHistory(atMillis, shard, type(), CODE, describe(current), Map.of("acks", (long) acks)), delta);
+                next.withMap(delta)
+                        .withHistory(atMillis, shard, type(), CODE, describe(current), Map.of("acks", (long) acks)),
+                delta);
     }
 
     private String describe(Shard current) {
@@ -48,8 +52,9 @@ public record CheckpointTaken(String shard, long epoch, Checkpoint checkpoint, l
                 .map(Node::label)
                 .toList();
         return members.isEmpty()
-                ? "No replica of " + ShardNames.of(current) + " is in sync, so writes cannot be confirmed until one catches up."
-                : "The in-sync set of " + ShardNames.of(current) + " is " + String.join(", ", members) + ". WAIT " + members.size()
-                        + " confirms a write.";
+                ? "No replica of " + ShardNames.of(current)
+                        + " is in sync, so writes cannot be confirmed until one catches up."
+                : "The in-sync set of " + ShardNames.of(current) + " is " + String.join(", ", members) + ". WAIT "
+                        + members.size() + " confirms a write.";
     }
 }

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.record;
 
 import io.slotkeeper.core.analysis.Checkpoint;
-import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -196,17 +196,21 @@ public record ClusterState(
 
     /** Returns the shard's checkpoint, if it protects confirmed writes. */
     public Optional<Checkpoint> checkpoint(String shard) {
-        return map.inSyncSets().containsKey(shard) ? Optional.ofNullable(maintenance.replicaRoles().checkpoints().get(shard)) : Optional.empty();
+        return map.inSyncSets().containsKey(shard)
+                ? Optional.ofNullable(maintenance.replicaRoles().checkpoints().get(shard))
+                : Optional.empty();
     }
 
     ClusterState withInSyncSet(String shard, Checkpoint checkpoint, int acks) {
         return withInSyncSets(SortedMaps.with(map.inSyncSets(), shard, new InSyncSet(checkpoint.members(), acks)))
-                .withMaintenance(maintenance.withReplicaRoles(maintenance.replicaRoles().withCheckpoint(shard, checkpoint)));
+                .withMaintenance(
+                        maintenance.withReplicaRoles(maintenance.replicaRoles().withCheckpoint(shard, checkpoint)));
     }
 
     ClusterState withoutInSyncSet(String shard) {
         return withInSyncSets(SortedMaps.without(map.inSyncSets(), shard))
-                .withMaintenance(maintenance.withReplicaRoles(maintenance.replicaRoles().withoutCheckpoint(shard)));
+                .withMaintenance(
+                        maintenance.withReplicaRoles(maintenance.replicaRoles().withoutCheckpoint(shard)));
     }
 
     ClusterState withInSyncSets(Map<String, InSyncSet> sets) {
@@ -226,8 +230,10 @@ public record ClusterState(
 
     ClusterState withoutNode(NodeId node) {
         SortedMap<NodeId, Node> next = SortedMaps.without(nodes, node);
-        Maintenance remaining = maintenance.withReplicaRoles(maintenance.replicaRoles().withStandby(node, false));
-        return new ClusterState(clusterId, settings, map, next, elections, electedEpochs, history, nextSequence, remaining);
+        Maintenance remaining =
+                maintenance.withReplicaRoles(maintenance.replicaRoles().withStandby(node, false));
+        return new ClusterState(
+                clusterId, settings, map, next, elections, electedEpochs, history, nextSequence, remaining);
     }
 
     ClusterState withElection(Election election) {

@@ -1,8 +1,9 @@
 package io.slotkeeper.core.record;
 
-import java.util.Map;
 import io.slotkeeper.core.map.SlotMapDelta;
 import java.util.List;
+import java.util.Map;
+
 /**
  * Removes a shard's in-sync set, so that the ordinary rules decide about its failovers and restarts.
  *
@@ -22,7 +23,10 @@ public record InSyncSetEnded(String shard, String code, String text, long atMill
         if (state.checkpoint(shard).isEmpty()) {
             return ApplyOutcome.unpublished(state);
         }
-        SlotMapDelta delta = state.deltaOf(code, List.of(state.map().shard(shard).orElseThrow()));
-        return ApplyOutcome.changed(state.withoutInSyncSet(shard).withMap(delta).withHistory(atMillis, shard, type(), code, text, Map.of()), delta);
+        SlotMapDelta delta =
+                state.deltaOf(code, List.of(state.map().shard(shard).orElseThrow()));
+        return ApplyOutcome.changed(
+                state.withoutInSyncSet(shard).withMap(delta).withHistory(atMillis, shard, type(), code, text, Map.of()),
+                delta);
     }
 }

@@ -40,7 +40,8 @@ public record Maintenance(
         Membership membership,
         SortedMap<String, Long> leases,
         Declared declared,
-        SortedSet<NodeId> sentinelTargets, ReplicaRoles replicaRoles) {
+        SortedSet<NodeId> sentinelTargets,
+        ReplicaRoles replicaRoles) {
     /** The shard key that stands for all shards. */
     public static final String CLUSTER = "";
 
@@ -73,7 +74,8 @@ public record Maintenance(
                 Membership.none(),
                 new TreeMap<>(),
                 Declared.NONE,
-                new TreeSet<>(), ReplicaRoles.NONE);
+                new TreeSet<>(),
+                ReplicaRoles.NONE);
     }
 
     /** Returns how many replicas a write to the shard needs, or empty if Slotkeeper does not control that setting. */
@@ -110,7 +112,8 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     /** Returns the maximum lease duration of a shard's primary in milliseconds, or 0 for the configured duration. */
@@ -129,7 +132,8 @@ public record Maintenance(
                 membership,
                 leases,
                 next,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     Maintenance withSentinelTargets(Collection<NodeId> nodes) {
@@ -143,7 +147,8 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                new TreeSet<>(nodes), replicaRoles);
+                new TreeSet<>(nodes),
+                replicaRoles);
     }
 
     Maintenance withLeases(Map<String, Long> all) {
@@ -157,7 +162,8 @@ public record Maintenance(
                 membership,
                 new TreeMap<>(all),
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     Maintenance withLease(String shard, long millis) {
@@ -173,7 +179,8 @@ public record Maintenance(
                 membership,
                 next,
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     Maintenance withPause(String shard, Pause pause) {
@@ -188,7 +195,8 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     Maintenance withoutPause(String shard) {
@@ -203,12 +211,14 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     /** Removes all decisions about a shard, because a new shard may reuse its id. */
     Maintenance withoutShard(String shard) {
-        return withRequiredReplicas(shard, OptionalLong.empty()).withReplicaRoles(replicaRoles.withoutCheckpoint(shard))
+        return withRequiredReplicas(shard, OptionalLong.empty())
+                .withReplicaRoles(replicaRoles.withoutCheckpoint(shard))
                 .withoutPause(shard)
                 .withLease(shard, 0)
                 .withUnclaimedSlots(shard, SlotSet.empty());
@@ -235,7 +245,8 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     Maintenance withDrained(NodeId node, String runId) {
@@ -250,7 +261,8 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     Maintenance withoutDrained(NodeId node) {
@@ -265,7 +277,8 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     Maintenance withMembership(Membership next) {
@@ -279,7 +292,8 @@ public record Maintenance(
                 next,
                 leases,
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     Maintenance withOperations(Operations next) {
@@ -293,7 +307,8 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     Maintenance withManagement(ManagementState next) {
@@ -307,10 +322,22 @@ public record Maintenance(
                 membership,
                 leases,
                 declared,
-                sentinelTargets, replicaRoles);
+                sentinelTargets,
+                replicaRoles);
     }
 
     Maintenance withReplicaRoles(ReplicaRoles next) {
-        return new Maintenance(requiredReplicas, pauses, unclaimedSlots, drained, management, operations, membership, leases, declared, sentinelTargets, next);
+        return new Maintenance(
+                requiredReplicas,
+                pauses,
+                unclaimedSlots,
+                drained,
+                management,
+                operations,
+                membership,
+                leases,
+                declared,
+                sentinelTargets,
+                next);
     }
 }

@@ -1,13 +1,13 @@
 package io.slotkeeper.core.record;
 
 import io.slotkeeper.core.analysis.Checkpoint;
-import java.util.Optional;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.record.ApplyOutcome.RejectReason;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -44,8 +44,8 @@ public record PrimaryActivated(String shard, long epoch, Map<String, Long> stats
         // The other replicas do not follow the new primary yet, so its writes must not depend on them.
         Maintenance maintenance = state.maintenance().withNoReplicasRequired(shard);
         return ApplyOutcome.changed(
-                restartInSyncSet(state.withMap(delta).withMaintenance(maintenance), election).withoutElection(shard)
-                        
+                restartInSyncSet(state.withMap(delta).withMaintenance(maintenance), election)
+                        .withoutElection(shard)
                         .withHistory(
                                 atMillis, shard, type(), election.cause(), historyText(before.primary(), after), stats),
                 delta);
@@ -65,7 +65,8 @@ public record PrimaryActivated(String shard, long epoch, Map<String, Long> stats
         }
         int published = state.map().inSyncSets().get(shard).acks();
         int acks = election.kind() == ElectionKind.SWITCHOVER ? published : Math.max(1, published - 1);
-        return state.withInSyncSet(shard, Checkpoint.pending(Math.min(acks, before.get().minAcks())), acks);
+        return state.withInSyncSet(
+                shard, Checkpoint.pending(Math.min(acks, before.get().minAcks())), acks);
     }
 
     private static String historyText(Node oldPrimary, Shard after) {

@@ -1,14 +1,15 @@
 package io.slotkeeper.core.record;
 
+import io.slotkeeper.core.analysis.Checkpoint;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
-import java.util.Collections;
-import java.util.ArrayList;
 import io.slotkeeper.core.map.Shard;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import io.slotkeeper.core.map.Node;
-import java.util.List;
-import io.slotkeeper.core.analysis.Checkpoint;
+
 /**
  * What the leader has committed about the replicas' part in a failover. Immutable.
  *
@@ -25,7 +26,11 @@ public record ReplicaRoles(SortedMap<String, Checkpoint> checkpoints, List<NodeI
 
     /** Returns the replicas that are not standbys. Only they grant peer leases and join the in-sync set. */
     public List<Node> promotable(Shard shard) {
-        return standbys.isEmpty() ? shard.replicas() : shard.replicas().stream().filter(node -> !standbys.contains(node.id())).toList();
+        return standbys.isEmpty()
+                ? shard.replicas()
+                : shard.replicas().stream()
+                        .filter(node -> !standbys.contains(node.id()))
+                        .toList();
     }
 
     ReplicaRoles withCheckpoint(String shard, Checkpoint checkpoint) {

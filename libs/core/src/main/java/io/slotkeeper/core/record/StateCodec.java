@@ -1,12 +1,12 @@
 package io.slotkeeper.core.record;
 
-import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.codec.BinaryInput;
 import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.FieldCodec;
 import io.slotkeeper.core.codec.LaterReleaseException;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -66,15 +66,20 @@ public final class StateCodec {
             out.putList(state.operations().copyEnds(), FieldCodec::write);
         }
         if (format >= WITH_CLIENT_STATE) {
-            FieldCodec.write(out, ClientState.of(state)); }
-if (format >= WITH_REPLICA_STATE) { FieldCodec.write(out, ReplicaState.of(state)); }
+            FieldCodec.write(out, ClientState.of(state));
+        }
+        if (format >= WITH_REPLICA_STATE) {
+            FieldCodec.write(out, ReplicaState.of(state));
+        }
         return out.toByteArray();
     }
 
     /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
-        if (!state.maintenance().replicaRoles().equals(ReplicaRoles.NONE)) { return WITH_REPLICA_STATE; }
-if (!ClientState.of(state).isEmpty()) {
+        if (!state.maintenance().replicaRoles().equals(ReplicaRoles.NONE)) {
+            return WITH_REPLICA_STATE;
+        }
+        if (!ClientState.of(state).isEmpty()) {
             return WITH_CLIENT_STATE;
         }
         if (!state.operations().copyEnds().isEmpty()) {
@@ -105,8 +110,12 @@ if (!ClientState.of(state).isEmpty()) {
             if (format >= WITH_COPY_ENDS) {
                 state = withCopyEnds(state, i);
             }
-            if (format >= WITH_CLIENT_STATE) { state = FieldCodec.read(i, ClientState.class).addTo(state); }
-            return format >= WITH_REPLICA_STATE ? FieldCodec.read(i, ReplicaState.class).addTo(state) : state;
+            if (format >= WITH_CLIENT_STATE) {
+                state = FieldCodec.read(i, ClientState.class).addTo(state);
+            }
+            return format >= WITH_REPLICA_STATE
+                    ? FieldCodec.read(i, ReplicaState.class).addTo(state)
+                    : state;
         });
     }
 
@@ -159,11 +168,13 @@ if (!ClientState.of(state).isEmpty()) {
     /** The state of confirmed writes and standbys. */
     private record ReplicaState(SortedMap<String, InSyncSet> inSyncSets, ReplicaRoles roles) {
         static ReplicaState of(ClusterState state) {
-            return new ReplicaState(state.map().inSyncSets(), state.maintenance().replicaRoles());
+            return new ReplicaState(
+                    state.map().inSyncSets(), state.maintenance().replicaRoles());
         }
 
         ClusterState addTo(ClusterState state) {
-            return state.withInSyncSets(inSyncSets).withMaintenance(state.maintenance().withReplicaRoles(roles));
+            return state.withInSyncSets(inSyncSets)
+                    .withMaintenance(state.maintenance().withReplicaRoles(roles));
         }
     }
 
@@ -229,7 +240,9 @@ if (!ClientState.of(state).isEmpty()) {
                             new Operations(operations, nextOperation, List.of()),
                             membership,
                             new TreeMap<>(),
-                            Declared.NONE, new TreeSet<>(), ReplicaRoles.NONE));
+                            Declared.NONE,
+                            new TreeSet<>(),
+                            ReplicaRoles.NONE));
         }
     }
 }

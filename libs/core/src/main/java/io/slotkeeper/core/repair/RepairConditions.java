@@ -298,7 +298,9 @@ final class RepairConditions {
     static boolean canAllowFullSync(RepairCase c) {
         return c.isPrimaryOfMap()
                 && c.reportsRole(NodeRole.PRIMARY)
-                && c.reported().fullSyncBlocked() && !c.shard().hasPrimaryRestarted() && (hasNothingToLose(c)
+                && c.reported().fullSyncBlocked()
+                && !c.shard().hasPrimaryRestarted()
+                && (hasNothingToLose(c)
                         || (c.isProcessKnown()
                                 && c.isDataKnown()
                                 && c.shard().replicas().stream()

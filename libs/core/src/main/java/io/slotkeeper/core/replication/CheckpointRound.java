@@ -1,19 +1,20 @@
 package io.slotkeeper.core.replication;
 
-import java.util.OptionalLong;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.protocol.AgentCommand;
-import java.util.function.Consumer;
-import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.analysis.Checkpoint;
-import io.slotkeeper.core.record.CheckpointTaken;
-import io.slotkeeper.core.map.Node;
-import java.util.List;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.CommandOutcome;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.record.CheckpointTaken;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
 /**
  * Makes a planned {@link Checkpoint} true, and then proposes it. The order matters:
  *
@@ -41,7 +42,8 @@ final class CheckpointRound {
 
     void start() {
         requestReport(shard.primary(), outcome -> outcome.currentState()
-                .filter(state -> state.runId().equals(plan.primaryRunId()) && state.replicationId().equals(plan.replicationId()))
+                .filter(state -> state.runId().equals(plan.primaryRunId())
+                        && state.replicationId().equals(plan.replicationId()))
                 .ifPresent(this::onPrimaryOffset));
     }
 
@@ -60,13 +62,18 @@ final class CheckpointRound {
 
     /** Proposes the checkpoint once it is true. Returns whether the round goes on. */
     boolean advance(ShardView view) {
-        List<ObservedNode> members = view.replicas().stream().filter(replica -> plan.members().contains(replica.id())).toList();
+        List<ObservedNode> members = view.replicas().stream()
+                .filter(replica -> plan.members().contains(replica.id()))
+                .toList();
         boolean possible = view.shard().epoch() == shard.epoch()
                 && members.size() == plan.members().size()
                 && members.stream().allMatch(this::isUnchanged)
                 && context.now().millisSince(beganNanos) <= 2 * ReplicaTracker.MAX_DELAY_MILLIS;
-        if (possible && offset.isPresent() && members.stream().allMatch(member -> member.offset() >= offset.getAsLong())) {
-            context.propose(new CheckpointTaken(shard.id(), shard.epoch(), plan, context.now().epochMillis()));
+        if (possible
+                && offset.isPresent()
+                && members.stream().allMatch(member -> member.offset() >= offset.getAsLong())) {
+            context.propose(new CheckpointTaken(
+                    shard.id(), shard.epoch(), plan, context.now().epochMillis()));
             return false;
         }
         return possible;
@@ -75,6 +82,8 @@ final class CheckpointRound {
     private boolean isUnchanged(ObservedNode member) {
         return member.isUpAs(NodeRole.REPLICA)
                 && plan.processOf(member.id()).orElseThrow().isProcessOf(member)
-                && member.reportedState().filter(state -> state.synced() && state.replicationId().equals(plan.replicationId())).isPresent();
+                && member.reportedState()
+                        .filter(state -> state.synced() && state.replicationId().equals(plan.replicationId()))
+                        .isPresent();
     }
 }

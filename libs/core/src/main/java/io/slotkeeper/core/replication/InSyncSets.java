@@ -1,19 +1,20 @@
 package io.slotkeeper.core.replication;
 
-import java.util.Map;
 import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.record.ManagementMode;
-import java.util.HashMap;
-import io.slotkeeper.core.record.ProposalSubject;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.record.InSyncSetEnded;
-import io.slotkeeper.core.record.RecordType;
-import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.context.LoopContext;
-import java.util.Optional;
-import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.WriteSafety;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.record.InSyncSetEnded;
+import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.record.ProposalSubject;
+import io.slotkeeper.core.record.RecordType;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * Maintains each shard's in-sync set and {@link Checkpoint} under {@code write-safety confirmed}. Every change is a
  * {@link CheckpointRound}, so a replica is a member only once it has caught up, and clients wait for fewer replicas only after the
@@ -44,8 +45,10 @@ public final class InSyncSets {
         }
         Optional<String> obstacle = enabled ? obstacle(shard) : Optional.of("write-safety is no longer confirmed");
         if (obstacle.isPresent() && context.state().checkpoint(shard.id()).isPresent()) {
-            String text = ShardNames.capitalized(shard) + " no longer protects confirmed writes, because " + obstacle.get() + ".";
-            context.propose(new InSyncSetEnded(shard.id(), "IN_SYNC_SET_ENDED", text, context.now().epochMillis()));
+            String text = ShardNames.capitalized(shard) + " no longer protects confirmed writes, because "
+                    + obstacle.get() + ".";
+            context.propose(new InSyncSetEnded(
+                    shard.id(), "IN_SYNC_SET_ENDED", text, context.now().epochMillis()));
         }
         ShardView view = context.view(shard);
         if (obstacle.isPresent() || !hasServingPrimary(view) || !context.isReadable(RecordType.CHECKPOINT_TAKEN)) {
@@ -83,7 +86,8 @@ public final class InSyncSets {
         }
         if (!rounds.containsKey(shard) && !context.isProposing(ProposalSubject.inSyncSet(shard))) {
             tracker.nextCheckpoint(view).ifPresent(checkpoint -> {
-                CheckpointRound started = new CheckpointRound(context, view.shard(), checkpoint, () -> reconcile(shard));
+                CheckpointRound started =
+                        new CheckpointRound(context, view.shard(), checkpoint, () -> reconcile(shard));
                 rounds.put(shard, started);
                 started.start();
             });

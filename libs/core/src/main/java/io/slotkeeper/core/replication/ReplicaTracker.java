@@ -1,24 +1,25 @@
 package io.slotkeeper.core.replication;
 
-import io.slotkeeper.core.context.LoopContext;
-import java.util.stream.Collectors;
 import io.slotkeeper.core.analysis.Checkpoint;
-import java.util.Optional;
-import java.util.Set;
-import io.slotkeeper.core.analysis.ShardView;
-import java.util.List;
-import io.slotkeeper.core.detect.Moment;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import java.util.Map;
-import java.util.HashMap;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ReplicaProcess;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeCondition;
-import java.util.stream.Stream;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.map.InSyncSet;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Watches the replicas of one serving primary, and plans the shard's next {@link Checkpoint}. Its state is not replicated. */
 final class ReplicaTracker {
     /** A replica keeps up if it reaches each offset of the primary within this time. Confirmations stall for that long. */
@@ -75,8 +76,17 @@ final class ReplicaTracker {
     }
 
     private static int surplusReplicas(ShardView view) {
-        int connected = view.primary().condition().map(NodeCondition::connectedReplicas).orElse(OptionalInt.empty()).orElse(0);
-        return (int) Math.max(0, connected - view.replicas().stream().filter(replica -> !replica.isDown()).count());
+        int connected = view.primary()
+                .condition()
+                .map(NodeCondition::connectedReplicas)
+                .orElse(OptionalInt.empty())
+                .orElse(0);
+        return (int) Math.max(
+                0,
+                connected
+                        - view.replicas().stream()
+                                .filter(replica -> !replica.isDown())
+                                .count());
     }
 
     /** A replica that is briefly busy stays connected; its offset shows when it falls behind. */
@@ -105,13 +115,15 @@ final class ReplicaTracker {
                 primary.replicationId(),
                 Math.min(Math.max(1, members.size()), lowestAcksInUse(committed)),
                 members,
-                Stream.concat(view.replicas().stream().map(ReplicaProcess::of), recentlyRemoved(view, committed)).toList(),
+                Stream.concat(view.replicas().stream().map(ReplicaProcess::of), recentlyRemoved(view, committed))
+                        .toList(),
                 context.now().millisSince(surplus.sinceNanos()) >= COUNT_DELAY_MILLIS
                         ? surplus.value()
                         : committed.map(Checkpoint::foreignReplicas).orElse(0));
         boolean due = committed.isEmpty()
                 || !committed.get().members().equals(plan.members())
-                || (context.now().millisSince(plannedNanos) >= MIN_INTERVAL_MILLIS && isBetter(view, plan, committed.get()));
+                || (context.now().millisSince(plannedNanos) >= MIN_INTERVAL_MILLIS
+                        && isBetter(view, plan, committed.get()));
         if (!due) {
             return Optional.empty();
         }
@@ -146,7 +158,8 @@ final class ReplicaTracker {
         removedNanos.keySet().retainAll(removed);
         removed.forEach(node -> removedNanos.putIfAbsent(node, context.now().nanos()));
         return removed.stream()
-                .filter(node -> context.now().millisSince(removedNanos.get(node)) <= COUNT_DELAY_MILLIS + MAX_DELAY_MILLIS)
+                .filter(node ->
+                        context.now().millisSince(removedNanos.get(node)) <= COUNT_DELAY_MILLIS + MAX_DELAY_MILLIS)
                 .map(ReplicaProcess::unknown);
     }
 
@@ -156,6 +169,9 @@ final class ReplicaTracker {
                 || plan.minAcks() != committed.minAcks()
                 || plan.foreignReplicas() != committed.foreignReplicas()
                 || plan.replicas().size() != committed.replicas().size()
-                || view.anyReplica(replica -> committed.processOf(replica.id()).map(process -> process.isOutdated(replica)).orElse(true));
+                || view.anyReplica(replica -> committed
+                        .processOf(replica.id())
+                        .map(process -> process.isOutdated(replica))
+                        .orElse(true));
     }
 }

@@ -1,13 +1,14 @@
 package io.slotkeeper.core.replication;
 
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.record.StandbyChanged;
-import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.map.Shard;
-import java.util.List;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.record.StandbyChanged;
+import java.util.List;
 import java.util.OptionalInt;
+
 /**
  * Commits which nodes have priority 0. A standby stops being a peer of its primary's lease only after that commit, so every leader
  * knows that it must not promote the node.
@@ -26,7 +27,8 @@ public final class Standbys {
                 .orElse(OptionalInt.empty())
                 .ifPresent(priority -> {
                     if ((priority == 0) != committed.contains(node.id())) {
-                        context.propose(new StandbyChanged(node.id(), priority == 0, context.now().epochMillis()));
+                        context.propose(new StandbyChanged(
+                                node.id(), priority == 0, context.now().epochMillis()));
                     }
                 }));
     }

@@ -16,7 +16,15 @@ import java.util.Optional;
  * @param zone the zone of the replica to promote; empty for any
  * @param force for a failover: accept the loss of confirmed writes, and that a standby's primary may still be running
  */
-public record PromotionRequest(ElectionKind kind, String shard, Optional<String> to, long timeoutMillis, boolean dryRun, Optional<String> zone, boolean force) implements Request<PromotionResult> {
+public record PromotionRequest(
+        ElectionKind kind,
+        String shard,
+        Optional<String> to,
+        long timeoutMillis,
+        boolean dryRun,
+        Optional<String> zone,
+        boolean force)
+        implements Request<PromotionResult> {
     /** The default of {@link #timeoutMillis()}. */
     public static final long DEFAULT_TIMEOUT_MILLIS = 2000;
 
