@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -53,6 +55,34 @@ final class FrameReader {
         }
     }
 
+    /** Returns the number of the ping that a {@code current} frame answers; empty for any other frame. */
+    static OptionalLong pingOf(SlotFrame frame) {
+        if (!frame.type().equals("current")) {
+            return OptionalLong.empty();
+        }
+        try (JsonParser json = JSON.createParser(frame.text())) {
+            json.nextToken();
+            return new FrameReader(json, false).ping();
+        } catch (IOException e) {
+            // A frame without a readable number answers no ping.
+            return OptionalLong.empty();
+        }
+    }
+
+    private OptionalLong ping() throws IOException {
+        var frame = new Object() {
+            OptionalLong ping = OptionalLong.empty();
+        };
+        object(name -> {
+            if (name.equals("ping")) {
+                frame.ping = OptionalLong.of(json.getLongValue());
+            } else {
+                json.skipChildren();
+            }
+        });
+        return frame.ping;
+    }
+
     private SlotFrame frame(String text) throws IOException {
         var type = new Object() {
             String name = "";
@@ -86,6 +116,8 @@ final class FrameReader {
             String mode = Shard.CLUSTER;
             Optional<Node> primary = Optional.empty();
             List<Node> replicas = List.of();
+            OptionalInt acks = OptionalInt.empty();
+            List<String> inSync = List.of();
         };
         Set<String> down = new HashSet<>();
         object(name -> {
@@ -99,11 +131,31 @@ final class FrameReader {
                     shard.primary =
                             json.currentToken() == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(node(down));
                 case "replicas" -> shard.replicas = list(() -> node(down));
+                case "acks" -> shard.acks = OptionalInt.of(acks());
+                case "inSync" -> shard.inSync = list(this::text);
                 default -> json.skipChildren();
             }
         });
         return new Shard(
-                shard.id, shard.epoch, shard.slots, shard.state, shard.primary, shard.replicas, down, shard.mode);
+                shard.id,
+                shard.epoch,
+                shard.slots,
+                shard.state,
+                shard.primary,
+                shard.replicas,
+                down,
+                shard.mode,
+                shard.acks,
+                Set.copyOf(shard.inSync));
+    }
+
+    /** Parses {@code acks}. A value below 1 is refused, because {@code WAIT 0} would confirm every write. */
+    private int acks() throws IOException {
+        int acks = scalar().getValueAsInt();
+        if (acks < 1) {
+            throw new IOException("acks must be at least 1, but is " + json.getText());
+        }
+        return acks;
     }
 
     /** Parses a node, and adds its ID to the set if it is down. */

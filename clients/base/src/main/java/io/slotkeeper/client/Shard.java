@@ -4,6 +4,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -22,6 +23,9 @@ import java.util.stream.Stream;
  * @param replicas the other nodes of the shard, including those that are down
  * @param downNodes the IDs of the nodes that are down, hung or unreachable; coordinators before 0.3 report none
  * @param mode {@code cluster}, or {@code standalone} for a group
+ * @param acks the number of replicas that must acknowledge a write, by {@code WAIT}, for it to be confirmed; empty if the
+ *     shard does not protect confirmed writes
+ * @param inSync the IDs of the replicas in the in-sync set; empty if the shard does not protect confirmed writes
  */
 public record Shard(
         String id,
@@ -31,7 +35,9 @@ public record Shard(
         Optional<Node> primary,
         List<Node> replicas,
         Set<String> downNodes,
-        String mode) {
+        String mode,
+        OptionalInt acks,
+        Set<String> inSync) {
     static final String CLUSTER = "cluster";
 
     private static final String STANDALONE = "standalone";
@@ -46,6 +52,21 @@ public record Shard(
         Objects.requireNonNull(mode);
         replicas = List.copyOf(replicas);
         downNodes = Set.copyOf(downNodes);
+        Objects.requireNonNull(acks);
+        inSync = Set.copyOf(inSync);
+    }
+
+    /** Creates a shard that does not protect confirmed writes. */
+    public Shard(
+            String id,
+            long epoch,
+            SlotSet slots,
+            String state,
+            Optional<Node> primary,
+            List<Node> replicas,
+            Set<String> downNodes,
+            String mode) {
+        this(id, epoch, slots, state, primary, replicas, downNodes, mode, OptionalInt.empty(), Set.of());
     }
 
     /** Creates a shard of a cluster. */
@@ -104,7 +125,8 @@ public record Shard(
     }
 
     /**
-     * Returns whether another shard has the same primary, replicas, down nodes and slots. The ID, epoch and state are not compared.
+     * Returns whether another shard has the same primary, replicas, down nodes and slots. The ID, epoch, state and in-sync
+     * set are not compared.
      */
     public boolean servesAs(Shard other) {
         return primary.equals(other.primary)

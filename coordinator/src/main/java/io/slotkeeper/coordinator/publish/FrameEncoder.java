@@ -58,6 +58,10 @@ public final class FrameEncoder {
         json.set("primary", node(shard.primary(), map));
         ArrayNode replicas = json.putArray("replicas");
         shard.replicas().forEach(replica -> replicas.add(node(replica, map)));
+        map.acksOf(shard).ifPresent(acks -> {
+            ArrayNode inSync = json.put("acks", acks).putArray("inSync");
+            map.inSyncSets().get(shard.id()).members().forEach(member -> inSync.add(member.hex()));
+        });
         return json;
     }
 
