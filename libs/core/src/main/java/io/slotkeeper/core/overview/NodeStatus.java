@@ -2,6 +2,7 @@ package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param drained the operator is about to restart the node, which is not promoted until then
  * @param note a short description of a problem or an action in progress; empty if the node is healthy
  * @param groupReport what the agent reports about the node's group and its Sentinels; absent in cluster mode
+ * @param priority the promotion priority. A lower number is preferred, and 0 means never automatically
  */
 public record NodeStatus(
         String agent,
@@ -38,8 +40,9 @@ public record NodeStatus(
         long lagBytes,
         boolean drained,
         String note,
-        Optional<GroupReport> groupReport) {
-    /** Creates the status of a node in cluster mode. */
+        Optional<GroupReport> groupReport,
+        int priority) {
+    /** Creates the status of a node in cluster mode that has the default priority. */
     public NodeStatus(
             String agent,
             Optional<Node> node,
@@ -66,7 +69,40 @@ public record NodeStatus(
                 lagBytes,
                 drained,
                 note,
-                Optional.empty());
+                Optional.empty(),
+                NodeCondition.DEFAULT_PRIORITY);
+    }
+
+    /** Creates the status of a node that has the default priority. */
+    public NodeStatus(
+            String agent,
+            Optional<Node> node,
+            Optional<String> shard,
+            String role,
+            ProcessState process,
+            boolean agentAlive,
+            long reportAgeMillis,
+            NodeProblem problem,
+            Optional<ReportedNodeState> reportedState,
+            long lagBytes,
+            boolean drained,
+            String note,
+            Optional<GroupReport> groupReport) {
+        this(
+                agent,
+                node,
+                shard,
+                role,
+                process,
+                agentAlive,
+                reportAgeMillis,
+                problem,
+                reportedState,
+                lagBytes,
+                drained,
+                note,
+                groupReport,
+                NodeCondition.DEFAULT_PRIORITY);
     }
 
     /** Returns the node's group: the one in the map, or else the one that its agent names. Empty in cluster mode. */

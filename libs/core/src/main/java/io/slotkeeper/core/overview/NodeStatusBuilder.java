@@ -10,6 +10,7 @@ import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.plan.NaturalOrder;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -74,7 +75,8 @@ final class NodeStatusBuilder {
                 lag,
                 context.state().maintenance().drained().containsKey(node.id()),
                 note(observed, process, problem),
-                context.groupOf(node));
+                context.groupOf(node),
+                context.isStandby(observed) ? 0 : observed.priority());
     }
 
     /**
@@ -111,7 +113,8 @@ final class NodeStatusBuilder {
                 context.heartbeats()
                         .latest(report.identity())
                         .flatMap(Heartbeat::group)
-                        .filter(group -> problem != NodeProblem.CLUSTER_DISABLED));
+                        .filter(group -> problem != NodeProblem.CLUSTER_DISABLED),
+                NodeCondition.DEFAULT_PRIORITY);
     }
 
     private static String whyUnregistered(AgentReport report) {
