@@ -5,6 +5,7 @@ import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.protocol.GroupReport;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +26,7 @@ import java.util.regex.Pattern;
  * @param group the group of a server without cluster mode, see {@link GroupReport#NAME}; if empty, the agent detects
  *     the server's mode
  * @param roleHook the program to run when the node's role changes
+ * @param priority the promotion priority, 0 to {@link #MAX_PRIORITY}; if empty, the server's {@code replica-priority}
  */
 public record AgentOptions(
         String name,
@@ -38,7 +40,11 @@ public record AgentOptions(
         AgentEndpoints endpoints,
         DrillPermission drills,
         Optional<String> group,
-        Optional<RoleHook> roleHook) {
+        Optional<RoleHook> roleHook,
+        OptionalInt priority) {
+    /** The highest number for a priority, which is the least preferred one. */
+    public static final int MAX_PRIORITY = 999_999_999;
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,63}");
 
     /**
@@ -80,6 +86,10 @@ public record AgentOptions(
                     + " dots, dashes and underscores, starting with a letter or digit");
         }
         Objects.requireNonNull(roleHook);
+        if (priority.orElse(0) < 0 || priority.orElse(0) > MAX_PRIORITY) {
+            throw new IllegalArgumentException(
+                    "the priority is " + priority.getAsInt() + "; it must be 0 to " + MAX_PRIORITY);
+        }
     }
 
     /**
@@ -101,7 +111,8 @@ public record AgentOptions(
                 AgentEndpoints.LOCAL,
                 DrillPermission.NONE,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                OptionalInt.empty());
     }
 
     /** Same as {@link #of(String, RedisAddress)}, but with a separate address for clients and other nodes. */
@@ -118,7 +129,8 @@ public record AgentOptions(
                 AgentEndpoints.LOCAL,
                 DrillPermission.NONE,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                OptionalInt.empty());
     }
 
     /** Returns the address at which clients and other nodes reach the node. */
@@ -145,7 +157,8 @@ public record AgentOptions(
                 endpoints,
                 drills,
                 group,
-                roleHook);
+                roleHook,
+                priority);
     }
 
     /** Returns a copy that uses TLS for connections to nodes. */
@@ -162,7 +175,8 @@ public record AgentOptions(
                 endpoints,
                 drills,
                 group,
-                roleHook);
+                roleHook,
+                priority);
     }
 
     /** Returns a copy that serves HTTP on the given port. */
@@ -179,19 +193,20 @@ public record AgentOptions(
                 endpoints.withHealthPort(other),
                 drills,
                 group,
-                roleHook);
+                roleHook,
+                priority);
     }
 
     /** Returns a copy with the given intervals and timeouts. */
     public AgentOptions withTiming(AgentTiming other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, credentials, tls, other, endpoints, drills, group, roleHook);
+                name, redis, announce, outside, zone, credentials, tls, other, endpoints, drills, group, roleHook, priority);
     }
 
     /** Returns a copy with the given drill permission. */
     public AgentOptions withDrills(DrillPermission other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, credentials, tls, timing, endpoints, other, group, roleHook);
+                name, redis, announce, outside, zone, credentials, tls, timing, endpoints, other, group, roleHook, priority);
     }
 
     /** Returns a copy for a server without cluster mode in the given group. */
@@ -208,7 +223,8 @@ public record AgentOptions(
                 endpoints,
                 drills,
                 Optional.of(other),
-                roleHook);
+                roleHook,
+                priority);
     }
 
     /** Returns a copy that runs the given hook when the node's role changes. */
@@ -225,6 +241,25 @@ public record AgentOptions(
                 endpoints,
                 drills,
                 group,
-                Optional.of(other));
+                Optional.of(other),
+                priority);
+    }
+
+    /** Returns a copy with a priority that overrides the server's {@code replica-priority}. */
+    public AgentOptions withPriority(int other) {
+        return new AgentOptions(
+                name,
+                redis,
+                announce,
+                outside,
+                zone,
+                credentials,
+                tls,
+                timing,
+                endpoints,
+                drills,
+                group,
+                roleHook,
+                OptionalInt.of(other));
     }
 }

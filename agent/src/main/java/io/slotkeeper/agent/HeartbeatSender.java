@@ -22,6 +22,7 @@ import io.slotkeeper.core.protocol.ServerCapabilities;
 import io.slotkeeper.core.protocol.ServerRelease;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 
@@ -146,13 +147,26 @@ final class HeartbeatSender {
                 report,
                 Optional.of(guard.leaseStatus()),
                 data,
-                condition,
+                conditionWithReplication(report),
                 outsideReport(),
                 load,
                 capabilities(report),
                 driver.groupReport()));
         load = Optional.empty();
         onSent.run();
+    }
+
+    /**
+     * Adds the facts that come from the probes. They are in every heartbeat that has a node state, so that the leader
+     * never takes a node with priority 0 for a candidate.
+     */
+    private Optional<NodeCondition> conditionWithReplication(AgentReport report) {
+        return node.replicationFacts()
+                .map(facts -> condition
+                        .orElseGet(() -> new NodeCondition(
+                                options.name(), report.identity().instance(), Collections.emptySortedMap()))
+                        .withReplication(options.priority().orElse(facts.priority()), facts.acknowledgingReplicas()))
+                .or(() -> condition);
     }
 
     /**

@@ -34,6 +34,7 @@ import io.slotkeeper.coordinator.notify.Notifications;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
 import io.slotkeeper.coordinator.publish.RedisChannel;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
+import io.slotkeeper.coordinator.publish.VoterLogs;
 import io.slotkeeper.coordinator.topology.TopologyPort;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.FeatureLevel;
@@ -210,6 +211,8 @@ public final class Coordinator {
                 new CoordinatorMetrics(registry),
                 control::published);
         consensus.watchLeaderContact(publisher::setLeaderContact);
+        publisher.checkCurrencyWith(
+                VoterLogs.serve(vertx, options.id(), bus.transport(), consensus, publisher)::isCurrent);
         publisher.addChannel(new RedisChannel(bus.controlVertx(), bus.transport(), publisher::current)::published);
         EventBusApi busApi = new EventBusApi(vertx, bus.isEventBusShared(), control, publisher);
         parts.add(control::stop);

@@ -177,6 +177,18 @@ public final class InfoReply {
                 .count();
     }
 
+    /**
+     * Returns the number of connected replicas that can answer {@code WAIT}, now or after their full sync. Backups,
+     * imports and slot migrations cannot: they announce no port, and never acknowledge an offset above 0.
+     */
+    int acknowledgingReplicas() {
+        return (int) IntStream.iterate(0, i -> has("slave" + i), i -> i + 1)
+                .mapToObj(i -> text("slave" + i))
+                .filter(replica -> !replica.contains("type=rdb-channel"))
+                .filter(replica -> !isMigrationReader(replica) || !replica.contains("offset=0,"))
+                .count();
+    }
+
     /** Returns whether a replica, or a tool that acts as one, is waiting for an RDB. */
     boolean hasWaitingReplica() {
         return lines.contains("state=wait_bgsave");

@@ -4,6 +4,7 @@ import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -67,6 +68,7 @@ public final class NodeProbe {
     private boolean holdsStartupData;
     /** Whether the process has reported its identity on this connection. */
     private boolean identified;
+    private int priority = NodeCondition.DEFAULT_PRIORITY;
 
     NodeProbe(NodeSettings settings, TopologyProbe topology) {
         this.settings = settings;
@@ -180,6 +182,10 @@ public final class NodeProbe {
     private boolean hasInheritedGuard() {
         SyncGuard guard = SyncGuard.of(config.syncDelaySeconds());
         return start.hasBootSettings() && (guard == SyncGuard.ELECTED || guard == SyncGuard.FENCED);
+    }
+
+    ReplicationFacts replicationFacts() {
+        return new ReplicationFacts(priority, replication.acknowledgingReplicas());
     }
 
     /** Returns the server process; empty until it has answered a complete probe. */
@@ -312,6 +318,7 @@ public final class NodeProbe {
         settings.nodeTimeout()
                 .ifPresent(regularTimeout -> reportedSettings.put(NodeSettings.NODE_TIMEOUT, regularTimeout));
         config = NodeConfig.of(reportedSettings);
+        priority = ReplicationFacts.priorityIn(reportedSettings);
         hasRequiredSettings = topology.hasRequiredSettings(reportedSettings);
         if (hasRequiredSettings && (!topology.isStandalone() || settings.isConfigured(knownRunId))) {
             settings.managed(true);

@@ -369,6 +369,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         return probe.process();
     }
 
+    /** Returns the facts that belong to the last reported state; empty before the first one. */
+    public Optional<ReplicationFacts> replicationFacts() {
+        return nodeState.map(known -> probe.replicationFacts());
+    }
+
     private long silentNanos(long now) {
         long since =
                 silence.silentSince(pendingProbes.isEmpty() ? connection.connectingSince() : pendingProbes.getFirst());

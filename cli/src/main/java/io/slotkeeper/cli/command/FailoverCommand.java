@@ -17,6 +17,13 @@ public final class FailoverCommand extends PromotionCommand {
             description = "Only shows which replica would be promoted, the age of its data, and the estimated loss.")
     boolean dryRun;
 
+    @Option(
+            names = "--force",
+            fallbackValue = "true",
+            description = "Promotes a replica that may lack confirmed writes, or one with priority 0 while the old"
+                    + " primary cannot be reached. The output states what is given up.")
+    boolean force;
+
     /** For picocli. */
     public FailoverCommand() {
         super("failover");
@@ -32,6 +39,9 @@ public final class FailoverCommand extends PromotionCommand {
         // A failover has no timeout: it pauses no writes, so there is nothing to roll back.
         if (dryRun) {
             request.put("dryRun", true);
+        }
+        if (force) {
+            request.put("force", true);
         }
     }
 }

@@ -93,6 +93,14 @@ public class CountConverter implements ITypeConverter<Integer> {
         }
     }
 
+    /** 0 to 999999999. */
+    public static final class Priority extends CountConverter {
+        /** For picocli. */
+        public Priority() {
+            super("a priority", 0, 999_999_999);
+        }
+    }
+
     /** 1024 to 999999999. */
     public static final class Bytes extends CountConverter {
         /** For picocli. */

@@ -113,7 +113,8 @@ final class AgentGroup implements RunningServer {
                         identity),
                 settings.drills(),
                 settings.group(),
-                settings.roleHook());
+                settings.roleHook(),
+                settings.priority());
     }
 
     private static Optional<Credentials> credentials(RedisAccess access) {

@@ -7,6 +7,7 @@ import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.protocol.DrillPermission;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The settings of an agent, as parsed from its flags.
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param drills which faults the agent may inject
  * @param group the group of a server without cluster mode; if empty, the agent detects the server's mode
  * @param roleHook the program to run when the node's role changes
+ * @param priority the promotion priority; if empty, the server's {@code replica-priority}
  */
 public record AgentSettings(
         String name,
@@ -32,8 +34,9 @@ public record AgentSettings(
         HangTimeouts hangTimeouts,
         DrillPermission drills,
         Optional<String> group,
-        Optional<RoleHook> roleHook) {
-    /** Creates the settings of an agent without a group name and without a hook. */
+        Optional<RoleHook> roleHook,
+        OptionalInt priority) {
+    /** Creates the settings of an agent without a group name, a hook or a priority. */
     public AgentSettings(
             String name,
             JoinSettings membership,
@@ -43,12 +46,24 @@ public record AgentSettings(
             AccessOptions access,
             HangTimeouts hangTimeouts,
             DrillPermission drills) {
-        this(name, membership, node, zone, ports, access, hangTimeouts, drills, Optional.empty(), Optional.empty());
+        this(
+                name,
+                membership,
+                node,
+                zone,
+                ports,
+                access,
+                hangTimeouts,
+                drills,
+                Optional.empty(),
+                Optional.empty(),
+                OptionalInt.empty());
     }
 
     /** Returns a copy with another group. */
     public AgentSettings withGroup(Optional<String> other) {
-        return new AgentSettings(name, membership, node, zone, ports, access, hangTimeouts, drills, other, roleHook);
+        return new AgentSettings(
+                name, membership, node, zone, ports, access, hangTimeouts, drills, other, roleHook, priority);
     }
 
     /**

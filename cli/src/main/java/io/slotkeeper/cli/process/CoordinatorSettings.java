@@ -73,6 +73,7 @@ public record CoordinatorSettings(
      * @param shardLoss the policy for shards whose nodes are all down
      * @param drift the policies for nodes and slots that differ from the slot map
      * @param migration the limits for slot migrations
+     * @param preference where primaries should run
      */
     public record ClusterSpec(
             int shards,
@@ -83,7 +84,19 @@ public record CoordinatorSettings(
             FencingSettings fencing,
             ShardLossSettings shardLoss,
             DriftSettings drift,
-            MigrationOptions migration) {}
+            MigrationOptions migration,
+            PreferenceSettings preference) {}
+
+    /**
+     * Where primaries should run.
+     *
+     * @param zone the preferred zone; empty for none
+     * @param failbackAfter how long a shard must be healthy before it switches over to a preferred replica; 0 for never
+     */
+    public record PreferenceSettings(String zone, Duration failbackAfter) {
+        /** The defaults of the flags. */
+        public static final PreferenceSettings DEFAULTS = new PreferenceSettings("", Duration.ZERO);
+    }
 
     /**
      * The policies for nodes and slots that differ from the slot map.
@@ -112,7 +125,7 @@ public record CoordinatorSettings(
      *
      * @param lease how long a primary may accept writes without a lease renewal
      * @param promotePartitioned whether to fail over a primary that a replica's agent can still reach
-     * @param writeSafety what fences an isolated primary
+     * @param writeSafety how acknowledged writes are protected
      */
     public record FencingSettings(Duration lease, boolean promotePartitioned, WriteSafety writeSafety) {
         /** Returns the flags' defaults, with the given write safety. */

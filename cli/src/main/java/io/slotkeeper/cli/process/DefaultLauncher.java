@@ -54,7 +54,10 @@ public final class DefaultLauncher implements ProcessLauncher {
         ControlOptions defaults = ControlOptions.of(new ClusterSettings(cluster.shards(), cluster.replicas()));
         ControlOptions control = defaults.withFailover(defaults.failover()
                         .withMinIntervalMillis(cluster.failoverMinInterval().toMillis())
-                        .withPromotePartitioned(cluster.fencing().promotePartitioned()))
+                        .withPromotePartitioned(cluster.fencing().promotePartitioned())
+                        .withPreference(
+                                cluster.preference().zone(),
+                                cluster.preference().failbackAfter().toMillis()))
                 .withWarmUpRounds(Integer.getInteger(WARM_UP_ROUNDS, defaults.warmUpRounds()))
                 .withAdopt(cluster.adopt())
                 .withPolicies(new Policies(

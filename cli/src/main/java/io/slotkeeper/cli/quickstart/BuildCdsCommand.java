@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.quickstart;
 
 import io.slotkeeper.cli.ServerClassPath;
+import io.slotkeeper.cli.process.CoordinatorSettings.PreferenceSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
@@ -129,6 +130,7 @@ public final class BuildCdsCommand implements Callable<Integer> {
                 Duration.ofSeconds(1),
                 false,
                 WriteSafety.LEASE,
+                PreferenceSettings.DEFAULTS,
                 new QuickstartSettings.Redis(Optional.empty(), RedisAccess.none()));
     }
 }

@@ -3,6 +3,7 @@ package io.slotkeeper.cli.quickstart;
 import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.cli.config.PortConverter;
 import io.slotkeeper.cli.process.ProcessLauncher;
+import io.slotkeeper.cli.server.PreferenceFlags;
 import io.slotkeeper.cli.server.WriteSafetyOption;
 import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.RedisAccess;
@@ -170,6 +171,9 @@ public final class QuickstartCommand implements Callable<Integer> {
     @Mixin
     WriteSafetyOption writeSafety;
 
+    @Mixin
+    PreferenceFlags preference;
+
     private final ProcessLauncher launcher;
 
     /** Creates the command, which starts its servers with the given launcher. */
@@ -191,6 +195,11 @@ public final class QuickstartCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--zones " + zones + " contains an empty name. Give each zone a name.");
         }
+        String preferred = preference.settings().zone();
+        if (!preferred.isEmpty() && !zones.contains(preferred)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--preferred-zone " + preferred + " is not one of --zones " + zones + ".");
+        }
         RedisAccess access = RedisAccess.read(null, redisPasswordFile, System.getenv(RedisAccess.VARIABLE));
         return new QuickstartSettings(
                 topology,
@@ -200,6 +209,7 @@ public final class QuickstartCommand implements Callable<Integer> {
                 restartDelay,
                 tls,
                 writeSafety.value(),
+                preference.settings(),
                 new QuickstartSettings.Redis(Optional.ofNullable(redisServer), access));
     }
 

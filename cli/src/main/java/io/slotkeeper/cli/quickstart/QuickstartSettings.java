@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.quickstart;
 
+import io.slotkeeper.cli.process.CoordinatorSettings.PreferenceSettings;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.options.WriteSafety;
 import java.nio.file.Path;
@@ -15,7 +16,8 @@ import java.util.Optional;
  * @param dataDir the directory to keep after the run; empty for a temporary one
  * @param restartDelay the delay before a killed node is restarted
  * @param tls whether agents and coordinators use mutual TLS
- * @param writeSafety what fences an isolated primary
+ * @param writeSafety how acknowledged writes are protected
+ * @param preference where primaries should run
  * @param redis the Redis binary and password
  */
 record QuickstartSettings(
@@ -26,6 +28,7 @@ record QuickstartSettings(
         Duration restartDelay,
         boolean tls,
         WriteSafety writeSafety,
+        PreferenceSettings preference,
         Redis redis) {
     /** The address that all processes listen on. */
     static final String HOST = "127.0.0.1";

@@ -3,6 +3,7 @@ package io.slotkeeper.cli.server;
 import io.slotkeeper.agent.RoleHook;
 import io.slotkeeper.cli.command.RedisLoginOptions;
 import io.slotkeeper.cli.command.RedisTlsOptions;
+import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.cli.config.PortConverter;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
@@ -12,6 +13,7 @@ import io.slotkeeper.commandline.DurationConverter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,6 +74,14 @@ public final class RunAgentCommand extends ServerCommand {
             description = "File with the zone, such as a Kubernetes downward API file. The agent waits up to 30s"
                     + " for its content.")
     Path zoneFile;
+
+    @Option(
+            names = "--priority",
+            paramLabel = "N",
+            converter = CountConverter.Priority.class,
+            description = "Promotion priority, 0 to 999999999. As in Redis, a lower number is preferred, and 0 means"
+                    + " never automatically. Default: the server's replica-priority.")
+    Integer priority;
 
     @Option(
             names = "--cluster-port",
@@ -158,7 +168,8 @@ public final class RunAgentCommand extends ServerCommand {
                 new AgentSettings.HangTimeouts(hangAfter, busyAfter),
                 drills.permission(),
                 Optional.ofNullable(group),
-                Optional.ofNullable(onRoleChange).map(command -> RoleHook.parse(command, onRoleChangeTimeout)));
+                Optional.ofNullable(onRoleChange).map(command -> RoleHook.parse(command, onRoleChangeTimeout)),
+                priority == null ? OptionalInt.empty() : OptionalInt.of(priority));
         ListenPorts.requireDistinct(settings);
         return settings;
     }

@@ -117,7 +117,7 @@ public final class RunCoordinatorCommand extends ServerCommand {
                     "Keeps the Raft log readable by the previous release, so that the coordinators can be"
                             + " downgraded. While any coordinator has this flag, these are unavailable: managed"
                             + " users, settings and functions, adaptive leases, external addresses, down nodes in the slot"
-                            + " map, disconnecting Sentinel clients, adding or moving coordinators, and the protection of slot migrations against double failures.")
+                            + " map, disconnecting Sentinel clients, confirmed writes, adding or moving coordinators, and the protection of slot migrations against double failures.")
     boolean allowRollback;
 
     @Option(
@@ -239,6 +239,9 @@ public final class RunCoordinatorCommand extends ServerCommand {
     WriteSafetyOption writeSafety;
 
     @Mixin
+    PreferenceFlags preference;
+
+    @Mixin
     ApiAccessOptions apiAccess;
 
     @Mixin
@@ -315,7 +318,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
                         new CoordinatorSettings.FencingSettings(lease, promotePartitioned, writeSafety.value()),
                         new CoordinatorSettings.ShardLossSettings(shardLost == ShardLost.REASSIGN, reassignAfter),
                         new CoordinatorSettings.DriftSettings(foreignChange, spares),
-                        migration.options()),
+                        migration.options(),
+                        preference.settings()),
                 drills.permission(),
                 access,
                 topology.options(access),

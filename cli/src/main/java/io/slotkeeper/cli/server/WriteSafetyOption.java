@@ -4,16 +4,17 @@ import io.slotkeeper.cli.config.EnumConverter;
 import io.slotkeeper.core.options.WriteSafety;
 import picocli.CommandLine.Option;
 
-/** The {@code --write-safety} flag, which selects what fences an isolated primary. */
+/** The {@code --write-safety} flag, which selects how acknowledged writes are protected. */
 public final class WriteSafetyOption {
     @Option(
             names = "--write-safety",
-            paramLabel = "lease|strict",
+            paramLabel = "lease|strict|confirmed",
             defaultValue = "lease",
             converter = Converter.class,
-            description = "What fences an isolated primary; use the same value on all coordinators. lease: its"
-                    + " agent; strict: also min-replicas-to-write, which acts after about 2 s even without"
-                    + " the agent, but pauses writes briefly if the only replica is lost."
+            description = "How writes are protected; use the same value on all coordinators. lease: the agent fences"
+                    + " an isolated primary; strict: also min-replicas-to-write, which acts after about 2 s even"
+                    + " without the agent, but pauses writes briefly if the only replica is lost; confirmed: like"
+                    + " lease, and writes that WAIT has confirmed survive every automatic failover."
                     + " Default: ${DEFAULT-VALUE}.")
     WriteSafety value;
 

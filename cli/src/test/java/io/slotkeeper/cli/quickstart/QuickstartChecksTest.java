@@ -3,6 +3,7 @@ package io.slotkeeper.cli.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.cli.process.CoordinatorSettings.PreferenceSettings;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
@@ -135,6 +136,7 @@ class QuickstartChecksTest {
                 Duration.ofSeconds(1),
                 false,
                 WriteSafety.LEASE,
+                PreferenceSettings.DEFAULTS,
                 new QuickstartSettings.Redis(Optional.empty(), RedisAccess.none()));
     }
 }

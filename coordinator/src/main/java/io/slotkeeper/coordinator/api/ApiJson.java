@@ -51,7 +51,7 @@ public final class ApiJson {
         json.put("version", map.version()).set("primary", FrameEncoder.node(shard.primary(), map));
         ArrayNode replicas = json.putArray("replicas");
         shard.replicas().forEach(replica -> replicas.add(FrameEncoder.node(replica, map)));
-        return json;
+        return FrameEncoder.withInSyncSet(json, shard, map);
     }
 
     /** Describes a shard of the slot map, together with its analysis results if there are any. */
@@ -83,7 +83,8 @@ public final class ApiJson {
                 .put("membership", members.ofAgent(status.agent()).name().toLowerCase(Locale.ROOT))
                 .put("reportAgeMillis", status.reportAgeMillis())
                 .put("lagBytes", status.lagBytes())
-                .put("drained", status.drained());
+                .put("drained", status.drained())
+                .put("priority", status.priority());
         status.group().ifPresent(group -> {
             ArrayNode sentinels = json.put("group", group).putArray("sentinels");
             status.sentinels().forEach(sentinels::add);

@@ -95,10 +95,22 @@ public final class EventBusApi {
         answer(OBSERVE, body -> manage(ManagementAction.OBSERVE, body));
         answer(ADOPT, body -> manage(ManagementAction.ADOPT, body));
         answer(RELEASE, body -> manage(ManagementAction.RELEASE, body));
-        consume(SLOTS_GET, message -> message.reply(publisher.snapshot().toJson()));
+        consume(SLOTS_GET, this::sendSnapshot);
         progress.start();
         return Future.all(consumers.stream().map(MessageConsumer::completion).toList())
                 .mapEmpty();
+    }
+
+    /** Any body is valid here, because earlier releases ignored it. */
+    private void sendSnapshot(Message<Object> message) {
+        Object current = message.body() instanceof JsonObject json ? json.getValue("current") : null;
+        if (current != null && !(current instanceof Boolean)) {
+            fail(message, new ApiException(ProblemCode.INVALID_REQUEST, "field current is neither true nor false"));
+            return;
+        }
+        SlotEndpoints.snapshot(publisher, Boolean.TRUE.equals(current))
+                .onSuccess(snapshot -> message.reply(snapshot.toJson()))
+                .onFailure(e -> fail(message, e));
     }
 
     private void consume(String address, Handler<Message<Object>> handler) {

@@ -7,8 +7,8 @@ import java.util.Set;
 
 /** Parses the bodies of failover and switchover requests. Stateless and thread-safe. */
 final class PromotionBody {
-    private static final Set<String> REST_FIELDS = Set.of("to", "timeoutMillis", "dryRun");
-    private static final Set<String> BUS_FIELDS = Set.of("shard", "to", "timeoutMillis", "dryRun");
+    private static final Set<String> REST_FIELDS = Set.of("to", "timeoutMillis", "dryRun", "zone", "force");
+    private static final Set<String> BUS_FIELDS = Set.of("shard", "to", "timeoutMillis", "dryRun", "zone", "force");
 
     private PromotionBody() {}
 
@@ -38,7 +38,13 @@ final class PromotionBody {
     private static PromotionRequest request(ElectionKind kind, String shard, JsonNode json) {
         try {
             return new PromotionRequest(
-                    kind, shard, JsonBody.text(json, "to"), timeout(json), JsonBody.flag(json, "dryRun"));
+                    kind,
+                    shard,
+                    JsonBody.text(json, "to"),
+                    timeout(json),
+                    JsonBody.flag(json, "dryRun"),
+                    JsonBody.text(json, "zone"),
+                    JsonBody.flag(json, "force"));
         } catch (IllegalArgumentException e) {
             throw new ApiException(ProblemCode.INVALID_REQUEST, e.getMessage());
         }

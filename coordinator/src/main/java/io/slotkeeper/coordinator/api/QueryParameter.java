@@ -31,6 +31,22 @@ final class QueryParameter {
         throw refused(given, name, min, max);
     }
 
+    /**
+     * Returns a boolean parameter, or false if it is missing.
+     *
+     * @throws ApiException if the parameter is repeated, or is neither {@code true} nor {@code false}
+     */
+    static boolean flag(RoutingContext ctx, String name) {
+        List<String> given = ctx.queryParam(name);
+        if (given.isEmpty() || given.equals(List.of("false"))) {
+            return false;
+        }
+        if (given.equals(List.of("true"))) {
+            return true;
+        }
+        throw new ApiException(ProblemCode.INVALID_PARAMETER, name + " must be given once, as true or false");
+    }
+
     private static ApiException refused(List<String> given, String name, long min, long max) {
         String shown = String.join(",", given);
         return new ApiException(

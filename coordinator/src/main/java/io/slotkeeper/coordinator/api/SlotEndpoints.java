@@ -13,6 +13,7 @@ import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;
@@ -34,7 +35,27 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
     private void slots(RoutingContext ctx) {
         // Read from the publisher, not from the state: a client resumes the stream at this version, so the stream must
         // not be behind it.
-        MapFrame snapshot = publisher.snapshot();
+        snapshot(publisher, QueryParameter.flag(ctx, "current"))
+                .onSuccess(snapshot -> send(ctx, snapshot))
+                .onFailure(ctx::fail);
+    }
+
+    /** Returns the newest snapshot. If it must be current, the future fails unless that can be proven. */
+    static Future<MapFrame> snapshot(SlotMapPublisher publisher, boolean mustBeCurrent) {
+        if (!mustBeCurrent) {
+            return Future.succeededFuture(publisher.snapshot());
+        }
+        return publisher.isCurrent().map(current -> {
+            if (!current) {
+                throw new ApiException(
+                        ProblemCode.NOT_READY,
+                        "this coordinator is behind or cannot reach a quorum, so its map may be stale; ask another one");
+            }
+            return publisher.snapshot();
+        });
+    }
+
+    private static void send(RoutingContext ctx, MapFrame snapshot) {
         String tag = "\"" + snapshot.version() + "\"";
         ctx.response().putHeader(HttpHeaders.ETAG, tag).putHeader(HttpHeaders.CACHE_CONTROL, "no-cache");
         if (matches(ctx.request().getHeader(HttpHeaders.IF_NONE_MATCH), tag)) {

@@ -47,6 +47,12 @@ public interface ConsensusLog {
      */
     boolean hasCaughtUp();
 
+    /** Returns the index of the last entry that this coordinator has received, whether it is committed or not. */
+    long lastIndex();
+
+    /** Returns the index of the last entry that {@link #state()} reflects. */
+    long appliedIndex();
+
     /** Returns the name of the group that the log belongs to. */
     String group();
 

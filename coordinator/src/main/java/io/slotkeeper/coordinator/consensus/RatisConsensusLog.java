@@ -199,6 +199,16 @@ public final class RatisConsensusLog implements ConsensusLog {
     }
 
     @Override
+    public long lastIndex() {
+        return division().getRaftLog().getNextIndex() - 1;
+    }
+
+    @Override
+    public long appliedIndex() {
+        return division().getInfo().getLastAppliedIndex();
+    }
+
+    @Override
     public void removeVoter(String id) {
         members.removeVoter(server, id);
     }

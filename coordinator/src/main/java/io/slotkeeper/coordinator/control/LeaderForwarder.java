@@ -28,9 +28,11 @@ record LeaderForwarder(MessageTransport transport, AppliedPosition progress) {
     /** Starts accepting requests that other coordinators forward to this coordinator. */
     void serve(String self, Function<Request<?>, Future<? extends Result>> answer) {
         for (RequestCodec codec : RequestCodec.values()) {
-            transport.handleRequests(address(self, codec.address()), bytes -> answer.apply(
-                            codec.readRequest(JsonMessage.decode(bytes)))
-                    .map(result -> JsonMessage.encode(codec.write(result).put(PROGRESS, progress.now()))));
+            for (String name : codec.addresses()) {
+                transport.handleRequests(address(self, name), bytes -> answer.apply(
+                                codec.readRequest(JsonMessage.decode(bytes)))
+                        .map(result -> JsonMessage.encode(codec.write(result).put(PROGRESS, progress.now()))));
+            }
         }
     }
 
@@ -44,16 +46,22 @@ record LeaderForwarder(MessageTransport transport, AppliedPosition progress) {
         RequestCodec codec = RequestCodec.of(request);
         byte[] bytes = JsonMessage.encode(codec.write(request));
         return transport
-                .request(address(leader, codec.address()), bytes, timeoutMillis(request) + MARGIN_MILLIS)
+                .request(address(leader, codec.addressOf(request)), bytes, timeoutMillis(request) + MARGIN_MILLIS)
                 .map(JsonMessage::decode)
                 .compose(reply -> progress.await(reply.getLong(PROGRESS, 0L)).map(reached -> codec.readResult(reply)))
                 .otherwise(failure -> RequestFailedException.isUndelivered(failure)
-                        ? new Result.Refused(
-                                RefusalCode.NOT_LEADER, "the leader " + leader + " cannot be reached; try again")
+                        ? new Result.Refused(RefusalCode.NOT_LEADER, undelivered(leader, request))
                         : new Result.Refused(
                                 RefusalCode.OUTCOME_UNKNOWN,
                                 "the leader " + leader
                                         + " did not answer; check the status before repeating the request"));
+    }
+
+    private static String undelivered(String leader, Request<?> request) {
+        return RequestCodec.isExtended(request)
+                ? "the leader " + leader + " cannot be reached, or runs release 0.2, which supports neither a zone nor"
+                        + " force; try again once all coordinators are upgraded"
+                : "the leader " + leader + " cannot be reached; try again";
     }
 
     /** Returns how long the leader may take to process the request. */

@@ -31,6 +31,10 @@ enum RequestCodec {
         @Override
         JsonObject write(Request<?> request) {
             JsonObject json = super.write(request);
+            if (!isExtended(request)) {
+                json.remove("zone");
+                json.remove("force");
+            }
             return json.getBoolean("dryRun") ? json.put("kind", DRY_RUN + json.getString("kind")) : json;
         }
 
@@ -157,6 +161,9 @@ enum RequestCodec {
         }
     };
 
+    /** A leader of release 0.2 would ignore a zone and {@code force}, but it does not serve this address. */
+    private static final String EXTENDED_PROMOTION = "promote-extended";
+
     final List<Class<? extends Record>> types;
     private final String address;
 
@@ -175,6 +182,22 @@ enum RequestCodec {
     /** Returns the last segment of the address at which a coordinator accepts this kind of request. */
     String address() {
         return address;
+    }
+
+    /** Returns all addresses at which a coordinator accepts this kind of request. */
+    List<String> addresses() {
+        return this == PROMOTION ? List.of(address, EXTENDED_PROMOTION) : List.of(address);
+    }
+
+    /** Returns the address for one request. */
+    String addressOf(Request<?> request) {
+        return isExtended(request) ? EXTENDED_PROMOTION : address;
+    }
+
+    /** Returns whether the request is a promotion with fields that release 0.2 does not know. */
+    static boolean isExtended(Request<?> request) {
+        return request instanceof PromotionRequest promotion
+                && (promotion.force() || promotion.zone().isPresent());
     }
 
     JsonObject write(Request<?> request) {

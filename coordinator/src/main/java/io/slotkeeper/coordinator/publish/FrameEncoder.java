@@ -47,6 +47,11 @@ public final class FrameEncoder {
         return encoded(MapFrame.Type.CHANGE, delta.version(), frame);
     }
 
+    /** Encodes the answer to a stream client's ping that asks whether its map is current. */
+    static String current(long version, long ping) {
+        return "{\"type\":\"current\",\"version\":" + version + ",\"ping\":" + ping + "}";
+    }
+
     /** Encodes a shard in the format of frames and of the REST API. */
     public static ObjectNode shard(Shard shard, SlotMap map) {
         ObjectNode json = JSON.objectNode().put("id", shard.id()).put("epoch", shard.epoch());
@@ -58,6 +63,11 @@ public final class FrameEncoder {
         json.set("primary", node(shard.primary(), map));
         ArrayNode replicas = json.putArray("replicas");
         shard.replicas().forEach(replica -> replicas.add(node(replica, map)));
+        return withInSyncSet(json, shard, map);
+    }
+
+    /** Adds {@code acks} and {@code inSync} to an object if the shard protects confirmed writes, and returns the object. */
+    public static ObjectNode withInSyncSet(ObjectNode json, Shard shard, SlotMap map) {
         map.acksOf(shard).ifPresent(acks -> {
             ArrayNode inSync = json.put("acks", acks).putArray("inSync");
             map.inSyncSets().get(shard.id()).members().forEach(member -> inSync.add(member.hex()));

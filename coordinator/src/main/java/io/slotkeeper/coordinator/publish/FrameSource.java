@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.publish;
 
+import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Provides the frames that subscribers send. Thread-safe. */
@@ -18,6 +19,9 @@ interface FrameSource {
 
     /** Returns whether this coordinator is in contact with a leader, and therefore receives new versions. */
     boolean hasLeaderContact();
+
+    /** Returns whether the newest version is provably current. The future completes on the caller's context. */
+    Future<Boolean> isCurrent();
 
     /** Returns a snapshot frame of the newest map. */
     MapFrame snapshot();

@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.publish;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMapDelta;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +43,7 @@ public final class SlotMapPublisher {
     private final long pingMillis;
     private volatile SlotMap current = SlotMap.empty();
     private volatile boolean hasLeaderContact = true;
+    private volatile Supplier<Future<Boolean>> currency = () -> Future.succeededFuture(false);
 
     /**
      * Creates a publisher with an empty map. Pass the recovered map to {@link #replaced}.
@@ -178,9 +181,19 @@ public final class SlotMapPublisher {
         }
     }
 
-    /** Returns whether this coordinator is in contact with a leader, so that its map is current. */
+    /** Returns whether this coordinator is in contact with a leader, and therefore receives new versions. */
     public boolean hasLeaderContact() {
         return hasLeaderContact;
+    }
+
+    /** Sets the source of {@link #isCurrent}. Without one, the map is never presented as current. */
+    public void checkCurrencyWith(Supplier<Future<Boolean>> check) {
+        currency = check;
+    }
+
+    /** Returns whether the published map is provably current; see {@link CurrencyCheck#isCurrent}. */
+    public Future<Boolean> isCurrent() {
+        return currency.get();
     }
 
     /** Returns the newest published map. */
@@ -249,6 +262,11 @@ public final class SlotMapPublisher {
         @Override
         public boolean hasLeaderContact() {
             return hasLeaderContact;
+        }
+
+        @Override
+        public Future<Boolean> isCurrent() {
+            return SlotMapPublisher.this.isCurrent();
         }
 
         @Override

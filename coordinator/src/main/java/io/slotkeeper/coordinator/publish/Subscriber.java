@@ -3,8 +3,11 @@ package io.slotkeeper.coordinator.publish;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrame;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +41,9 @@ final class Subscriber {
     private static final short GOING_AWAY = 1001;
     private static final short TRY_AGAIN_LATER = 1013;
 
+    /** The payload of a ping with which a client asks whether its map is current. */
+    private static final Pattern QUESTION = Pattern.compile("current ([0-9]{1,18})");
+
     private final ServerWebSocket socket;
     private final FrameSource source;
     private final CoordinatorMetrics metrics;
@@ -48,6 +54,8 @@ final class Subscriber {
     private boolean behind;
     private boolean advancing;
     private boolean closing;
+    /** The number of the newest question that is not answered yet. */
+    private OptionalLong question = OptionalLong.empty();
 
     Subscriber(ServerWebSocket socket, FrameSource source, CoordinatorMetrics metrics) {
         this.socket = socket;
@@ -169,6 +177,33 @@ final class Subscriber {
             close(POLICY_VIOLATION, "this stream accepts no messages; send requests to the REST interface");
         } else if (frame.isBinary() || frame.isContinuation()) {
             close(UNSUPPORTED_DATA, "this stream accepts no data; send requests to the REST interface");
+        } else if (frame.isPing()) {
+            Matcher payload = QUESTION.matcher(frame.binaryData().toString(StandardCharsets.US_ASCII));
+            if (payload.matches()) {
+                asked(Long.parseLong(payload.group(1)));
+            }
+        }
+    }
+
+    private void asked(long number) {
+        boolean checking = question.isPresent();
+        question = OptionalLong.of(number);
+        if (!checking) {
+            source.isCurrent().onComplete(this::answer, failure -> answer(false));
+        }
+    }
+
+    /** Sends a {@code current} frame, but only behind all the changes that it vouches for. */
+    private void answer(boolean current) {
+        long number = question.orElseThrow();
+        question = OptionalLong.empty();
+        long version = source.head();
+        if (!current || closing || socket.isClosed()) {
+            return;
+        }
+        advance();
+        if (next > version && !socket.writeQueueFull()) {
+            socket.writeTextMessage(FrameEncoder.current(version, number));
         }
     }
 

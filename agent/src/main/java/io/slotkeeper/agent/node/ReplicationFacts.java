@@ -1,0 +1,21 @@
+package io.slotkeeper.agent.node;
+
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.core.protocol.NodeCondition;
+import java.util.Map;
+
+/**
+ * What the leader needs to know about a node's replication, besides its state.
+ *
+ * @param priority the server's {@code replica-priority}
+ * @param acknowledgingReplicas the number of connected replicas that can answer {@code WAIT}
+ */
+public record ReplicationFacts(int priority, int acknowledgingReplicas) {
+    /** Returns the priority among a server's settings, or the default if they lack it. */
+    static int priorityIn(Map<String, String> settings) {
+        String value = settings.getOrDefault("replica-priority", "");
+        return value.matches("[0-9]{1,18}")
+                ? (int) Math.min(Long.parseLong(value), AgentOptions.MAX_PRIORITY)
+                : NodeCondition.DEFAULT_PRIORITY;
+    }
+}
