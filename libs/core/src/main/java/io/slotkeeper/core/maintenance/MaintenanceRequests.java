@@ -73,6 +73,10 @@ public final class MaintenanceRequests {
             find(id, drain.node())
                     .filter(node -> checkManaged(id, context.state().map().shardOf(node.id()), "drain its nodes"))
                     .ifPresent(node -> drain(id, node, drain));
+        } else if (request instanceof MaintenanceRequest.ExclusiveDrain exclusive) {
+            find(id, exclusive.node())
+                    .filter(node -> checkNoneDrained(id, node))
+                    .ifPresent(node -> onRequest(id, exclusive.drain()));
         } else if (request instanceof MaintenanceRequest.Undrain undrain) {
             find(id, undrain.node()).ifPresent(node -> undrain(id, node));
         } else if (request instanceof MaintenanceRequest.Reassign reassign) {
@@ -186,6 +190,19 @@ public final class MaintenanceRequests {
             context.refuse(id, unknown.code(), unknown.getMessage());
         }
         return node;
+    }
+
+    /** Refuses the request if a node of this node's shard is drained or being drained, and returns whether none is. */
+    private boolean checkNoneDrained(long id, Node node) {
+        Optional<Node> drained = context.state().map().shardOf(node.id()).stream()
+                .flatMap(shard -> context.view(shard).nodes())
+                .filter(member -> context.state().maintenance().drained().containsKey(member.id())
+                        || context.isProposing(drained(member.node(), "").subject()))
+                .map(ObservedNode::node)
+                .findFirst();
+        drained.ifPresent(member -> context.refuse(
+                id, RefusalCode.NODE_DRAINED, name(member) + " is already drained; wait until it has restarted"));
+        return drained.isEmpty();
     }
 
     private void drain(long id, Node node, MaintenanceRequest.Drain request) {

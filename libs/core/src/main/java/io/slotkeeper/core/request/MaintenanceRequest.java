@@ -65,6 +65,22 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
     }
 
     /**
+     * A {@link Drain} that is refused while any node of the shard is drained, so that only one of several concurrent
+     * callers goes on to stop a node.
+     */
+    record ExclusiveDrain(String node, long timeoutMillis, boolean dryRun) implements MaintenanceRequest {
+        public ExclusiveDrain {
+            Objects.requireNonNull(node);
+            PromotionRequest.checkTimeout(timeoutMillis);
+        }
+
+        /** Returns the drain to carry out if no node of the shard is drained. */
+        public Drain drain() {
+            return new Drain(node, timeoutMillis, dryRun);
+        }
+    }
+
+    /**
      * Assigns the slots of a shard to other shards without their keys. The operator uses it when no node of the shard
      * will come back with the data.
      *
