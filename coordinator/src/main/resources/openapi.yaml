@@ -1147,6 +1147,8 @@ components:
         offset: {type: [integer, 'null'], format: int64}
         keys: {type: [integer, 'null'], format: int64}
         linkUp: {type: [boolean, 'null']}
+        runId: {type: [string, 'null'], description: The server's run ID; it changes with every restart}
+        synced: {type: boolean, description: 'The node is up and usable; a replica also has all data and a link to its primary'}
         load: {$ref: '#/components/schemas/Load'}
         problem: {type: string, description: Why the node cannot be used; NONE if it can be used}
         problemText: {type: string}
@@ -1443,6 +1445,7 @@ components:
           default: 2000
           description: How long the writes of a primary may stay paused before the drain is rolled back
         dryRun: {type: boolean, default: false, description: Only check whether the node can be drained}
+        exclusive: {type: boolean, default: false, description: Refuse with NODE_DRAINED if any node of the shard is already drained}
       example: {undo: false, timeoutMillis: 2000}
     Reassign:
       type: object

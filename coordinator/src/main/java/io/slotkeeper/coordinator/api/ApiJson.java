@@ -103,6 +103,10 @@ public final class ApiJson {
         json.put(
                 "linkUp",
                 status.reportedState().map(nodeState -> nodeState.linkUp()).orElse(null));
+        json.put(
+                "runId",
+                status.reportedState().map(nodeState -> nodeState.runId()).orElse(null));
+        json.put("synced", status.isInSync());
         Optional<NodeLoad> nodeLoad = load.of(status.agent());
         json.set("load", nodeLoad.map(ApiJson::load).orElse(null));
         json.put("problem", status.problem().name())

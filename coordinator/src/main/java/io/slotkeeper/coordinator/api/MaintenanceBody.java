@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 final class MaintenanceBody {
     private static final Set<String> PAUSE_FIELDS = Set.of("shard", "forMillis", "reason");
     private static final Set<String> RESUME_FIELDS = Set.of("shard");
-    private static final Set<String> DRAIN_FIELDS = Set.of("undo", "timeoutMillis", "dryRun");
+    private static final Set<String> DRAIN_FIELDS = Set.of("undo", "timeoutMillis", "dryRun", "exclusive");
     private static final Set<String> REASSIGN_FIELDS = Set.of("dryRun");
-    private static final Set<String> BUS_DRAIN_FIELDS = Set.of("node", "undo", "timeoutMillis", "dryRun");
+    private static final Set<String> BUS_DRAIN_FIELDS = Set.of("node", "undo", "timeoutMillis", "dryRun", "exclusive");
 
     private MaintenanceBody() {}
 
@@ -43,8 +43,12 @@ final class MaintenanceBody {
     }
 
     private static MaintenanceRequest drain(String node, JsonNode json) {
-        return checked(() -> JsonBody.flag(json, "undo")
-                ? new MaintenanceRequest.Undrain(node)
+        if (JsonBody.flag(json, "undo")) {
+            return new MaintenanceRequest.Undrain(node);
+        }
+        return checked(() -> JsonBody.flag(json, "exclusive")
+                ? new MaintenanceRequest.ExclusiveDrain(
+                        node, PromotionBody.timeout(json), JsonBody.flag(json, "dryRun"))
                 : new MaintenanceRequest.Drain(node, PromotionBody.timeout(json), JsonBody.flag(json, "dryRun")));
     }
 

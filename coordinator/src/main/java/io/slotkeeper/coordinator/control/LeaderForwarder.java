@@ -72,6 +72,9 @@ record LeaderForwarder(MessageTransport transport, AppliedPosition progress) {
         if (request instanceof MaintenanceRequest.Declare) {
             return DEFAULT_TIMEOUT_MILLIS;
         }
+        if (request instanceof MaintenanceRequest.ExclusiveDrain drain) {
+            return drain.timeoutMillis();
+        }
         if (request instanceof MaintenanceRequest) {
             return request instanceof MaintenanceRequest.Drain drain ? drain.timeoutMillis() : 0;
         }

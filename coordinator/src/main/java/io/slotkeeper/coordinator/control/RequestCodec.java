@@ -60,6 +60,7 @@ enum RequestCodec {
                     MaintenanceRequest.Pause.class,
                     MaintenanceRequest.Resume.class,
                     MaintenanceRequest.Drain.class,
+                    MaintenanceRequest.ExclusiveDrain.class,
                     MaintenanceRequest.Reassign.class,
                     MaintenanceRequest.Declare.class,
                     MaintenanceRequest.Undrain.class,
