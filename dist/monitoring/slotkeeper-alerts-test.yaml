@@ -279,3 +279,36 @@ tests:
               summary: Neither Slotkeeper nor a Sentinel would fail over group cache.
               description: "Slotkeeper only observes the group. Run `slotkeeper adopt --group cache`."
               runbook_url: docs/troubleshooting.md#slotkeepergroupunprotected
+  - name: a shard without an in-sync replica, and one whose failover waits, cannot confirm writes
+    interval: 15s
+    input_series:
+      - series: slotkeeper_leader{instance="c1:8080", job="slotkeeper"}
+        values: 1x30
+      - series: slotkeeper_shard_in_sync_replicas{instance="c1:8080", job="slotkeeper", shard="s1"}
+        values: 2x30
+      - series: slotkeeper_shard_acks{instance="c1:8080", job="slotkeeper", shard="s1"}
+        values: 2x30
+      - series: slotkeeper_shard_in_sync_replicas{instance="c1:8080", job="slotkeeper", shard="s2"}
+        values: 0x30
+      - series: slotkeeper_shard_acks{instance="c1:8080", job="slotkeeper", shard="s2"}
+        values: 1x30
+      - series: slotkeeper_shard_in_sync_replicas{instance="c1:8080", job="slotkeeper", shard="s3"}
+        values: 1x30
+      - series: slotkeeper_shard_acks{instance="c1:8080", job="slotkeeper", shard="s3"}
+        values: 1x30
+      - series: slotkeeper_finding{instance="c1:8080", job="slotkeeper", shard="s3", code="CONFIRMED_WRITES_AT_RISK"}
+        values: 1x30
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SlotkeeperWritesUnconfirmed
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: "c1:8080", job: "slotkeeper", shard: "s2"}
+            exp_annotations:
+              summary: Writes to shard s2 cannot be confirmed.
+              description: "No replica is in sync, or a failover waits to protect confirmed writes. Run `slotkeeper status`."
+              runbook_url: docs/troubleshooting.md#slotkeeperwritesunconfirmed
+          - exp_labels: {severity: critical, instance: "c1:8080", job: "slotkeeper", shard: "s3"}
+            exp_annotations:
+              summary: Writes to shard s3 cannot be confirmed.
+              description: "No replica is in sync, or a failover waits to protect confirmed writes. Run `slotkeeper status`."
+              runbook_url: docs/troubleshooting.md#slotkeeperwritesunconfirmed

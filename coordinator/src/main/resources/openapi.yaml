@@ -25,6 +25,7 @@ paths:
       summary: Get the whole slot map as a snapshot frame
       parameters:
         - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Current'
       responses:
         '200':
           description: The snapshot frame. The ETag is the map version in quotes
@@ -34,9 +35,11 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Snapshot'}
         '304': {description: The map is still at the version given in If-None-Match}
+        '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Problem'}
         '403': {$ref: '#/components/responses/Problem'}
         '405': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
   /v1/slots/stream:
     get:
       operationId: streamSlots
@@ -45,7 +48,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/StreamSince'
       responses:
-        '101': {description: Switched to WebSocket. Each frame is a Snapshot or a Change}
+        '101': {description: Switched to WebSocket. Each frame is a Snapshot or a Change. A client that asks also receives Current frames}
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Problem'}
         '403': {$ref: '#/components/responses/Problem'}
@@ -201,6 +204,31 @@ paths:
         '500': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Problem'}
         '504': {$ref: '#/components/responses/Problem'}
+  /v1/switchover:
+    post:
+      operationId: switchoverAll
+      tags: [cluster]
+      summary: Switch all shards over to a zone, one after another
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ZoneSwitchover'}
+      responses:
+        '200':
+          description: Every shard was tried. Check complete
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ZoneSwitched'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Problem'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '405': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '500': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
   /v1/placement:
     get:
       operationId: getPlacement
@@ -865,6 +893,11 @@ components:
       schema: {type: integer, minimum: 1}
     IfNoneMatch:
       {name: If-None-Match, in: header, description: ETag of an earlier response, schema: {type: string}, example: '"41"'}
+    Current:
+      name: current
+      in: query
+      description: If true, the response is 503 unless the map provably has every change that is more than 2 s old
+      schema: {type: boolean, default: false}
     Serving:
       name: serving
       in: query
@@ -1033,6 +1066,23 @@ components:
       type: string
       enum: [standalone]
       description: Present only for a group of servers without cluster mode. Its ID is the group's name, and it has no slots
+    Acks:
+      type: integer
+      minimum: 1
+      description: The number to pass to WAIT to confirm a write. Present only if the shard protects confirmed writes
+    InSync:
+      type: array
+      description: The node IDs of the replicas in the in-sync set. Present only together with acks
+      items: {type: string, pattern: '^[0-9a-f]{40}$'}
+    Current:
+      type: object
+      description: The answer to a WebSocket ping with the payload "current N", if the coordinator's map is current
+      required: [type, version, ping]
+      properties:
+        type: {type: string, enum: [current]}
+        version: {$ref: '#/components/schemas/Version'}
+        ping: {type: integer, format: int64, minimum: 0, description: The N of the ping}
+      example: {type: current, version: 41, ping: 7}
     Shard:
       type: object
       required: [id, epoch, slots, state, primary, replicas]
@@ -1044,6 +1094,8 @@ components:
         state: {$ref: '#/components/schemas/ShardState'}
         primary: {$ref: '#/components/schemas/NodeRef'}
         replicas: {type: array, items: {$ref: '#/components/schemas/NodeRef'}}
+        acks: {$ref: '#/components/schemas/Acks'}
+        inSync: {$ref: '#/components/schemas/InSync'}
     Snapshot:
       type: object
       required: [type, version, shards, migrations]
@@ -1085,6 +1137,8 @@ components:
         version: {$ref: '#/components/schemas/Version'}
         primary: {$ref: '#/components/schemas/NodeRef'}
         replicas: {type: array, items: {$ref: '#/components/schemas/NodeRef'}}
+        acks: {$ref: '#/components/schemas/Acks'}
+        inSync: {$ref: '#/components/schemas/InSync'}
     ShardStatus:
       type: object
       required: [id, epoch, slots, state, primary, replicas, slotCount, refusal, maxLagBytes, leaseMillis, silenceMillis, findings]
@@ -1096,6 +1150,8 @@ components:
         state: {$ref: '#/components/schemas/ShardState'}
         primary: {$ref: '#/components/schemas/NodeRef'}
         replicas: {type: array, items: {$ref: '#/components/schemas/NodeRef'}}
+        acks: {$ref: '#/components/schemas/Acks'}
+        inSync: {$ref: '#/components/schemas/InSync'}
         slotCount: {type: integer, minimum: 0, maximum: 16384}
         refusal: {type: string, description: Why a write to this shard would be refused or get no reply now; empty if the shard is serving}
         maxLagBytes: {type: integer, format: int64, minimum: -1, description: Largest replication lag among the replicas; -1 if unknown}
@@ -1142,6 +1198,8 @@ components:
           type: array
           description: The host:port of each Sentinel that watches the node; omitted in cluster mode
           items: {type: string}
+        inSync: {type: boolean, description: Whether the replica is in the in-sync set. Present only if its shard protects confirmed writes}
+        priority: {type: integer, minimum: 0, description: 'Promotion priority. A lower number is preferred, and 0 is never promoted automatically'}
         drained: {type: boolean, description: 'The node is drained for a restart, and is not promoted until then'}
         serverVersion: {type: [string, 'null']}
         offset: {type: [integer, 'null'], format: int64}
@@ -1432,7 +1490,41 @@ components:
           default: 2000
           description: For a switchover, how long writes may stay paused before the switchover is rolled back
         dryRun: {type: boolean, default: false, description: Only report which replica would be promoted and the estimated data loss}
+        zone: {type: string, minLength: 1, description: Zone of the replica to promote. Cannot be combined with to}
+        force:
+          type: boolean
+          default: false
+          description: For a failover, accept that confirmed writes may be lost, or that a standby's primary may still be running
       example: {to: a2, timeoutMillis: 2000}
+    ZoneSwitchover:
+      type: object
+      additionalProperties: false
+      required: [zone]
+      properties:
+        zone: {type: string, minLength: 1}
+        timeoutMillis: {type: integer, minimum: 100, maximum: 60000, default: 2000, description: The longest write pause of each shard}
+        dryRun: {type: boolean, default: false, description: Only report which replicas would be promoted}
+      example: {zone: a}
+    ZoneSwitched:
+      type: object
+      required: [zone, complete, shards]
+      properties:
+        zone: {type: string}
+        complete: {type: boolean, description: No shard was refused}
+        shards:
+          type: array
+          items:
+            type: object
+            required: [shard, outcome]
+            properties:
+              shard: {type: string}
+              outcome: {type: string, enum: [switched, already, refused]}
+              result:
+                anyOf:
+                  - {$ref: '#/components/schemas/Promoted'}
+                  - {$ref: '#/components/schemas/PlannedPromotion'}
+              code: {$ref: '#/components/schemas/Code'}
+              detail: {type: string}
     Drain:
       type: object
       additionalProperties: false
@@ -1704,6 +1796,7 @@ components:
         - NO_ELIGIBLE_REPLICA
         - PRIMARY_DOWN
         - PRIMARY_NOT_FENCED
+        - CONFIRMED_WRITES_AT_RISK
         - OPERATION_IN_PROGRESS
         - CLUSTER_NOT_FORMED
         - UNKNOWN_OPERATION

@@ -1,9 +1,12 @@
 package io.slotkeeper.cli.command;
 
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code slotkeeper failover}. */
 @Command(
@@ -11,6 +14,9 @@ import picocli.CommandLine.Option;
         description = "Promotes a replica immediately, losing any writes that it has not received. Use"
                 + " switchover if the primary is healthy.")
 public final class FailoverCommand extends PromotionCommand {
+    @Parameters(paramLabel = "SHARD", description = "Shard ID, such as s1, or group name.")
+    String shard;
+
     @Option(
             names = "--dry-run",
             fallbackValue = "true",
@@ -27,6 +33,12 @@ public final class FailoverCommand extends PromotionCommand {
     /** For picocli. */
     public FailoverCommand() {
         super("failover");
+    }
+
+    @Override
+    void run(CoordinatorClient client, Terminal terminal) {
+        checkTarget();
+        promote(client, terminal, shard);
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.slotkeeper.cli.output.Cell;
 import io.slotkeeper.cli.output.Table;
 import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Terminal;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Formats the response of {@code GET /v1/nodes} as a table. */
 public final class NodesView {
@@ -36,8 +38,22 @@ public final class NodesView {
                         Cell.of(Units.bytes(node.path("lagBytes").asLong(-1))),
                         heartbeatAge(node),
                         membership(node),
-                        Cell.of(Json.text(node.path("note")), Style.WARNING)));
+                        note(node)));
         return table;
+    }
+
+    /** The table has no room for more columns, so the note also shows what only some nodes have. */
+    private static Cell note(JsonNode node) {
+        String problem = Json.text(node.path("note"));
+        List<String> parts = new ArrayList<>();
+        if (!problem.isEmpty()) {
+            parts.add(problem);
+        }
+        if (node.has("inSync")) {
+            parts.add(node.path("inSync").asBoolean() ? "in sync" : "outside the in-sync set");
+        }
+        ReplicationView.priority(node).ifPresent(priority -> parts.add("priority " + priority));
+        return Cell.of(String.join(", ", parts), problem.isEmpty() ? Style.PLAIN : Style.WARNING);
     }
 
     private static Cell role(JsonNode node) {

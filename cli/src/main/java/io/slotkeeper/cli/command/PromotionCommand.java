@@ -11,20 +11,20 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParameterException;
 
 /** Base class of {@code failover} and {@code switchover}. */
 abstract class PromotionCommand extends ClientCommand {
     private final String kind;
-
-    @Parameters(paramLabel = "SHARD", description = "Shard ID, such as s1, or group name.")
-    String shard;
 
     @Option(
             names = "--to",
             paramLabel = "NODE",
             description = "Node ID or agent name of the replica to promote. Default: the best replica.")
     String to;
+
+    @Option(names = "--to-zone", paramLabel = "ZONE", description = "Zone of the replica to promote.")
+    String toZone;
 
     PromotionCommand(String kind) {
         this.kind = kind;
@@ -36,22 +36,40 @@ abstract class PromotionCommand extends ClientCommand {
     /** Adds the command's own fields to the request. */
     abstract void addFields(Map<String, Object> request);
 
-    @Override
-    final void run(CoordinatorClient client, Terminal terminal) {
+    /** Promotes a replica of one shard, and prints the result. */
+    final void promote(CoordinatorClient client, Terminal terminal, String shard) {
+        output.print(terminal, () -> send(client, shard), (out, result) -> {
+            printWarnings(out, result);
+            printResult(out, shard, result);
+        });
+    }
+
+    /** Sends the request for one shard, and returns the response. */
+    final String send(CoordinatorClient client, String shard) {
         Map<String, Object> request = new LinkedHashMap<>();
         if (to != null) {
             request.put("to", to);
         }
+        if (toZone != null) {
+            request.put("zone", toZone);
+        }
         addFields(request);
         String path = "/v1/shards/" + RestPaths.segment(shard) + "/" + kind;
-        output.print(
-                terminal,
-                () -> client.post(path, Json.write(request), executionTimeout().plus(ELECTION_ALLOWANCE)),
-                this::printResult);
+        return client.post(path, Json.write(request), executionTimeout().plus(ELECTION_ALLOWANCE));
     }
 
-    private void printResult(Terminal terminal, JsonNode result) {
-        printWarnings(terminal, result);
+    /** Checks the flags that select the replica. */
+    final void checkTarget() {
+        if (to != null && toZone != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--to and --to-zone cannot be combined. Use only one of them.");
+        }
+        if (toZone != null && toZone.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--to-zone is empty. Name a zone.");
+        }
+    }
+
+    final void printResult(Terminal terminal, String shard, JsonNode result) {
         JsonNode primary = result.path("primary");
         if (result.path("dryRun").asBoolean()) {
             terminal.line(String.format(

@@ -23,7 +23,8 @@ final class SlotsView {
                         Cell.of(Json.slotCount(shard.path("slots"))),
                         Cell.of(Json.address(shard.path("primary"))),
                         replicas(shard)));
-        terminal.block("version " + Json.text(map.path("version")) + "\n" + table.render(terminal.ansi()));
+        terminal.block("version " + Json.text(map.path("version")) + "\n" + table.render(terminal.ansi())
+                + ReplicationView.of(terminal, map));
     }
 
     static void printOne(Terminal terminal, JsonNode answer) {

@@ -16,8 +16,9 @@ public final class StatusView {
     private StatusView() {}
 
     static void print(Terminal terminal, JsonNode status) {
-        terminal.block(
-                summary(terminal, status, Table.MAX_WIDTH) + shards(status).render(terminal.ansi()));
+        terminal.block(summary(terminal, status, Table.MAX_WIDTH)
+                + shards(status).render(terminal.ansi())
+                + ReplicationView.of(terminal, status));
     }
 
     /** Returns the cluster summary: two or more lines, each ending with a line break. */

@@ -1,16 +1,26 @@
 package io.slotkeeper.cli.command;
 
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.commandline.DurationConverter;
+import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 
 /** {@code slotkeeper switchover}. */
 @Command(
         name = "switchover",
         description = "Promotes a replica without losing acknowledged writes. Rolls back on timeout.")
 public final class SwitchoverCommand extends PromotionCommand {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SHARD",
+            description = "Shard ID, such as s1, or group name. Default with --to-zone: all, one after another.")
+    String shard;
+
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
@@ -23,6 +33,21 @@ public final class SwitchoverCommand extends PromotionCommand {
     /** For picocli. */
     public SwitchoverCommand() {
         super("switchover");
+    }
+
+    @Override
+    void run(CoordinatorClient client, Terminal terminal) {
+        checkTarget();
+        if (toZone != null) {
+            ZoneSwitchover switchover = new ZoneSwitchover(this, client, terminal);
+            output.run(terminal, shard == null ? switchover::runAll : () -> switchover.runOne(shard));
+        } else if (shard != null) {
+            promote(client, terminal, shard);
+        } else {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Missing required parameter: 'SHARD'. Name a shard, or use --to-zone for all shards.");
+        }
     }
 
     @Override

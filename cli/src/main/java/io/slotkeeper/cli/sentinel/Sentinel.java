@@ -55,14 +55,6 @@ final class Sentinel {
                 .toList();
     }
 
-    /** Returns the replicas that this Sentinel would never promote. */
-    List<NodeAddress> excludedReplicas(String group) {
-        return entries("SENTINEL", "SLAVES", group).stream()
-                .filter(replica -> "0".equals(replica.fields().get("slave-priority")))
-                .map(Monitoring::address)
-                .toList();
-    }
-
     List<SentinelClient> clients() {
         return SentinelClient.parse(require("CLIENT", "LIST").text(), address().toString());
     }

@@ -99,9 +99,6 @@ public final class Takeover {
             if (!group.isManaged() && !watchers.isEmpty()) {
                 watchers.forEach(survey::requireAgreement);
                 new HandBack(group, logins.servers()).checkLogin().ifPresent(output::warn);
-                for (NodeAddress replica : watchers.get(0).sentinel().excludedReplicas(group.name())) {
-                    output.warn("Slotkeeper ignores replica-priority 0, so it may promote " + replica + ".");
-                }
             }
             return new TakeoverPlan(group, watchers, clients(watchers));
         } catch (CommandFailure e) {

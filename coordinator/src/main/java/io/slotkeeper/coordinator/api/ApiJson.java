@@ -69,7 +69,7 @@ public final class ApiJson {
         return json;
     }
 
-    static ObjectNode node(NodeStatus status, ClusterLoad load, MemberStates members) {
+    static ObjectNode node(NodeStatus status, SlotMap map, ClusterLoad load, MemberStates members) {
         ObjectNode json = JSON.objectNode();
         json.put("id", status.node().map(node -> node.id().hex()).orElse(null));
         json.put("host", status.node().map(node -> node.host()).orElse(null));
@@ -85,6 +85,11 @@ public final class ApiJson {
                 .put("lagBytes", status.lagBytes())
                 .put("drained", status.drained())
                 .put("priority", status.priority());
+        status.shard()
+                .map(map.inSyncSets()::get)
+                .filter(set -> status.role().equals("replica"))
+                .flatMap(set -> status.node().map(node -> set.members().contains(node.id())))
+                .ifPresent(member -> json.put("inSync", member));
         status.group().ifPresent(group -> {
             ArrayNode sentinels = json.put("group", group).putArray("sentinels");
             status.sentinels().forEach(sentinels::add);
@@ -121,9 +126,10 @@ public final class ApiJson {
         return json;
     }
 
-    static ArrayNode nodes(List<NodeStatus> nodes, ClusterLoad load, MemberStates members) {
+    static ArrayNode nodes(List<NodeStatus> nodes, CoordinatorOperations operations, MemberStates members) {
+        SlotMap map = operations.state().map();
         ArrayNode array = JSON.arrayNode();
-        nodes.forEach(node -> array.add(node(node, load, members)));
+        nodes.forEach(node -> array.add(node(node, map, operations.load(), members)));
         return array;
     }
 
@@ -141,7 +147,7 @@ public final class ApiJson {
 
     static ObjectNode status(CoordinatorOperations operations, ClusterOverview overview, MemberStates members) {
         ObjectNode json = summary(operations, overview);
-        json.set("nodes", nodes(overview.nodes(), operations.load(), members));
+        json.set("nodes", nodes(overview.nodes(), operations, members));
         json.set("shards", shards(operations.state(), overview));
         return json;
     }

@@ -62,7 +62,7 @@ final class ClusterEndpoints {
 
     private void nodes(RoutingContext ctx) {
         Responses.json(ctx, operations.overview(), overview -> ApiJson.object()
-                .set("nodes", ApiJson.nodes(overview.nodes(), operations.load(), memberStates)));
+                .set("nodes", ApiJson.nodes(overview.nodes(), operations, memberStates)));
     }
 
     private void node(RoutingContext ctx) {
@@ -74,7 +74,7 @@ final class ClusterEndpoints {
         return overview.nodes().stream()
                 .filter(status -> isNamed(status, idOrName))
                 .findFirst()
-                .map(status -> ApiJson.node(status, operations.load(), memberStates))
+                .map(status -> ApiJson.node(status, operations.state().map(), operations.load(), memberStates))
                 .orElseThrow(() -> new ApiException(
                         RefusalCode.UNKNOWN_NODE,
                         "there is no node or agent '" + idOrName + "'; give a 40-digit node ID or an agent name,"

@@ -47,6 +47,7 @@ final class DashboardState {
             "process",
             "agentAlive",
             "drained",
+            "priority",
             "serverVersion",
             "group",
             "sentinels",
@@ -121,7 +122,7 @@ final class DashboardState {
     }
 
     private Snapshot buildSnapshot(ClusterOverview overview) {
-        ArrayNode nodes = ApiJson.nodes(overview.nodes(), operations.load(), memberStates);
+        ArrayNode nodes = ApiJson.nodes(overview.nodes(), operations, memberStates);
         nodes.forEach(node -> ((ObjectNode) node).retain(NODE_FIELDS));
         ArrayNode shards = ApiJson.shards(operations.state(), overview);
         shards.forEach(shard -> ((ObjectNode) shard).retain(SHARD_FIELDS));

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class EventBusApi {
     /** Request address: fails a shard over. */
     public static final String FAILOVER = "slotkeeper.failover";
-    /** Request address: switches a shard over. */
+    /** Request address: switches a shard over, or all shards to a zone. */
     public static final String SWITCHOVER = "slotkeeper.switchover";
     /** Request address: starts a maintenance pause. */
     public static final String PAUSE = "slotkeeper.pause";
@@ -87,7 +87,7 @@ public final class EventBusApi {
     /** Registers the consumers. The future completes when every member of the cluster can reach them. */
     public Future<Void> start() {
         answer(FAILOVER, body -> promote(ElectionKind.FAILOVER, body));
-        answer(SWITCHOVER, body -> promote(ElectionKind.SWITCHOVER, body));
+        answer(SWITCHOVER, this::switchOver);
         answer(PAUSE, body -> maintain(MaintenanceBody.pause(body)));
         answer(RESUME, body -> maintain(MaintenanceBody.resume(body)));
         answer(DRAIN, body -> maintain(MaintenanceBody.drain(body)));
@@ -124,6 +124,12 @@ public final class EventBusApi {
                 .map(json -> new JsonObject(Responses.bytes(json)))
                 .onSuccess(message::reply)
                 .onFailure(e -> fail(message, e)));
+    }
+
+    private Future<JsonNode> switchOver(byte[] body) {
+        return PromotionBody.isForAllShards(body)
+                ? ZoneSwitchover.run(operations, body)
+                : promote(ElectionKind.SWITCHOVER, body);
     }
 
     private Future<JsonNode> promote(ElectionKind kind, byte[] body) {

@@ -1,14 +1,17 @@
 package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
+import java.util.List;
 import java.util.Set;
 
 /** Parses the bodies of failover and switchover requests. Stateless and thread-safe. */
 final class PromotionBody {
     private static final Set<String> REST_FIELDS = Set.of("to", "timeoutMillis", "dryRun", "zone", "force");
     private static final Set<String> BUS_FIELDS = Set.of("shard", "to", "timeoutMillis", "dryRun", "zone", "force");
+    private static final Set<String> ALL_SHARDS_FIELDS = Set.of("zone", "timeoutMillis", "dryRun");
 
     private PromotionBody() {}
 
@@ -33,6 +36,28 @@ final class PromotionBody {
                         ProblemCode.INVALID_REQUEST,
                         "field shard is missing; name the shard, e.g. {\"shard\":\"s1\"}"));
         return request(kind, shard, json);
+    }
+
+    /** Returns whether an event-bus request names a zone, but no shard. */
+    static boolean isForAllShards(byte[] body) {
+        JsonNode json = JsonBody.read(body, BUS_FIELDS);
+        return !json.has("shard") && json.has("zone");
+    }
+
+    /**
+     * Parses a request to switch all shards over, and returns one request per shard.
+     *
+     * @throws ApiException if the body is invalid
+     */
+    static List<PromotionRequest> ofAllShards(List<Shard> shards, byte[] body) {
+        JsonNode json = JsonBody.read(body, ALL_SHARDS_FIELDS);
+        if (JsonBody.text(json, "zone").isEmpty()) {
+            throw new ApiException(
+                    ProblemCode.INVALID_REQUEST, "field zone is missing; name the zone, e.g. {\"zone\":\"a\"}");
+        }
+        return shards.stream()
+                .map(shard -> request(ElectionKind.SWITCHOVER, shard.id(), json))
+                .toList();
     }
 
     private static PromotionRequest request(ElectionKind kind, String shard, JsonNode json) {

@@ -9,12 +9,17 @@ import io.slotkeeper.core.request.Result.Refused;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
-/** Serves {@code POST /v1/shards/{id}/failover} and {@code /v1/shards/{id}/switchover}. */
+/** Serves {@code POST /v1/shards/{id}/failover}, {@code /v1/shards/{id}/switchover} and {@code /v1/switchover}. */
 record PromotionEndpoints(CoordinatorOperations operations) {
     List<RestOperation> endpoints() {
         return List.of(
                 RestOperation.post("/v1/shards/{id}/failover", ctx -> promote(ctx, ElectionKind.FAILOVER)),
-                RestOperation.post("/v1/shards/{id}/switchover", ctx -> promote(ctx, ElectionKind.SWITCHOVER)));
+                RestOperation.post("/v1/shards/{id}/switchover", ctx -> promote(ctx, ElectionKind.SWITCHOVER)),
+                RestOperation.post("/v1/switchover", this::switchAllOver));
+    }
+
+    private void switchAllOver(RoutingContext ctx) {
+        Responses.json(ctx, ZoneSwitchover.run(operations, JsonBody.bytesOf(ctx)), answer -> answer);
     }
 
     private void promote(RoutingContext ctx, ElectionKind kind) {

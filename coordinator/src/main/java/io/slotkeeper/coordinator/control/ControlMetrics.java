@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.overview.ShardStatus;
@@ -42,6 +43,7 @@ final class ControlMetrics {
     private final AtomicLong ready = new AtomicLong();
     private final ShardLoadMetrics shardLoad;
     private final GroupMetrics groups;
+    private final InSyncMetrics inSync;
     private final GaugeSeries findings;
     private final GaugeSeries heartbeatAges;
     private final GaugeSeries replicationLags;
@@ -67,6 +69,7 @@ final class ControlMetrics {
                 .register(registry);
         shardLoad = new ShardLoadMetrics(registry);
         groups = new GroupMetrics(registry);
+        inSync = new InSyncMetrics(registry);
         findings = gauge("slotkeeper.finding", "1 while the finding with this reason code is active");
         heartbeatAges = gauge("slotkeeper.heartbeat.age.seconds", "age of the latest heartbeat of an agent");
         replicationLags = gauge(
@@ -146,6 +149,11 @@ final class ControlMetrics {
                         "duration of each phase of a failover or switchover",
                         Tags.of("phase", name))
                 .record(micros, TimeUnit.MICROSECONDS);
+    }
+
+    /** Updates the gauges that come from the slot map. */
+    void observe(SlotMap map) {
+        inSync.observe(map);
     }
 
     /** Updates the gauges from a cluster overview. */

@@ -143,6 +143,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         if (++ticks % TICKS_PER_OBSERVATION == 0) {
             ClusterOverview overview = loop.overview(Clock.now());
             metrics.observe(overview, load);
+            metrics.observe(loop.state().map());
             connectivity.observe(overview, leading);
             load.observe(overview, loop.state().history(), leading, ports.transport());
         }

@@ -32,6 +32,7 @@ public record NotifyOptions(Optional<Path> webhook, Optional<Path> command, Set<
                             "PRIMARY_RESTARTED",
                             "NO_ELIGIBLE_REPLICA",
                             "REPLICAS_LAG",
+                            "CONFIRMED_WRITES_AT_RISK",
                             "CANNOT_FENCE",
                             "PARTITION_POLICY",
                             "COPY_WITHHELD",

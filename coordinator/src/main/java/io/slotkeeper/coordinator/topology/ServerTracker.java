@@ -42,7 +42,7 @@ final class ServerTracker {
         Optional<ReportedNodeState> reported = status.reportedState().filter(state -> mayAnswer(status.process()));
         if (reported.isEmpty()) {
             Server last = servers.getOrDefault(id, Server.UNKNOWN);
-            return new Server(last.runId(), last.role(), false, last.offset(), Data.UNUSABLE);
+            return new Server(last.runId(), last.role(), false, last.offset(), Data.UNUSABLE, status.priority());
         }
         ReportedNodeState state = reported.get();
         if (isInSync(status, state)) {
@@ -55,7 +55,8 @@ final class ServerTracker {
         }
         boolean replica = state.role() == NodeRole.REPLICA;
         Data data = current ? Data.CURRENT : replica && state.synced() ? Data.STALE : Data.UNUSABLE;
-        return new Server(state.runId(), state.role(), replica && state.linkUp(), state.offset(), data);
+        return new Server(
+                state.runId(), state.role(), replica && state.linkUp(), state.offset(), data, status.priority());
     }
 
     /** A server whose agent is lost keeps its last report. The slot map lists it as down if a probe fails. */

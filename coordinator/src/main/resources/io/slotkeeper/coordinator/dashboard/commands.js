@@ -16,7 +16,8 @@ offer('observe', () => custody('observe'));
 offer('release', (option, group) => custody('release', group), atMostGroup);
 offer('resume', (option, id) => resume(id));
 offer('rebalance', rebalance);
-offer('failover', (id, option, agent) => failover(shard(id), agent && node(agent).id));
+// The dialog cannot force a failover or choose a zone, so such commands stay text.
+offer('failover', (id, option, agent) => failover(shard(id), agent && node(agent).id), (...words) => !words.includes('--force') && !words.includes('--to-zone'));
 offer('reassign', (id) => reassign(shard(id)));
 offer('add-shard', addShard);
 offer('remove-shard', removeShards);

@@ -9,6 +9,7 @@ import { drain, drill, switchover, undrain } from './actions.js';
 import { forget, removeReplica } from './reshape.js';
 
 const FULL = 0.9;
+const DEFAULT_PRIORITY = 100;
 
 const choices = (shard, node, known) => [
   node !== shard.primary && ['Promote to primary …', () => switchover(shard, node.id)],
@@ -18,6 +19,8 @@ const choices = (shard, node, known) => [
 ];
 
 const lag = ({ lagBytes }) => (lagBytes < 0 ? 'lag unknown' : lagBytes === 0 ? 'in sync' : `${bytes(lagBytes)} behind`);
+
+const priority = (node) => (node?.priority ?? DEFAULT_PRIORITY) !== DEFAULT_PRIORITY && `priority ${node.priority}`;
 
 const fullness = ({ memoryBytes, memoryLimitBytes }) =>
   memoryLimitBytes > 0 ? `${bytes(memoryBytes)} of ${bytes(memoryLimitBytes)} (${Math.floor((100 * memoryBytes) / memoryLimitBytes)} %)` : `${bytes(memoryBytes)} (no maxmemory limit)`;
@@ -70,13 +73,15 @@ export const Name = ({ agent }) =>
 export function Node({ shard, node }) {
   const known = model.nodes.get(node.id);
   const primary = node === shard.primary;
-  const note = [known?.note, ...strains(known?.load)].filter(Boolean).join(', ');
+  // Priority 0 already explains why a replica is not in the in-sync set.
+  const outside = !primary && shard.inSync?.includes(node.id) === false && known?.priority !== 0;
+  const note = [known?.note, outside && 'outside the in-sync set', ...strains(known?.load)].filter(Boolean).join(', ');
   // What a node had to do before it fell silent says nothing.
   const speaks = known?.agentAlive && known.process === 'up';
   return h('li', { class: 'node' },
     h('span', { class: primary ? 'role primary' : 'role' }, primary ? 'Primary' : 'Replica'),
     h('span', { class: 'who' }, known ? h(Name, { agent: known.agent }) : h('b', { class: 'name' }, node.id.slice(0, 8)), ' ', h('span', { class: 'quiet' }, `${node.host}:${node.port}`)),
-    h('span', { class: 'quiet zone' }, node.zone && `zone ${node.zone}`),
+    h('span', { class: 'quiet zone' }, [node.zone && `zone ${node.zone}`, priority(known)].filter(Boolean).join(', ')),
     speaks && h(Figures, { node: known, primary }),
     known && managed(shard) && h(Menu, { label: '⋯', name: `Actions for ${known.agent}`, items: () => choices(shard, node, known) }),
     note && h('span', { class: 'finding note' }, note));

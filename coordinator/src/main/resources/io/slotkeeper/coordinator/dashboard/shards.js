@@ -71,6 +71,7 @@ function Card({ shard, index }) {
       h('span', { class: `badge ${mood}` }, word),
       !standalone() && h('span', { class: 'quiet' }, counted(size(shard.slots), 'slot')),
       state?.leaseMillis > 0 && managed(shard) && model.status.phase !== 'observing' && h('span', { class: 'quiet', title: `The primary accepts writes for ${duration(state.leaseMillis)} without a lease renewal. If its host becomes unreachable, it is replaced after ${duration(state.silenceMillis)}.` }, `lease ${duration(state.leaseMillis)}`),
+      shard.acks > 0 && h('span', { class: shard.inSync.length < shard.acks ? 'badge bad' : 'quiet', title: `A write is confirmed when WAIT ${shard.acks} returns at least ${shard.acks}.` }, `acks ${shard.acks}, ${shard.inSync.length} in sync`),
       paused && h('span', { class: 'badge busy' }, 'failovers paused'),
       h('span', { class: 'push' }),
       shard.state === 'observed' && h(Button, { class: 'primary', label: 'Adopt …', act: () => custody('adopt', shard.id) }),

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
 import java.util.Objects;
 
 /**
@@ -13,7 +14,10 @@ import java.util.Objects;
  * @param leaseMillis how long a primary may accept writes without a lease renewal, 500 to 60000
  * @param minIntervalMillis the minimum time between two failovers of the same shard, 0 to 3600000
  * @param promotePartitioned whether to fail over an unreachable primary although one of its replicas still reaches it
- * @param writeSafety how writes are stopped on a primary that is cut off by a network partition
+ * @param writeSafety how acknowledged writes are protected
+ * @param preferredZone the zone in which primaries should run; null for none
+ * @param failbackAfterSeconds how long a shard must be healthy before it switches over to a preferred replica, 1 to
+ *     86400; null for never
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FailoverSpec(
@@ -34,17 +38,31 @@ public record FailoverSpec(
         @Default("false")
         Boolean promotePartitioned,
 
-        @JsonPropertyDescription("How writes are stopped on a primary that is cut off by a network"
-                + " partition. Lease: its agent fences it when the lease expires. Strict:"
-                + " the server also rejects writes by itself when it loses its replicas.")
+        @JsonPropertyDescription("How acknowledged writes are protected. Lease: the agent of a partitioned primary"
+                + " fences it when the lease expires. Strict: the server also rejects writes by itself when it"
+                + " loses its replicas. Confirmed: like Lease, and a write that WAIT has confirmed survives every"
+                + " automatic failover.")
         @Default("Lease")
-        WriteSafety writeSafety) {
-    /** How writes are stopped on a primary that is cut off by a network partition. */
+        WriteSafety writeSafety,
+
+        @JsonPropertyDescription("Zone whose replicas are preferred for promotion: a value of the label in"
+                + " placement.zoneLabel.")
+        @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$")
+        String preferredZone,
+
+        @JsonPropertyDescription("How long a shard must be healthy before it switches over to a replica in the"
+                + " preferred zone, in seconds. If omitted, there is no failback.")
+        @Min(1)
+        @Max(86_400)
+        Integer failbackAfterSeconds) {
+    /** How acknowledged writes are protected. */
     public enum WriteSafety {
         /** The agent fences the primary when its lease expires. */
         Lease,
         /** In addition, the server rejects writes by itself a few seconds after its last contact with a replica. */
-        Strict
+        Strict,
+        /** Like {@link #Lease}. In addition, a write that {@code WAIT} has confirmed survives every automatic failover. */
+        Confirmed
     }
 
     public FailoverSpec {

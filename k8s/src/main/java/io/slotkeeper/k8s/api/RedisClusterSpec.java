@@ -162,7 +162,7 @@ public record RedisClusterSpec(
         coordinators = Objects.requireNonNullElseGet(
                 coordinators, () -> new CoordinatorsSpec(null, null, null, null, null, null));
         agent = Objects.requireNonNullElseGet(agent, () -> new AgentSpec(null, null));
-        failover = Objects.requireNonNullElseGet(failover, () -> new FailoverSpec(null, null, null, null));
+        failover = Objects.requireNonNullElseGet(failover, () -> new FailoverSpec(null, null, null, null, null, null));
         migration = Objects.requireNonNullElseGet(migration, () -> new MigrationSpec(null, null, null));
         update = Objects.requireNonNullElseGet(update, () -> new UpdateSpec(null, null, null));
         maintenanceWindows = maintenanceWindows == null ? List.of() : List.copyOf(maintenanceWindows);

@@ -32,6 +32,7 @@ public record Finding(String code, String text) {
                     "PRIMARY_BUSY",
                     "PRIMARY_UNREACHABLE",
                     "PRIMARY_PARTITIONED",
+                    "CONFIRMED_WRITES_AT_RISK",
                     "COPY_WITHHELD" -> Impact.DATA_IN_DOUBT;
             case "PRIMARY_REFUSES_WRITES", "COPY_POSTPONED" -> Impact.PRIMARY_DEGRADED;
             default -> Impact.NONE;

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategyBuilder;
 import io.slotkeeper.k8s.api.CoordinatorsSpec;
 import io.slotkeeper.k8s.api.FailoverSpec;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -169,7 +170,7 @@ final class CoordinatorPods {
 
     private List<String> arguments() {
         FailoverSpec failover = spec.failover();
-        return List.of(
+        List<String> arguments = new ArrayList<>(List.of(
                 "--config=" + CONFIG_DIR + "/coordinator.yaml",
                 "--id=$(POD_NAME)",
                 "--host=$(POD_IP)",
@@ -182,7 +183,15 @@ final class CoordinatorPods {
                 "--failover-min-interval=" + failover.minIntervalMillis() + "ms",
                 "--lease=" + failover.leaseMillis() + "ms",
                 "--promote-partitioned=" + failover.promotePartitioned(),
-                "--write-safety=" + failover.writeSafety().name().toLowerCase(Locale.ROOT));
+                "--write-safety=" + failover.writeSafety().name().toLowerCase(Locale.ROOT)));
+        // These flags are omitted by default, because coordinators of release 0.2 do not start with them.
+        if (failover.preferredZone() != null) {
+            arguments.add("--preferred-zone=" + failover.preferredZone());
+        }
+        if (failover.failbackAfterSeconds() != null) {
+            arguments.add("--failback-after=" + failover.failbackAfterSeconds() + "s");
+        }
+        return arguments;
     }
 
     /**

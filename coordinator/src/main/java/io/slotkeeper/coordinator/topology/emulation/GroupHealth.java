@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
 import java.util.Map;
 
@@ -34,10 +35,12 @@ public record GroupHealth(Map<NodeId, Server> servers, int voters, boolean hasLe
      * @param linkUp whether the server is a replica that is connected to its primary
      * @param offset the replication offset in bytes
      * @param data whether the server is fit for reads
+     * @param priority the promotion priority
      */
-    public record Server(String runId, NodeRole role, boolean linkUp, long offset, Data data) {
+    public record Server(String runId, NodeRole role, boolean linkUp, long offset, Data data, int priority) {
         /** A server that has not reported its state. */
-        public static final Server UNKNOWN = new Server("", NodeRole.REPLICA, false, 0, Data.UNUSABLE);
+        public static final Server UNKNOWN =
+                new Server("", NodeRole.REPLICA, false, 0, Data.UNUSABLE, NodeCondition.DEFAULT_PRIORITY);
     }
 
     public GroupHealth {

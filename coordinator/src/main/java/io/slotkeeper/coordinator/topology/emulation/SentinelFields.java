@@ -66,7 +66,7 @@ final class SentinelFields {
                 .add("master-link-status", linkUp ? "ok" : "err")
                 .add("master-host", primary.host())
                 .add("master-port", primary.port())
-                .add("slave-priority", 100)
+                .add("slave-priority", server.priority())
                 .add("slave-repl-offset", server.offset())
                 .add("replica-announced", 1)
                 .toReply();
