@@ -135,6 +135,7 @@ final class ManagementRequests {
                 observedNodes.stream().map(ObservedNode::node).toList(), agreement -> {
                     if (context.state().map().version() == version) {
                         String text = ManagementTexts.shards(shards)
+                                + StandbyNotice.of(context, shards)
                                 + ManagementTexts.takeOver(observedNodes)
                                 + agreement.map(CommonNodeConfig::text).orElse("");
                         change(requestId, dryRun, ManagementMode.TAKING_OVER, shards, "ADOPT_REQUESTED", text);

@@ -2,6 +2,7 @@ package io.slotkeeper.core.group;
 
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.decide.PrimaryPreference;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -138,10 +139,10 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
                         NodeId.ofAddress(node.node().host(), node.node().port()).equals(choice.address())));
     }
 
-    /** Returns the primary for unused nodes. Replication that the user has set up is kept. */
-    Optional<Node> primaryOfNewGroup() {
+    /** Returns the primary for unused nodes. Replication that the user has set up is kept; otherwise the preferences decide. */
+    Optional<Node> primaryOfNewGroup(String preferredZone) {
         return only(this::isFollowed)
-                .or(() -> primaries().stream().map(ObservedNode::node).findFirst());
+                .or(() -> primaries().stream().max(PrimaryPreference.order(preferredZone)).map(ObservedNode::node));
     }
 
     private Optional<Node> only(Predicate<ObservedNode> filter) {

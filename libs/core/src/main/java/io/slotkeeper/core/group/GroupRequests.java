@@ -1,5 +1,6 @@
 package io.slotkeeper.core.group;
 
+import io.slotkeeper.core.adopt.StandbyNotice;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect;
@@ -140,6 +141,7 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
         GroupAdoptionCheck check = checkAdoptable(group);
         GroupNodes nodes = check.nodes();
         String roles = GroupRecords.describe(group)
+                + StandbyNotice.of(context, List.of(group))
                 + (context.state().maintenance().declared().values().isEmpty()
                         ? ""
                         : " The managed users, settings and functions apply to it too.")

@@ -106,7 +106,7 @@ public final class Groups {
             context.beginGeneration();
             return;
         }
-        nodes.primaryOfNewGroup()
+        nodes.primaryOfNewGroup(context.options().failover().preferredZone())
                 .map(primary -> nodes.asShard(records.firstEpoch(nodes.name()), ShardState.FORMING, primary))
                 .ifPresent(group -> context.propose(records.change(
                         group,

@@ -33,6 +33,7 @@ import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.core.request.Result;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -242,11 +243,7 @@ public final class MaintenanceRequests {
             return;
         }
         String shard = view.shard().id();
-        boolean last = view.replicas().stream()
-                .filter(other -> !other.id().equals(node.id()))
-                .noneMatch(ObservedNode::isUp);
-        String text = name(node) + " is a replica of " + shard + ": it is safe to stop."
-                + (last ? " Until it is back, the " + noun() + " has no replica to fail over to." : "");
+        String text = name(node) + " is a replica of " + shard + ": it is safe to stop." + costOfStop(view, node);
         if (dryRun || context.state().maintenance().drained().containsKey(node.id())) {
             answerDone(id, shard, Optional.of(node), 0, text);
             return;
@@ -259,6 +256,18 @@ public final class MaintenanceRequests {
                             context.refuse(id, lateRefusal.code(), lateRefusal.getMessage());
                         },
                         () -> answerDone(id, shard, Optional.of(node), 0, text)));
+    }
+
+    /** Returns a sentence about what the shard cannot do without the replica, after a space; or an empty string. */
+    private String costOfStop(ShardView view, Node replica) {
+        List<ObservedNode> others = view.replicas().stream()
+                .filter(other -> other.isUp() && !other.id().equals(replica.id()))
+                .toList();
+        if (!others.stream().allMatch(context::isStandby)) {
+            return "";
+        }
+        return " Until it is back, the " + noun() + " has no replica to fail over to"
+                + (others.isEmpty() && view.checkpoint().isPresent() ? ", and no write can be confirmed." : ".");
     }
 
     /** Returns why the replica is not safe to stop now; empty if it is. */
@@ -289,7 +298,8 @@ public final class MaintenanceRequests {
                 new PromotionRequest(ElectionKind.SWITCHOVER, shard.id(), Optional.empty(), request.timeoutMillis());
         Optional<Result.Refused> refusal = promotions.refusal(switchover);
         if (refusal.isPresent()) {
-            context.refuse(id, refusal.get().code(), refusal.get().text());
+            boolean noCandidate = refusal.get().code() == RefusalCode.NO_ELIGIBLE_REPLICA;
+            context.refuse(id, refusal.get().code(), refusal.get().text() + (noCandidate ? standbyAdvice(shard) : ""));
             return;
         }
         if (request.dryRun()) {
@@ -302,6 +312,15 @@ public final class MaintenanceRequests {
                 id,
                 drained(node, runId),
                 () -> promotions.onRequest(switchover, result -> onSwitchoverResult(id, shard, node, result)));
+    }
+
+    private String standbyAdvice(Shard shard) {
+        return context.view(shard).replicas().stream()
+                .filter(replica -> replica.isUp() && context.isStandby(replica))
+                .findFirst()
+                .map(standby -> "; a drain never promotes a standby, so run `slotkeeper switchover " + shard.id()
+                        + " --to " + standby.node().agent() + "` first if you want that")
+                .orElse("");
     }
 
     private NodeDrained drained(Node node, String runId) {

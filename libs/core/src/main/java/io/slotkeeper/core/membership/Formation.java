@@ -8,6 +8,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.plan.NodePreferences;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.RecordType;
@@ -59,7 +60,7 @@ public final class Formation {
                     context.options().desiredSize(), context.now().epochMillis()));
             return;
         }
-        context.options().policies().grouping().plan(settings, usableNodes()).ifPresent(shards -> {
+        context.options().policies().grouping().plan(settings, usableNodes(), preferences(context)).ifPresent(shards -> {
             if (context.isSuperseded()) {
                 context.beginGeneration();
             } else {
@@ -81,6 +82,11 @@ public final class Formation {
                         .map(ReportedNodeState::slots)
                         .reduce(SlotSet.empty(), SlotSet::union)
                         .equals(SlotSet.all());
+    }
+
+    /** Returns the current priorities and the preferred zone, for the placement of nodes. */
+    public static NodePreferences preferences(ClusterModel context) {
+        return NodePreferences.of(context::observed, context.options().failover().preferredZone());
     }
 
     /** Returns the registered nodes that can form a new cluster; see {@link #isFresh}. */

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  * DECLARATION_NOT_TAKEN  a node rejects a managed user or setting
  * </pre>
  *
- * <p>This class also records the {@link ServerWarnings}, {@link ImportWarnings} and {@link GroupWarnings} in the
- * history. Groups are independent of each other, so nodes are compared only within a {@link WarningScope}.
+ * <p>This class also records the {@link ServerWarnings}, {@link ImportWarnings}, {@link GroupWarnings} and
+ * {@link ProtectionWarnings} in the history. Groups are independent of each other, so nodes are compared only within a {@link WarningScope}.
  */
 public final class ClusterWarnings {
     /**
@@ -42,6 +42,7 @@ public final class ClusterWarnings {
     private static final int MAX_NAMES = 5;
 
     private final LoopContext context;
+    private final ProtectionWarnings protectionWarnings;
     private final Map<Subject, TrackedWarning> tracked = new HashMap<>();
     private long lastCheckNanos;
 
@@ -53,6 +54,7 @@ public final class ClusterWarnings {
 
     public ClusterWarnings(LoopContext context) {
         this.context = context;
+        this.protectionWarnings = new ProtectionWarnings(context);
     }
 
     /** Records new warnings in the history. */
@@ -88,10 +90,12 @@ public final class ClusterWarnings {
     /** Returns the current warnings, one for each code. */
     List<ShardStatus.Finding> warnings() {
         Map<String, String> texts = new LinkedHashMap<>();
-        Stream.concat(
+        Stream.of(
                         WarningScope.all(context.state())
                                 .flatMap(scope -> warnings(scope).map(scope::label)),
-                        new GroupWarnings(context).current())
+                        new GroupWarnings(context).current(),
+                        protectionWarnings.current())
+                .flatMap(Function.identity())
                 .forEach(found -> texts.merge(found.code(), found.text(), (first, second) -> first + " " + second));
         return texts.entrySet().stream()
                 .map(entry -> new ShardStatus.Finding(entry.getKey(), entry.getValue()))

@@ -250,7 +250,8 @@ public final class OverviewBuilder {
         return overview.nodes().stream()
                 .flatMap(node -> nodeProblem(node).stream())
                 .findFirst()
-                .or(() -> laggingReplica(context.state().map().shards()));
+                .or(() -> laggingReplica(context.state().map().shards()))
+                .or(() -> blockedFailover(context.state().map().shards()));
     }
 
     /** Returns the first health problem of these groups as a clause, or empty if they are healthy. */
@@ -268,7 +269,17 @@ public final class OverviewBuilder {
                 .filter(node -> groups.stream().anyMatch(group -> node.shard().equals(Optional.of(group.id()))))
                 .flatMap(node -> nodeProblem(node).stream())
                 .findFirst()
-                .or(() -> laggingReplica(groups));
+                .or(() -> laggingReplica(groups))
+                .or(() -> blockedFailover(groups));
+    }
+
+    /** Finds a shard that has healthy replicas, but would not fail over to them. */
+    private Optional<String> blockedFailover(Collection<Shard> shards) {
+        return shards.stream()
+                .map(shard -> new FailoverReadiness(context, context.view(shard)))
+                .flatMap(readiness -> readiness.onlyStandbys().or(readiness::wouldWait).stream())
+                .map(warning -> "an automatic failover is not possible: " + warning.text())
+                .findFirst();
     }
 
     /**

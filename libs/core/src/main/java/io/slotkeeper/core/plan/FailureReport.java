@@ -1,5 +1,6 @@
 package io.slotkeeper.core.plan;
 
+import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -43,9 +44,9 @@ public record FailureReport(List<Loss> losses) {
         UNTOUCHED,
         /** The shard loses replicas, and its primary keeps serving. */
         LOSES_REPLICAS,
-        /** The primary is lost or was already down, and a replica remains. */
+        /** The primary is lost or was already down, and a replica takes over automatically. */
         FAILS_OVER,
-        /** No remaining node is up and in sync. */
+        /** No remaining node is up and in sync, or none would be promoted automatically. */
         LOST;
 
         /** Returns the name used in the APIs, such as {@code fails-over}. */
@@ -93,13 +94,22 @@ public record FailureReport(List<Loss> losses) {
      * @param inSync the nodes that are up and hold their shard's current data
      */
     public static FailureReport of(SlotMap map, Set<NodeId> inSync) {
+        return of(map, inSync, Set.of());
+    }
+
+    /**
+     * Like {@link #of(SlotMap, Set)}, for a map with standbys.
+     *
+     * @param standbys the nodes with priority 0. They can survive, but do not keep a shard available
+     */
+    public static FailureReport of(SlotMap map, Set<NodeId> inSync, Set<NodeId> standbys) {
         List<Loss> losses = new ArrayList<>();
-        losses.addAll(losses(map, inSync, Domain.ZONE, Node::zone));
-        losses.addAll(losses(map, inSync, Domain.HOST, Node::host));
+        losses.addAll(losses(map, inSync, standbys, Domain.ZONE, Node::zone));
+        losses.addAll(losses(map, inSync, standbys, Domain.HOST, Node::host));
         return new FailureReport(losses);
     }
 
-    private static List<Loss> losses(SlotMap map, Set<NodeId> inSync, Domain domain, Function<Node, String> domainOf) {
+    private static List<Loss> losses(SlotMap map, Set<NodeId> inSync, Set<NodeId> standbys, Domain domain, Function<Node, String> domainOf) {
         SortedSet<String> names = map.shards().stream()
                 .flatMap(Shard::nodes)
                 .map(domainOf)
@@ -110,13 +120,13 @@ public record FailureReport(List<Loss> losses) {
                         domain,
                         name,
                         map.shards().stream()
-                                .map(shard -> impact(shard, inSync, node -> domainOf.apply(node)
+                                .map(shard -> impact(map, shard, inSync, standbys, node -> domainOf.apply(node)
                                         .equals(name)))
                                 .toList()))
                 .toList();
     }
 
-    private static Impact impact(Shard shard, Set<NodeId> inSync, Predicate<Node> lost) {
+    private static Impact impact(SlotMap map, Shard shard, Set<NodeId> inSync, Set<NodeId> standbys, Predicate<Node> lost) {
         List<Node> elsewhere = shard.nodes().filter(lost.negate()).toList();
         Map<Boolean, List<Node>> byInSync =
                 elsewhere.stream().collect(Collectors.partitioningBy(node -> inSync.contains(node.id())));
@@ -124,11 +134,18 @@ public record FailureReport(List<Loss> losses) {
         Effect effect;
         if (elsewhere.size() == 1 + shard.replicas().size()) {
             effect = Effect.UNTOUCHED;
-        } else if (survivors.isEmpty()) {
-            effect = Effect.LOST;
+        } else if (survivors.contains(shard.primary())) {
+            effect = Effect.LOSES_REPLICAS;
         } else {
-            effect = survivors.contains(shard.primary()) ? Effect.LOSES_REPLICAS : Effect.FAILS_OVER;
+            boolean promotable = survivors.stream().anyMatch(node -> !standbys.contains(node.id()));
+            effect = promotable && !mayLoseConfirmedWrites(map, shard, lost) ? Effect.FAILS_OVER : Effect.LOST;
         }
         return new Impact(shard.id(), effect, survivors, byInSync.get(false));
+    }
+
+    /** Returns whether the lost replicas are enough to confirm a write by themselves. The shard then waits for them. */
+    private static boolean mayLoseConfirmedWrites(SlotMap map, Shard shard, Predicate<Node> lost) {
+        InSyncSet set = map.inSyncSets().get(shard.id());
+        return set != null && shard.replicas().stream().filter(lost).count() >= set.acks();
     }
 }

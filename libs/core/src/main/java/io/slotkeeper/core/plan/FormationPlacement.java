@@ -15,18 +15,21 @@ import java.util.Optional;
  * Selects and groups the nodes of a new cluster or of an additional shard. Pure and deterministic.
  *
  * <ol>
- *   <li>Each primary is picked from the zone, and then the host, with the fewest primaries.
+ *   <li>Each primary is picked by the {@link NodePreferences}, and among equals from the zone, and then the host, with the
+ *       fewest primaries.
  *   <li>The replicas are picked evenly from all zones and hosts. If possible, a host provides no more nodes than there
- *       are shards.
+ *       are shards, and there is a replica without priority 0 for each shard.
  *   <li>The shards take turns. Each takes the replica that shares a host, and then a zone, with the fewest of its
  *       nodes.
  *   <li>Replicas are swapped between shards for as long as that reduces the number of shared hosts or zones.
+ *       Spreading the standbys over the shards comes first, because a shard cannot fail over to them.
  * </ol>
  *
  * <p>Ties go to the first node by agent name. If the agent names already define groups ({@link NamedGroups}), those
  * groups become the shards of a new cluster, unless they share more hosts or zones than the result of these steps.
  */
 public final class FormationPlacement {
+    private static final long BOTH_STANDBYS = 1_000_000_000_000L;
     private static final long SAME_HOST = 1_000_000;
     private static final long SAME_ZONE = 1;
 
@@ -38,17 +41,17 @@ public final class FormationPlacement {
      * @param nodes at least {@code settings.nodes()} nodes; surplus nodes stay unused
      * @throws IllegalArgumentException if there are too few nodes
      */
-    public static List<Shard> plan(ClusterSettings settings, Collection<Node> nodes) {
+    public static List<Shard> plan(ClusterSettings settings, Collection<Node> nodes, NodePreferences preferences) {
         List<Node> sorted = byAgent(nodes);
         if (sorted.size() >= settings.nodes()) {
             List<Node> first = sorted.subList(0, settings.nodes());
-            Optional<List<List<Node>>> named = NamedGroups.of(settings, first)
-                    .filter(groups -> colocationCost(groups) <= colocationCost(placed(settings, first, List.of())));
+            Optional<List<List<Node>>> named = NamedGroups.of(settings, first, preferences)
+                    .filter(groups -> totalCost(groups, preferences) <= totalCost(placed(settings, first, List.of(), preferences), preferences));
             if (named.isPresent()) {
                 return shards(named.get());
             }
         }
-        return shards(placed(settings, sorted, List.of()));
+        return shards(placed(settings, sorted, List.of(), preferences));
     }
 
     /**
@@ -58,9 +61,9 @@ public final class FormationPlacement {
      * @param existing the existing shards
      * @throws IllegalArgumentException if there are too few nodes
      */
-    public static List<Node> planAdditionalShard(int replicas, Collection<Node> spares, Collection<Shard> existing) {
+    public static List<Node> planAdditionalShard(int replicas, Collection<Node> spares, Collection<Shard> existing, NodePreferences preferences) {
         List<Node> primaries = existing.stream().map(Shard::primary).toList();
-        return placed(new ClusterSettings(1, replicas), byAgent(spares), primaries)
+        return placed(new ClusterSettings(1, replicas), byAgent(spares), primaries, preferences)
                 .get(0);
     }
 
@@ -70,28 +73,32 @@ public final class FormationPlacement {
                 .toList();
     }
 
-    private static List<List<Node>> placed(ClusterSettings settings, List<Node> nodes, List<Node> otherPrimaries) {
+    private static List<List<Node>> placed(ClusterSettings settings, List<Node> nodes, List<Node> otherPrimaries, NodePreferences preferences) {
         if (nodes.size() < settings.nodes()) {
             throw new IllegalArgumentException(
                     settings.nodes() + " nodes are needed, but only " + nodes.size() + " are available");
         }
         List<Node> unused = new ArrayList<>(nodes);
-        List<Node> primaries = new SpreadingPicker(otherPrimaries, Integer.MAX_VALUE).take(settings.shards(), unused);
-        List<Node> replicas =
-                new SpreadingPicker(primaries, settings.shards()).take(settings.shards() * settings.replicas(), unused);
+        List<Node> primaries = new SpreadingPicker(otherPrimaries, Integer.MAX_VALUE).take(settings.shards(), unused, preferences.primariesFirst());
+        SpreadingPicker picker = new SpreadingPicker(primaries, settings.shards());
+        List<Node> replicas = new ArrayList<>();
+        for (int round = 0; round < settings.replicas(); round++) {
+            Comparator<Node> order = round == 0 ? preferences.standbysLast() : NodePreferences.NONE.primariesFirst();
+            replicas.addAll(picker.take(settings.shards(), unused, order));
+        }
         List<List<Node>> groups = new ArrayList<>();
         primaries.forEach(primary -> groups.add(new ArrayList<>(List.of(primary))));
         for (int round = 0; round < settings.replicas(); round++) {
-            groups.forEach(group -> group.add(takeBest(group, replicas)));
+            groups.forEach(group -> group.add(takeBest(group, replicas, preferences)));
         }
-        improve(groups);
+        improve(groups, preferences);
         return groups;
     }
 
-    private static long colocationCost(List<List<Node>> groups) {
+    private static long totalCost(List<List<Node>> groups, NodePreferences preferences) {
         return groups.stream()
                 .mapToLong(group ->
-                        group.stream().mapToLong(n -> colocationCost(n, group)).sum())
+                        group.stream().mapToLong(n -> cost(n, group, preferences)).sum())
                 .sum();
     }
 
@@ -111,12 +118,22 @@ public final class FormationPlacement {
         return shards;
     }
 
-    private static Node takeBest(List<Node> group, List<Node> rest) {
+    private static Node takeBest(List<Node> group, List<Node> rest, NodePreferences preferences) {
         Node best = rest.stream()
-                .min(Comparator.comparingLong(n -> colocationCost(n, group)))
+                .min(Comparator.comparingLong(n -> cost(n, group, preferences)))
                 .orElseThrow();
         rest.remove(best);
         return best;
+    }
+
+    private static long cost(Node node, List<Node> group, NodePreferences preferences) {
+        long otherStandbys = preferences.standby().test(node)
+                ? group.stream()
+                        .filter(other -> !other.equals(node))
+                        .filter(preferences.standby())
+                        .count()
+                : 0;
+        return otherStandbys * BOTH_STANDBYS + colocationCost(node, group);
     }
 
     /**
@@ -130,25 +147,25 @@ public final class FormationPlacement {
                 .sum();
     }
 
-    private static void improve(List<List<Node>> groups) {
+    private static void improve(List<List<Node>> groups, NodePreferences preferences) {
         boolean improved = true;
         while (improved) {
             improved = false;
             for (int i = 0; i < groups.size(); i++) {
                 for (int j = i + 1; j < groups.size(); j++) {
-                    improved |= swapIfBetter(groups.get(i), groups.get(j));
+                    improved |= swapIfBetter(groups.get(i), groups.get(j), preferences);
                 }
             }
         }
     }
 
-    private static boolean swapIfBetter(List<Node> a, List<Node> b) {
+    private static boolean swapIfBetter(List<Node> a, List<Node> b, NodePreferences preferences) {
         boolean swapped = false;
         for (int i = 1; i < a.size(); i++) {
             for (int j = 1; j < b.size(); j++) {
-                long before = colocationCost(a.get(i), a) + colocationCost(b.get(j), b);
+                long before = cost(a.get(i), a, preferences) + cost(b.get(j), b, preferences);
                 swap(a, i, b, j);
-                if (colocationCost(a.get(i), a) + colocationCost(b.get(j), b) < before) {
+                if (cost(a.get(i), a, preferences) + cost(b.get(j), b, preferences) < before) {
                     swapped = true;
                 } else {
                     swap(a, i, b, j);

@@ -35,14 +35,14 @@ public enum Grouping {
     }
 
     /** Returns all shards of a new cluster, or empty while nodes are missing. */
-    public Optional<List<Shard>> plan(ClusterSettings settings, List<Node> usable) {
+    public Optional<List<Shard>> plan(ClusterSettings settings, List<Node> usable, NodePreferences preferences) {
         List<Node> nodes =
                 usable.stream().filter(node -> admits(settings, node.agent())).toList();
         if (nodes.size() < settings.nodes()) {
             return Optional.empty();
         }
         return this == SPREAD
-                ? Optional.of(FormationPlacement.plan(settings, nodes))
-                : NamedGroups.of(settings, FormationPlacement.byAgent(nodes)).map(FormationPlacement::shards);
+                ? Optional.of(FormationPlacement.plan(settings, nodes, preferences))
+                : NamedGroups.of(settings, FormationPlacement.byAgent(nodes), preferences).map(FormationPlacement::shards);
     }
 }

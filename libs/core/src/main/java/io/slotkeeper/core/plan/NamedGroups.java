@@ -2,7 +2,6 @@ package io.slotkeeper.core.plan;
 
 import io.slotkeeper.core.map.Node;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,7 @@ final class NamedGroups {
      * Returns the groups, each with its primary first. Returns empty unless there is exactly one group of the right
      * size for each shard.
      */
-    static Optional<List<List<Node>>> of(ClusterSettings settings, List<Node> nodes) {
+    static Optional<List<List<Node>>> of(ClusterSettings settings, List<Node> nodes, NodePreferences preferences) {
         Map<String, List<Node>> byPrefix = new TreeMap<>(NaturalOrder.INSTANCE);
         for (Node node : nodes) {
             Matcher name = NAME.matcher(node.agent());
@@ -35,16 +34,16 @@ final class NamedGroups {
         }
         boolean fit = byPrefix.size() == settings.shards()
                 && byPrefix.values().stream().allMatch(group -> group.size() == settings.replicas() + 1);
-        return fit ? Optional.of(spreadPrimaries(byPrefix.values())) : Optional.empty();
+        return fit ? Optional.of(spreadPrimaries(byPrefix.values(), preferences)) : Optional.empty();
     }
 
-    /** Picks the primary of each group in turn, from the zone that has the fewest primaries so far. */
-    private static List<List<Node>> spreadPrimaries(Iterable<List<Node>> groups) {
+    /** Picks the primary of each group in turn: the preferred node, and among equals one from the zone that has the fewest primaries so far. */
+    private static List<List<Node>> spreadPrimaries(Iterable<List<Node>> groups, NodePreferences preferences) {
         Map<String, Integer> primaries = new HashMap<>();
         List<List<Node>> spread = new ArrayList<>();
         for (List<Node> group : groups) {
             Node primary = group.stream()
-                    .min(Comparator.comparingInt(node -> primaries.getOrDefault(node.zone(), 0)))
+                    .min(preferences.primariesFirst().thenComparingInt(node -> primaries.getOrDefault(node.zone(), 0)))
                     .orElseThrow();
             primaries.merge(primary.zone(), 1, Integer::sum);
             List<Node> ordered = new ArrayList<>(group);

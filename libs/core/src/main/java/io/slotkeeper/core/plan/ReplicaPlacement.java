@@ -25,7 +25,7 @@ public final class ReplicaPlacement {
     }
 
     private static long costOfBestSpare(Shard shard, Collection<Node> spares) {
-        return bestSpare(shard, spares)
+        return bestSpare(shard, spares, NodePreferences.NONE)
                 .map(node ->
                         FormationPlacement.colocationCost(node, shard.nodes().toList()))
                 .orElse(0L);
@@ -33,12 +33,15 @@ public final class ReplicaPlacement {
 
     /**
      * Returns the spare that shares a host, and then a zone, with the fewest nodes of the shard. Ties go to the first
-     * spare by agent name.
+     * spare by agent name. A shard that has no replica to fail over to gets a standby only as a last resort.
      */
-    public static Optional<Node> bestSpare(Shard shard, Collection<Node> spares) {
+    public static Optional<Node> bestSpare(Shard shard, Collection<Node> spares, NodePreferences preferences) {
         List<Node> group = shard.nodes().toList();
+        boolean unprotected = shard.replicas().stream().allMatch(preferences.standby());
         return spares.stream()
-                .min(Comparator.<Node>comparingLong(node -> FormationPlacement.colocationCost(node, group))
+                .min((unprotected ? preferences : NodePreferences.NONE)
+                        .standbysLast()
+                        .thenComparingLong(node -> FormationPlacement.colocationCost(node, group))
                         .thenComparing(Node::agent, NaturalOrder.INSTANCE));
     }
 }

@@ -24,14 +24,14 @@ final class SpreadingPicker {
     }
 
     /**
-     * Removes {@code count} nodes from the list and returns them. Each pick prefers the zone, and then the host, with
-     * the fewest nodes so far. Ties go to the first node in the list.
+     * Removes {@code count} nodes from the list and returns them. Each pick follows the given order. Among equals, it
+     * prefers the zone, and then the host, with the fewest nodes so far. Ties go to the first node in the list.
      */
-    List<Node> take(int count, List<Node> candidates) {
+    List<Node> take(int count, List<Node> candidates, Comparator<Node> order) {
         List<Node> taken = new ArrayList<>();
         while (taken.size() < count) {
             Node next = candidates.stream()
-                    .min(Comparator.<Node, Boolean>comparing(node -> onHost(node) >= maxPerHost)
+                    .min(order.thenComparing(node -> onHost(node) >= maxPerHost)
                             .thenComparing(node -> zones.getOrDefault(node.zone(), 0))
                             .thenComparing(this::onHost))
                     .orElseThrow();

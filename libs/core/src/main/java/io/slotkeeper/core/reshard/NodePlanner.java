@@ -8,6 +8,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.plan.ReplicaPlacement;
@@ -83,10 +84,10 @@ final class NodePlanner {
     }
 
     private Node bestSpare(Shard shard, List<Node> waiting) {
-        return ReplicaPlacement.bestSpare(shard, waiting)
+        return ReplicaPlacement.bestSpare(shard, waiting, Formation.preferences(context))
                 .orElseThrow(() -> new RefusedException(
                         RefusalCode.NOT_ENOUGH_NODES,
-                        ReplicaPlacement.bestSpare(shard, spares.removed())
+                        ReplicaPlacement.bestSpare(shard, spares.removed(), Formation.preferences(context))
                                 .map(node ->
                                         "the only available spare nodes were removed from the cluster earlier, and are reused only"
                                                 + " when you name them: --nodes " + node.agent())

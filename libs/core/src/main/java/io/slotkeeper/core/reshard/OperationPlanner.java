@@ -6,6 +6,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.operation.MovePlans;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
@@ -155,7 +156,7 @@ final class OperationPlanner {
                     "a shard needs " + (1 + replicas) + " spare nodes that are empty and reachable; found "
                             + countText(spares) + remedy(replicas, spares));
         }
-        return FormationPlacement.planAdditionalShard(replicas, spares, existingAndPlannedShards());
+        return FormationPlacement.planAdditionalShard(replicas, spares, existingAndPlannedShards(), Formation.preferences(context));
     }
 
     /** Returns the existing shards, and those that unfinished operations will add. */
@@ -181,7 +182,7 @@ final class OperationPlanner {
         return all.size() < 1 + replicas
                 ? others + "; start more nodes with their agents"
                 : others + "; removed nodes are reused only when you name them: --nodes "
-                        + agents(FormationPlacement.planAdditionalShard(replicas, all, existingAndPlannedShards()));
+                        + agents(FormationPlacement.planAdditionalShard(replicas, all, existingAndPlannedShards(), Formation.preferences(context)));
     }
 
     private static String countText(List<Node> nodes) {

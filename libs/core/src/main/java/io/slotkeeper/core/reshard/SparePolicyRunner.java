@@ -6,6 +6,7 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
@@ -81,7 +82,7 @@ public final class SparePolicyRunner {
                         OperationKind.ADD_SHARD,
                         "",
                         FormationPlacement.planAdditionalShard(
-                                wanted, untried, context.state().map().shards())))
+                                wanted, untried, context.state().map().shards(), Formation.preferences(context))))
                 : Optional.empty();
     }
 

@@ -171,7 +171,7 @@ class FailoverPlannerTest {
                 .isEqualTo(Exclusion.NOT_SYNCED);
         assertThat(exclusion(at(2, 899))).isEqualTo(Exclusion.LAGGING);
         ShardView view = shard(down(1), up(3));
-        assertThat(new ReplicaRanking(view, 100, Map.of(), Map.of(Samples.id(3), Exclusion.DRAINED), false)
+        assertThat(new ReplicaRanking(view, 100, Map.of(), Map.of(Samples.id(3), Exclusion.DRAINED), false, "")
                         .exclusion(up(3)))
                 .contains(Exclusion.DRAINED);
         assertThat(ranking(view, Map.of()).exclusion(up(3))).isEmpty();
@@ -198,7 +198,7 @@ class FailoverPlannerTest {
     }
 
     private static ReplicaRanking ranking(ShardView view, Map<String, Integer> zones) {
-        return new ReplicaRanking(view, 100, zones, Map.of(), false);
+        return new ReplicaRanking(view, 100, zones, Map.of(), false, "");
     }
 
     private Decision decide(ShardView view, GuardContext guards) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.plan;
 
+import static io.slotkeeper.core.plan.NodePreferences.NONE;
 import static io.slotkeeper.proptest.Generators.ints;
 import static io.slotkeeper.proptest.Generators.lists;
 import static io.slotkeeper.proptest.Generators.longs;
@@ -51,9 +52,9 @@ class FormationPlacementTest {
             List<Node> shuffled = new ArrayList<>(nodes);
             Collections.shuffle(shuffled, new Random(seed));
 
-            List<Shard> plan = FormationPlacement.plan(settings, shuffled);
+            List<Shard> plan = FormationPlacement.plan(settings, shuffled, NONE);
 
-            assertThat(plan).isEqualTo(FormationPlacement.plan(settings, nodes));
+            assertThat(plan).isEqualTo(FormationPlacement.plan(settings, nodes, NONE));
             assertThat(plan.stream().flatMap(Shard::nodes))
                     .doesNotHaveDuplicates()
                     .hasSize(nodes.size());
@@ -67,15 +68,15 @@ class FormationPlacementTest {
 
     @Test
     void rejectsTooFewNodesAndPrefersSeparateHostsAmongTooMany() {
-        assertThatThrownBy(() -> FormationPlacement.plan(new ClusterSettings(2, 1), nodes(3, 3)))
+        assertThatThrownBy(() -> FormationPlacement.plan(new ClusterSettings(2, 1), nodes(3, 3), NONE))
                 .hasMessageContaining("4 nodes are needed, but only 3 are available");
 
         List<Node> nodes = List.of(node(1, "A", ""), node(2, "A", ""), node(3, "B", ""), node(4, "B", ""));
-        assertThat(agents(FormationPlacement.plan(new ClusterSettings(1, 1), nodes)
+        assertThat(agents(FormationPlacement.plan(new ClusterSettings(1, 1), nodes, NONE)
                         .get(0)
                         .nodes()))
                 .containsExactly("a1", "a3");
-        assertThat(agents(FormationPlacement.planAdditionalShard(1, nodes, List.of()).stream()))
+        assertThat(agents(FormationPlacement.planAdditionalShard(1, nodes, List.of(), NONE).stream()))
                 .containsExactly("a1", "a3");
     }
 
@@ -92,7 +93,7 @@ class FormationPlacementTest {
             input.assume(usable >= shards * (1 + replicas));
 
             List<Shard> plan =
-                    FormationPlacement.plan(new ClusterSettings(shards, replicas), shuffled(nodesOfHosts, seed));
+                    FormationPlacement.plan(new ClusterSettings(shards, replicas), shuffled(nodesOfHosts, seed), NONE);
 
             assertThat(plan).allSatisfy(shard -> assertThat(shard.nodes().map(Node::host))
                     .doesNotHaveDuplicates());
@@ -109,12 +110,12 @@ class FormationPlacementTest {
             input.assume(spares.size() > replicas);
             List<Shard> existing = List.of(Samples.s1(), Samples.s2());
 
-            List<Node> shard = FormationPlacement.planAdditionalShard(replicas, spares, existing);
+            List<Node> shard = FormationPlacement.planAdditionalShard(replicas, spares, existing, NONE);
 
             assertThat(shard).hasSize(1 + replicas).doesNotHaveDuplicates();
             assertThat(distinct(shard, Node::host)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::host)));
             assertThat(distinct(shard, Node::zone)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::zone)));
-            assertThat(FormationPlacement.planAdditionalShard(replicas, shuffled(nodesOfHosts, seed + 1), existing))
+            assertThat(FormationPlacement.planAdditionalShard(replicas, shuffled(nodesOfHosts, seed + 1), existing, NONE))
                     .isEqualTo(shard);
         });
     }
@@ -125,14 +126,14 @@ class FormationPlacementTest {
         for (int i = 1; i <= 6; i++) {
             // The first zone has two hosts.
             List<Node> pair = List.of(node(2 * i, i % 2 == 0 ? "A1" : "A2", "a"), node(2 * i + 1, "B", "b"));
-            List<Node> placed = FormationPlacement.planAdditionalShard(1, pair, shards);
+            List<Node> placed = FormationPlacement.planAdditionalShard(1, pair, shards, NONE);
             shards.add(new Shard(
                     "s" + i, 1, SlotSet.empty(), ShardState.ACTIVE, placed.get(0), placed.subList(1, placed.size())));
         }
 
         assertThat(shards).extracting(shard -> shard.primary().zone()).containsExactly("a", "b", "a", "b", "a", "b");
         List<Node> oneZone = List.of(node(20, "A1", "a"), node(21, "A2", "a"), node(22, "A3", "a"));
-        assertThat(FormationPlacement.planAdditionalShard(1, oneZone, shards)
+        assertThat(FormationPlacement.planAdditionalShard(1, oneZone, shards, NONE)
                         .get(0)
                         .host())
                 .isEqualTo("A1");

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.plan;
 
+import static io.slotkeeper.core.plan.NodePreferences.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.Node;
@@ -26,7 +27,7 @@ class NamedGroupsTest {
         // Addresses are assigned in arbitrary order.
         nodes.sort(Comparator.comparing(Node::host));
 
-        List<Shard> plan = FormationPlacement.plan(new ClusterSettings(12, 1), nodes);
+        List<Shard> plan = FormationPlacement.plan(new ClusterSettings(12, 1), nodes, NONE);
 
         assertThat(agents(plan.get(2))).containsExactly("demo-shard-2-0", "demo-shard-2-1");
         assertThat(agents(plan.get(11))).containsExactly("demo-shard-11-0", "demo-shard-11-1");
@@ -39,7 +40,7 @@ class NamedGroupsTest {
             node("s-" + shard + "-1", "b");
         }
 
-        List<Shard> plan = FormationPlacement.plan(new ClusterSettings(4, 1), nodes);
+        List<Shard> plan = FormationPlacement.plan(new ClusterSettings(4, 1), nodes, NONE);
 
         assertThat(plan).extracting(shard -> shard.primary().zone()).containsExactly("a", "b", "a", "b");
     }
@@ -51,7 +52,7 @@ class NamedGroupsTest {
             node("zone-" + zone + "-2", zone);
         }
 
-        List<Shard> plan = FormationPlacement.plan(new ClusterSettings(2, 1), nodes);
+        List<Shard> plan = FormationPlacement.plan(new ClusterSettings(2, 1), nodes, NONE);
 
         assertThat(plan)
                 .allSatisfy(shard -> assertThat(shard.nodes().map(Node::zone)).containsExactlyInAnyOrder("a", "b"));
@@ -70,7 +71,7 @@ class NamedGroupsTest {
             node("demo-shard-" + each.substring(0, 3), each.substring(3));
         }
 
-        List<Shard> plan = Grouping.NAMES.plan(new ClusterSettings(2, 1), nodes).orElse(List.of());
+        List<Shard> plan = Grouping.NAMES.plan(new ClusterSettings(2, 1), nodes, NONE).orElse(List.of());
 
         assertThat(plan.stream()
                         .flatMap(shard -> agents(shard).stream())
@@ -86,8 +87,8 @@ class NamedGroupsTest {
         node("x-0-2", "");
         node("x-1-0", "");
 
-        assertThat(NamedGroups.of(new ClusterSettings(2, 1), nodes)).isEmpty();
-        assertThat(NamedGroups.of(new ClusterSettings(4, 0), nodes)).isEmpty();
+        assertThat(NamedGroups.of(new ClusterSettings(2, 1), nodes, NONE)).isEmpty();
+        assertThat(NamedGroups.of(new ClusterSettings(4, 0), nodes, NONE)).isEmpty();
     }
 
     @Test
@@ -95,7 +96,7 @@ class NamedGroupsTest {
         node("x-0", "");
         node("other", "");
 
-        assertThat(NamedGroups.of(new ClusterSettings(2, 0), nodes)).isEmpty();
+        assertThat(NamedGroups.of(new ClusterSettings(2, 0), nodes, NONE)).isEmpty();
     }
 
     private void node(String agent, String zone) {

@@ -132,6 +132,12 @@ class GoldenFilesTest {
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(
+                        "state-replicas",
+                        Samples.after(
+                                Samples.formed(), GoldenSamples.checkpointTaken(), new StandbyChanged(id(3), true, AT)),
+                        v -> StateCodec.encode((ClusterState) v),
+                        StateCodec::decode),
+                new Golden(
                         "state-switched",
                         Samples.switched(),
                         v -> StateCodec.encode((ClusterState) v),

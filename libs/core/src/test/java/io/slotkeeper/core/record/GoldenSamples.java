@@ -4,6 +4,8 @@ import static io.slotkeeper.core.fixture.Samples.AT;
 import static io.slotkeeper.core.fixture.Samples.id;
 import static io.slotkeeper.core.fixture.Samples.node;
 
+import io.slotkeeper.core.analysis.Checkpoint;
+import io.slotkeeper.core.analysis.ReplicaProcess;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
@@ -103,6 +105,9 @@ final class GoldenSamples {
                 new DeclarationChanged(1, "user:app", Optional.of("on ~* +@all"), AT),
                 new DownNodesChanged("s1", List.of(id(2), id(3))),
                 new SentinelTargetChanged(id(1), true),
+                checkpointTaken(),
+                new InSyncSetEnded("s1", "IN_SYNC_SET_ENDED", "No replica.", AT),
+                new StandbyChanged(id(3), true, AT),
                 new GroupChanged(
                         "jobs",
                         Optional.of(group(ShardState.OBSERVED)),
@@ -120,6 +125,12 @@ final class GoldenSamples {
                                 new ManagementModeChanged.Reason("FOREIGN_CHANGE", "Moved."),
                                 AT)),
                         List.of(Samples.operationStarted())));
+    }
+
+    static CheckpointTaken checkpointTaken() {
+        List<ReplicaProcess> replicas = List.of(
+                new ReplicaProcess(id(2), "run2", "history", "i1", 123_456_789), ReplicaProcess.unknown(id(3)));
+        return new CheckpointTaken("s1", 1, new Checkpoint("run1", "history", 1, List.of(id(2)), replicas, 2), AT);
     }
 
     /** The golden files also fix the node IDs, which must not change between releases. */
