@@ -11,8 +11,7 @@ import java.util.function.Predicate;
 /**
  * Proves that a node has all confirmed writes of its shard. Pure.
  *
- * <p>{@code WAIT} counts any replica, so being in the in-sync set is not enough. A replica has all confirmed writes if it has
- * the {@link Checkpoint}'s data, and fewer than {@code minAcks} replicas may have acknowledged a write that it lacks. While all
+ * <p>{@code WAIT} counts any replica, so being in the in-sync set is not enough. A replica has all confirmed writes if it has reached the {@link Checkpoint}'s offset, and fewer than {@code minAcks} replicas may have acknowledged a write that it lacks. While all
  * replicas are in the set, that is true of each of them. Otherwise the other replicas must be ruled out:
  *
  * <pre>
@@ -24,6 +23,9 @@ import java.util.function.Predicate;
  * </pre>
  */
 public final class ConfirmedWrites {
+    /** What a replica reports after it has discarded its data for a full sync. No command is one byte long. */
+    private static final long NO_OFFSET = 1;
+
     private final ShardView view;
     private final Checkpoint checkpoint;
 
@@ -49,9 +51,10 @@ public final class ConfirmedWrites {
 
     private Optional<String> findDoubt(ObservedNode candidate, Predicate<ObservedNode> isFinal) {
         if (candidate.id().equals(view.primary().id())) {
-            return view.hasPrimaryRestarted() ? Optional.of("it has restarted") : Optional.empty();
+            return doubtAboutPrimary();
         }
-        if (!hasCheckpointData(candidate)) {
+        long position = positionOf(candidate);
+        if (position < checkpoint.offset()) {
             return Optional.of(
                     checkpoint.members().contains(candidate.id())
                             ? "it has restarted or resynced since it was last known to be in sync"
@@ -60,7 +63,7 @@ public final class ConfirmedWrites {
         List<String> ahead = new ArrayList<>();
         for (ObservedNode other : view.replicas()) {
             boolean reliable = other.id().equals(candidate.id()) || isFinal.test(other);
-            if (!reliable || !isNotAhead(other, candidate)) {
+            if (!reliable || !isNotAhead(other, position)) {
                 ahead.add(other.name());
             }
         }
@@ -73,14 +76,19 @@ public final class ConfirmedWrites {
                 : Optional.of(String.join(" and ", ahead) + " may have acknowledged writes that it lacks");
     }
 
-    private boolean hasCheckpointData(ObservedNode candidate) {
-        return view.anyReplica(member -> checkpoint.members().contains(member.id())
-                && isSameProcess(member)
-                && hasPrimaryStream(member)
-                && isAtLeastAsFar(candidate, member));
+    /** A demoted primary has all writes until it syncs from another node. */
+    private Optional<String> doubtAboutPrimary() {
+        if (view.hasPrimaryRestarted()) {
+            return Optional.of("it has restarted");
+        }
+        return view.primary()
+                .reportedState()
+                .filter(state ->
+                        state.role() == NodeRole.REPLICA && (!checkpoint.isAbout(state) || state.offset() == NO_OFFSET))
+                .map(state -> "it has synced from another node");
     }
 
-    private boolean isNotAhead(ObservedNode other, ObservedNode candidate) {
+    private boolean isNotAhead(ObservedNode other, long position) {
         Optional<ReplicaProcess> before = checkpoint.processOf(other.id());
         if (before.filter(process -> process.isAbsentSince(other)).isPresent()) {
             return true;
@@ -91,7 +99,8 @@ public final class ConfirmedWrites {
         String replicationId = other.reportedState().orElseThrow().replicationId();
         boolean neverConnected = replicationId.equals(before.orElseThrow().replicationId())
                 && !replicationId.equals(checkpoint.replicationId());
-        return neverConnected || (hasPrimaryStream(other) && isAtLeastAsFar(candidate, other));
+        long otherPosition = positionOf(other);
+        return neverConnected || (otherPosition >= 0 && otherPosition <= position);
     }
 
     private boolean isSameProcess(ObservedNode replica) {
@@ -102,28 +111,24 @@ public final class ConfirmedWrites {
     }
 
     /**
-     * Returns whether the replica holds a part of the stream of the checkpoint. A partial resync from the restarted primary
-     * changes the replication ID, but loses nothing.
+     * Returns how much of the checkpoint's stream the replica holds, or -1 if that is unknown. A partial resync from the restarted
+     * primary changes the replication ID, and is possible only at the offset from which that primary has resumed.
      */
-    private boolean hasPrimaryStream(ObservedNode replica) {
-        Optional<String> continuation = view.primary()
+    private long positionOf(ObservedNode replica) {
+        ReportedNodeState state = replica.reportedState().orElse(null);
+        if (state == null || !state.synced() || state.offset() == NO_OFFSET || checkpoint.isPending()) {
+            return -1;
+        }
+        if (state.replicationId().equals(checkpoint.replicationId())) {
+            return state.offset();
+        }
+        return view.primary()
                 .reportedState()
-                .filter(primary -> primary.isUnverified()
-                        && primary.resumePoint().replicationId().equals(checkpoint.replicationId()))
-                .map(ReportedNodeState::replicationId);
-        return replica.reportedState()
-                .filter(ReportedNodeState::synced)
-                .map(ReportedNodeState::replicationId)
-                .filter(id -> id.equals(checkpoint.replicationId()) || continuation.equals(Optional.of(id)))
-                .isPresent();
-    }
-
-    private static boolean isAtLeastAsFar(ObservedNode candidate, ObservedNode other) {
-        return candidate
-                        .reportedState()
-                        .filter(ReportedNodeState::synced)
-                        .map(ReportedNodeState::replicationId)
-                        .equals(other.reportedState().map(ReportedNodeState::replicationId))
-                && candidate.offset() >= other.offset();
+                .filter(primary ->
+                        primary.isUnverified() && primary.replicationId().equals(state.replicationId()))
+                .map(ReportedNodeState::resumePoint)
+                .filter(resumed -> resumed.replicationId().equals(checkpoint.replicationId()))
+                .map(resumed -> resumed.offset() - 1)
+                .orElse(-1L);
     }
 }

@@ -342,6 +342,12 @@ public abstract sealed class ClusterModel permits LoopContext {
                 || state.maintenance().replicaRoles().standbys().contains(node.id());
     }
 
+    /** Returns whether a primary can get a peer lease without this replica, and may therefore outlast its promotion. */
+    public boolean isOutsidePeerLease(NodeId replica) {
+        return state.maintenance().replicaRoles().standbys().contains(replica)
+                || state.maintenance().membership().joining().contains(replica);
+    }
+
     /** Like {@link #notPromotable()}, but also excludes the shard's standbys and the replicas that may lack confirmed writes. */
     public Map<NodeId, Exclusion> notPromotableAutomatically(ShardView view) {
         Map<NodeId, Exclusion> excluded = notPromotable();

@@ -158,20 +158,33 @@ public record FailoverPlanner(FailoverSettings settings) {
                         + view.shard().id() + "` ends a pause of this shard.";
             case REPLICAS_LAG, REPLICA_AWAITED ->
                 failover + " promotes the best replica anyway; writes that it has not received are lost.";
-            case CONFIRMED_WRITES_AT_RISK -> " " + forceAdvice(view);
+            case CONFIRMED_WRITES_AT_RISK ->
+                " " + forceAdvice(view) + standbyAdvice(ranking).orElse("");
             case NO_ELIGIBLE_REPLICA ->
                 view.anyReplica(ObservedNode::isBlocked)
                         ? " A blocked replica is promoted as soon as it answers."
-                        : " Start " + view.primary().name() + " again." + lastResort(view);
+                        : " Start " + view.primary().name() + " again."
+                                + standbyAdvice(ranking).orElseGet(() -> lastResort(view));
             default -> "";
         };
     }
 
     /** Returns the operator's options while a shard waits for the sake of its confirmed writes. */
     public static String forceAdvice(ShardView view) {
-        return "The failover continues by itself if a silent replica returns without a restart. `slotkeeper failover "
-                + view.shard().id()
+        return (view.anyReplica(replica -> !replica.agentAlive() || replica.isBlocked())
+                        ? "The failover continues by itself if a silent replica returns without a restart. "
+                        : "")
+                + "`slotkeeper failover " + view.shard().id()
                 + " --force` continues with the best data that is available now, and may lose confirmed writes.";
+    }
+
+    private static Optional<String> standbyAdvice(ReplicaRanking ranking) {
+        return ranking.view().replicas().stream()
+                .filter(replica -> ranking.exclusion(replica).equals(Optional.of(Exclusion.STANDBY)))
+                .findFirst()
+                .map(standby -> " To promote the standby instead, run `slotkeeper failover "
+                        + ranking.view().shard().id() + " --to "
+                        + standby.node().agent() + " --force`.");
     }
 
     /** Returns the advice for permanent data loss if all replicas are silent or down. Only the operator can know whether

@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Switches a shard over to a replica that the operator prefers to its primary; see {@link PrimaryPreference}. The shard must have
- * been healthy, with the same processes, for {@code failback-after}. One shard switches at a time, and none does during an
+ * Switches a shard over to a replica that the operator prefers to its primary; see {@link PrimaryPreference}. That replica must have kept up, with the same processes, for {@code failback-after}. One shard switches at a time, and none does during an
  * operation or a maintenance pause. A failed attempt starts the period again.
  */
 public final class Failback {
+    /** A replica that lags by more would need a long write pause to catch up. */
+    private static final long MAX_LAG_BYTES = 16 << 20;
+
     private final LoopContext context;
     private final Promotions promotions;
     private final Map<String, QuietPeriod> periods = new HashMap<>();
@@ -83,6 +85,12 @@ public final class Failback {
         return view.shard().state() == ShardState.ACTIVE
                 && view.primary().isUpAs(NodeRole.PRIMARY)
                 && replica.follows(view.primary().id())
+                && view.primary().condition().isPresent()
+                && view.lagBytes(replica) >= 0
+                && view.lagBytes(replica) <= MAX_LAG_BYTES
+                && view.checkpoint()
+                        .map(checkpoint -> checkpoint.members().contains(replica.id()))
+                        .orElse(true)
                 && replica.obstacle().isEmpty()
                 && VersionSkew.olderThan(view, replica).isEmpty()
                 && !context.state().maintenance().isPaused(view.shard().id())

@@ -125,9 +125,9 @@ final class FenceEvidence {
         }
     }
 
-    /** A standby is no peer of the lease, so the old primary may outlast it. Only the operator can rule that out. */
+    /** The old primary may outlast a candidate that is no peer of its lease. Only the operator can rule that out. */
     boolean mayRelyOnLeaseExpiry() {
-        if (context.state().maintenance().replicaRoles().standbys().contains(election.candidate())) {
+        if (context.isOutsidePeerLease(election.candidate())) {
             return election.cause().equals(Promotions.FAILOVER_FORCED);
         }
         return isRequested() || isCause(AnalysisCode.PRIMARY_UNREACHABLE) || isCause(AnalysisCode.PRIMARY_PARTITIONED);

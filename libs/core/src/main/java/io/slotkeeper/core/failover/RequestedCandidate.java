@@ -77,6 +77,9 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
     /** A standby qualifies only if the request names it or its zone. */
     private ReplicaRanking ranking() {
         Map<NodeId, Exclusion> excluded = context.notPromotable();
+        if (request.force()) {
+            excluded.values().removeIf(Exclusion.JOINING::equals);
+        }
         if (request.to().isEmpty() && request.zone().isEmpty()) {
             view.replicas().stream()
                     .filter(context::isStandby)
@@ -112,10 +115,12 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
             return List.of();
         }
         List<Risk> risks = new ArrayList<>();
-        if (context.isStandby(candidate) && !view.primary().agentAlive()) {
+        if ((context.isStandby(candidate) || context.isOutsidePeerLease(candidate.id()))
+                && !view.primary().agentAlive()) {
             risks.add(new Risk(
                     RefusalCode.PRIMARY_NOT_FENCED,
-                    candidate.name() + " has priority 0 and no part in the lease of "
+                    candidate.name() + (context.isStandby(candidate) ? " has priority 0 and" : " has")
+                            + " no part in the lease of "
                             + view.primary().name()
                             + ", which keeps accepting writes if it is only cut off; make sure that it has stopped"));
         }

@@ -179,6 +179,10 @@ public final class Leases {
      * about to take over, and until then no client must write to the primary.
      */
     private boolean hasLostItsData(Shard shard, AgentSession session) {
+        if (context.state().checkpoint(shard.id()).isPresent()
+                && context.view(shard).hasPrimaryRestarted()) {
+            return true;
+        }
         return session.report()
                         .nodeState()
                         .filter(ReportedNodeState::fullSyncBlocked)

@@ -95,15 +95,17 @@ public final class StrictWrites {
 
     /**
      * Returns whether a replica is in sync. The primary's own count is slow to notice a replica that is down or hung,
-     * so the replicas' agents are consulted too.
+     * so the replicas' agents are consulted too. Writes must not depend on a standby.
      */
-    private static boolean hasReplicaInSync(ShardView view) {
+    private boolean hasReplicaInSync(ShardView view) {
         boolean counted = view.primary()
                 .reportedState()
                 .filter(v -> v.replicaRequirement().goodReplicas() > 0)
                 .isPresent();
         return counted
-                && !view.replicas().stream().allMatch(replica -> replica.isIn(ProcessState.GONE, ProcessState.HUNG));
+                && !view.replicas().stream()
+                        .allMatch(replica ->
+                                context.isStandby(replica) || replica.isIn(ProcessState.GONE, ProcessState.HUNG));
     }
 
     private void relax(ShardView view, long current) {

@@ -41,10 +41,9 @@ final class CheckpointRound {
     }
 
     void start() {
-        requestReport(shard.primary(), outcome -> outcome.currentState()
-                .filter(state -> state.runId().equals(plan.primaryRunId())
-                        && state.replicationId().equals(plan.replicationId()))
-                .ifPresent(this::onPrimaryOffset));
+        requestReport(
+                shard.primary(),
+                outcome -> outcome.currentState().filter(plan::isAbout).ifPresent(this::onPrimaryOffset));
     }
 
     private void onPrimaryOffset(ReportedNodeState primary) {
@@ -73,7 +72,10 @@ final class CheckpointRound {
                 && offset.isPresent()
                 && members.stream().allMatch(member -> member.offset() >= offset.getAsLong())) {
             context.propose(new CheckpointTaken(
-                    shard.id(), shard.epoch(), plan, context.now().epochMillis()));
+                    shard.id(),
+                    shard.epoch(),
+                    plan.withOffset(offset.getAsLong()),
+                    context.now().epochMillis()));
             return false;
         }
         return possible;

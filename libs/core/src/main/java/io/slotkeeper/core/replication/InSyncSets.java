@@ -7,6 +7,7 @@ import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.record.CheckpointTaken;
 import io.slotkeeper.core.record.InSyncSetEnded;
 import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ProposalSubject;
@@ -16,8 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maintains each shard's in-sync set and {@link Checkpoint} under {@code write-safety confirmed}. Every change is a
- * {@link CheckpointRound}, so a replica is a member only once it has caught up, and clients wait for fewer replicas only after the
+ * Maintains each shard's in-sync set and {@link Checkpoint} under {@code write-safety confirmed}. Every set with members comes from a {@link CheckpointRound}, so a replica is a member only once it has caught up, and clients wait for fewer replicas only after the
  * commit.
  *
  * <pre>
@@ -60,7 +60,7 @@ public final class InSyncSets {
     }
 
     private Optional<String> obstacle(Shard shard) {
-        if (!shard.state().isManaged() || context.management().mode() != ManagementMode.IN_CHARGE) {
+        if (shard.state() == ShardState.OBSERVED || context.management().mode() == ManagementMode.OBSERVING) {
             return Optional.of("Slotkeeper does not manage it");
         }
         return context.state().maintenance().replicaRoles().promotable(shard).isEmpty()
@@ -85,6 +85,9 @@ public final class InSyncSets {
             rounds.remove(shard);
         }
         if (!rounds.containsKey(shard) && !context.isProposing(ProposalSubject.inSyncSet(shard))) {
+            tracker.emptiedCheckpoint(view)
+                    .ifPresent(emptied -> context.propose(new CheckpointTaken(
+                            shard, view.shard().epoch(), emptied, context.now().epochMillis())));
             tracker.nextCheckpoint(view).ifPresent(checkpoint -> {
                 CheckpointRound started =
                         new CheckpointRound(context, view.shard(), checkpoint, () -> reconcile(shard));

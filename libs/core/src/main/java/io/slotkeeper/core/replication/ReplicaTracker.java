@@ -75,6 +75,7 @@ final class ReplicaTracker {
         behindNanos.values().removeIf(nanos -> now.millisSince(nanos) > STEADY_MILLIS);
     }
 
+    /** Returns how many more replicas the primary has than the shard's own that may be connected. */
     private static int surplusReplicas(ShardView view) {
         int connected = view.primary()
                 .condition()
@@ -85,7 +86,10 @@ final class ReplicaTracker {
                 0,
                 connected
                         - view.replicas().stream()
-                                .filter(replica -> !replica.isDown())
+                                .filter(replica -> !replica.isDown()
+                                        && (!replica.isUpWithState()
+                                                || replica.follows(
+                                                        view.primary().id())))
                                 .count());
     }
 
@@ -98,28 +102,52 @@ final class ReplicaTracker {
                 && view.lagBytes(replica) >= 0;
     }
 
-    /** Returns the checkpoint that the shard needs, unless the committed one is as good. */
-    Optional<Checkpoint> nextCheckpoint(ShardView view) {
-        Optional<Checkpoint> committed = context.state().checkpoint(view.shard().id());
-        List<NodeId> members = view.replicas().stream()
+    private List<NodeId> members(ShardView view) {
+        return view.replicas().stream()
                 .filter(replica -> targetOffsets.containsKey(replica.id()) && !behindNanos.containsKey(replica.id()))
                 .filter(replica -> !context.isStandby(replica))
                 .map(ObservedNode::id)
                 .toList();
-        if (isTooEarly(view, committed, members)) {
+    }
+
+    private int foreignReplicas(Optional<Checkpoint> committed) {
+        return context.now().millisSince(surplus.sinceNanos()) >= COUNT_DELAY_MILLIS
+                ? surplus.value()
+                : committed.map(Checkpoint::foreignReplicas).orElse(0);
+    }
+
+    private static Optional<Checkpoint> currentCheckpoint(Optional<Checkpoint> committed, ShardView view) {
+        return committed.filter(
+                checkpoint -> checkpoint.isAbout(view.primary().reportedState().orElseThrow()));
+    }
+
+    /** Returns the checkpoint to commit at once if no replica keeps up. It only weakens the committed one, so it needs no round. */
+    Optional<Checkpoint> emptiedCheckpoint(ShardView view) {
+        Optional<Checkpoint> committed = context.state().checkpoint(view.shard().id());
+        return currentCheckpoint(committed, view)
+                .filter(checkpoint -> members(view).isEmpty() && !isTooEarly(view, committed, List.of()))
+                .map(checkpoint -> checkpoint.withoutMembers(foreignReplicas(committed)))
+                .filter(emptied -> !emptied.equals(committed.orElseThrow()));
+    }
+
+    /** Returns the plan for a {@link CheckpointRound}, unless the committed checkpoint is as good. */
+    Optional<Checkpoint> nextCheckpoint(ShardView view) {
+        Optional<Checkpoint> committed = context.state().checkpoint(view.shard().id());
+        List<NodeId> members = members(view);
+        if (isTooEarly(view, committed, members)
+                || (members.isEmpty() && currentCheckpoint(committed, view).isPresent())) {
             return Optional.empty();
         }
         ReportedNodeState primary = view.primary().reportedState().orElseThrow();
         Checkpoint plan = new Checkpoint(
                 primary.runId(),
                 primary.replicationId(),
+                0,
                 Math.min(Math.max(1, members.size()), lowestAcksInUse(committed)),
                 members,
                 Stream.concat(view.replicas().stream().map(ReplicaProcess::of), recentlyRemoved(view, committed))
                         .toList(),
-                context.now().millisSince(surplus.sinceNanos()) >= COUNT_DELAY_MILLIS
-                        ? surplus.value()
-                        : committed.map(Checkpoint::foreignReplicas).orElse(0));
+                foreignReplicas(committed));
         boolean due = committed.isEmpty()
                 || !committed.get().members().equals(plan.members())
                 || (context.now().millisSince(plannedNanos) >= MIN_INTERVAL_MILLIS
