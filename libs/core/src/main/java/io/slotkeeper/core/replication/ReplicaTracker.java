@@ -1,5 +1,6 @@
 package io.slotkeeper.core.replication;
 
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.analysis.Checkpoint;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ReplicaProcess;
@@ -161,12 +162,17 @@ final class ReplicaTracker {
 
     /** The first set needs a member. After a promotion or a leader change, the replicas get a moment to connect and report. */
     private boolean isTooEarly(ShardView view, Optional<Checkpoint> committed, List<NodeId> members) {
-        if (committed.isEmpty()) {
-            return members.isEmpty();
-        }
+        if (committed.isEmpty()) { return members.isEmpty() || isMovingUnconfirmed(view.shard().id()); }
         return context.now().millisSince(beganNanos) < MAX_DELAY_MILLIS
                 && members.size() < acks.value()
                 && (committed.get().isPending() || view.anyReplica(ObservedNode::awaitsFirstHeartbeat));
+    }
+
+    /** A server-side migration from before the setting may complete by itself, without the target's replicas. */
+    private boolean isMovingUnconfirmed(String shard) {
+        return context.state().operations().batches()
+                .filter(batch -> batch.move().from().equals(shard))
+                .anyMatch(batch -> batch.state() == SlotBatch.State.ATOMIC || batch.state() == SlotBatch.State.HANDED_OVER);
     }
 
     /** Clients may still use the values of a set that has just ended, so a new one starts with 1. */
