@@ -113,6 +113,7 @@ class QuickstartChecksTest {
                 kept.restartDelay(),
                 false,
                 kept.writeSafety(),
+                PreferenceSettings.DEFAULTS,
                 kept.redis()));
         assertThat(directory.root()).exists();
         directory.close();

@@ -115,7 +115,7 @@ class ConfirmedWritesApiTest {
 
     private void takeCheckpoint() {
         api.operations.apply(
-                new CheckpointTaken("s1", 1, new Checkpoint("run", "history", 1, List.of(member), List.of(), 0), 0));
+                new CheckpointTaken("s1", 1, new Checkpoint("run", "history", 0, 1, List.of(member), List.of(), 0), 0));
     }
 
     private void assertProtected(JsonNode json, int acks) {

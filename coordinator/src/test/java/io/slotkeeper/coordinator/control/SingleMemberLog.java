@@ -12,6 +12,16 @@ import java.util.function.Supplier;
 /** The log of a single coordinator. It does not support leadership transfers or membership changes. */
 interface SingleMemberLog extends ConsensusLog {
     @Override
+    default long lastIndex() {
+        return 0;
+    }
+
+    @Override
+    default long appliedIndex() {
+        return 0;
+    }
+
+    @Override
     default boolean hasCaughtUp() {
         return true;
     }
