@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the proof for replica 2, which is at offset 1000, after primary 1 has crashed. */
+/** Tests the proof for replica 2, which is at offset 1000, after primary 1 has crashed. The checkpoint is at offset 900. */
 class ConfirmedWritesTest {
     private static final ReplicaProcess SECOND = ReplicaProcess.of(Views.up(2));
     private static final ReplicaProcess THIRD = ReplicaProcess.of(Views.up(3));
@@ -98,24 +98,37 @@ class ConfirmedWritesTest {
     }
 
     @Test
-    void aReplicaOutsideTheSetQualifiesIfItIsAsFarAsAMember() {
+    void aReplicaOutsideTheSetQualifiesIfItHasCaughtUp() {
         Checkpoint checkpoint = checkpoint(1, List.of(id(3)), THIRD, 0);
 
         assertThat(ConfirmedWrites.doubt(view(checkpoint, Views.down(1), Views.up(2), Views.up(3)), Views.up(2)))
                 .isEmpty();
-        assertThat(ConfirmedWrites.doubt(
-                        view(checkpoint, Views.down(1), Views.up(2), replica(3, "history", 1001)), Views.up(2)))
+        ObservedNode behind = replica(2, "history", 899);
+        assertThat(ConfirmedWrites.doubt(view(checkpoint, Views.down(1), behind, Views.up(3)), behind))
                 .contains("it is not in the in-sync set");
     }
 
     @Test
-    void aRestartedMemberProvesNothing() {
-        ObservedNode behind = replica(2, "history", 900);
-        ShardView view =
-                view(checkpoint(1, List.of(id(3)), THIRD_BEFORE_RESTART, 0), Views.down(1), behind, Views.up(3));
+    void aMemberThatHasLostItsOffsetHasNoProof() {
+        for (ObservedNode member : List.of(replica(2, "history", 1), replica(2, "history", 899), replica(2, "new", 1000))) {
+            ShardView view = view(checkpoint(2, List.of(id(2), id(3)), THIRD, 0), Views.down(1), member, Views.up(3));
 
-        assertThat(ConfirmedWrites.doubt(view, Views.up(3)))
-                .hasValueSatisfying(text -> assertThat(text).contains("has restarted"));
+            assertThat(ConfirmedWrites.doubt(view, member))
+                    .hasValueSatisfying(text -> assertThat(text).contains("has restarted or resynced"));
+        }
+    }
+
+    @Test
+    void aDemotedPrimaryHasAllWritesUntilItSyncsFromAnotherNode() {
+        Checkpoint checkpoint = checkpoint(1, List.of(id(2)), THIRD, 0);
+        ObservedNode demoted = Views.observed(1, ProcessState.UP, Samples.replicaView(1, 3));
+        ObservedNode overwritten =
+                Views.observed(1, ProcessState.UP, Views.with(Samples.replicaView(1, 3), "other", 50, 1000));
+
+        assertThat(ConfirmedWrites.doubt(view(checkpoint, demoted, Views.up(2)), demoted))
+                .isEmpty();
+        assertThat(ConfirmedWrites.doubt(view(checkpoint, overwritten, Views.up(2)), overwritten))
+                .contains("it has synced from another node");
     }
 
     @Test
@@ -127,7 +140,7 @@ class ConfirmedWritesTest {
     @Test
     void thePrimaryHasAllWritesUntilItRestarts() {
         Checkpoint current = checkpoint(1, List.of(id(2)), THIRD, 0);
-        Checkpoint earlier = new Checkpoint("earlier", "history", 1, current.members(), current.replicas(), 0);
+        Checkpoint earlier = new Checkpoint("earlier", "history", 900, 1, current.members(), current.replicas(), 0);
 
         assertThat(ConfirmedWrites.doubt(view(current, Views.up(1), Views.up(2)), Views.up(1)))
                 .isEmpty();
@@ -142,7 +155,7 @@ class ConfirmedWritesTest {
     }
 
     private static Checkpoint checkpoint(int minAcks, List<NodeId> members, ReplicaProcess third, int foreign) {
-        return new Checkpoint("run1", "history", minAcks, members, List.of(SECOND, third), foreign);
+        return new Checkpoint("run1", "history", 900, minAcks, members, List.of(SECOND, third), foreign);
     }
 
     private static ShardView view(Checkpoint checkpoint, ObservedNode primary, ObservedNode... replicas) {
