@@ -51,7 +51,7 @@ public final class ApiJson {
         json.put("version", map.version()).set("primary", FrameEncoder.node(shard.primary(), map));
         ArrayNode replicas = json.putArray("replicas");
         shard.replicas().forEach(replica -> replicas.add(FrameEncoder.node(replica, map)));
-        return json;
+        return FrameEncoder.withInSyncSet(json, shard, map);
     }
 
     /** Describes a shard of the slot map, together with its analysis results if there are any. */
@@ -69,7 +69,7 @@ public final class ApiJson {
         return json;
     }
 
-    static ObjectNode node(NodeStatus status, ClusterLoad load, MemberStates members) {
+    static ObjectNode node(NodeStatus status, SlotMap map, ClusterLoad load, MemberStates members) {
         ObjectNode json = JSON.objectNode();
         json.put("id", status.node().map(node -> node.id().hex()).orElse(null));
         json.put("host", status.node().map(node -> node.host()).orElse(null));
@@ -83,7 +83,13 @@ public final class ApiJson {
                 .put("membership", members.ofAgent(status.agent()).name().toLowerCase(Locale.ROOT))
                 .put("reportAgeMillis", status.reportAgeMillis())
                 .put("lagBytes", status.lagBytes())
-                .put("drained", status.drained());
+                .put("drained", status.drained())
+                .put("priority", status.priority());
+        status.shard()
+                .map(map.inSyncSets()::get)
+                .filter(set -> status.role().equals("replica"))
+                .flatMap(set -> status.node().map(node -> set.members().contains(node.id())))
+                .ifPresent(member -> json.put("inSync", member));
         status.group().ifPresent(group -> {
             ArrayNode sentinels = json.put("group", group).putArray("sentinels");
             status.sentinels().forEach(sentinels::add);
@@ -102,6 +108,10 @@ public final class ApiJson {
         json.put(
                 "linkUp",
                 status.reportedState().map(nodeState -> nodeState.linkUp()).orElse(null));
+        json.put(
+                "runId",
+                status.reportedState().map(nodeState -> nodeState.runId()).orElse(null));
+        json.put("synced", status.isInSync());
         Optional<NodeLoad> nodeLoad = load.of(status.agent());
         json.set("load", nodeLoad.map(ApiJson::load).orElse(null));
         json.put("problem", status.problem().name())
@@ -116,9 +126,10 @@ public final class ApiJson {
         return json;
     }
 
-    static ArrayNode nodes(List<NodeStatus> nodes, ClusterLoad load, MemberStates members) {
+    static ArrayNode nodes(List<NodeStatus> nodes, CoordinatorOperations operations, MemberStates members) {
+        SlotMap map = operations.state().map();
         ArrayNode array = JSON.arrayNode();
-        nodes.forEach(node -> array.add(node(node, load, members)));
+        nodes.forEach(node -> array.add(node(node, map, operations.load(), members)));
         return array;
     }
 
@@ -136,7 +147,7 @@ public final class ApiJson {
 
     static ObjectNode status(CoordinatorOperations operations, ClusterOverview overview, MemberStates members) {
         ObjectNode json = summary(operations, overview);
-        json.set("nodes", nodes(overview.nodes(), operations.load(), members));
+        json.set("nodes", nodes(overview.nodes(), operations, members));
         json.set("shards", shards(operations.state(), overview));
         return json;
     }
