@@ -54,8 +54,8 @@ record FailoverReadiness(ClusterModel cluster, ShardView view) {
         List<ObservedNode> silent =
                 view.replicas().stream().filter(ObservedNode::agentLost).toList();
         if (!silent.isEmpty()) {
-            return Optional.of(names(silent) + " sends no heartbeats and may acknowledge writes that the other replicas"
-                    + " lack. Start its agent. If the node is permanently lost, run `slotkeeper forget "
+            return Optional.of("no heartbeats arrive from " + names(silent) + ", which may acknowledge writes that the"
+                    + " other replicas lack. Start the agent. If the node is permanently lost, run `slotkeeper forget "
                     + silent.get(0).node().agent() + "`.");
         }
         return Optional.of(
