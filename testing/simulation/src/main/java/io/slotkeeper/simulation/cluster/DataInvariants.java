@@ -14,6 +14,7 @@ import io.slotkeeper.core.record.GroupChanged;
 import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.simulation.loss.CheckedCluster;
+import io.slotkeeper.simulation.loss.ConfirmedWriteCheck;
 import io.slotkeeper.simulation.loss.Exemption;
 import io.slotkeeper.simulation.loss.LossChecker;
 import io.slotkeeper.simulation.redis.FakeNode;
@@ -29,6 +30,8 @@ import java.util.Optional;
  * before {@link #begin}.
  */
 public final class DataInvariants implements FakeRedisCluster.Listener, CheckedCluster {
+    private static final long CHECK_MICROS = 50_000;
+
     private final FakeCluster cluster;
     private final LossChecker checker = new LossChecker(this);
     /** The committed elections, by shard and epoch. */
@@ -43,6 +46,7 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
     /** When a node of each group last started while the group was not managed. */
     private final Map<String, Long> unmanagedStartNanos = new HashMap<>();
 
+    private Optional<ConfirmedWriteCheck> confirmed = Optional.empty();
     private boolean checking;
 
     private record Progress(String runId, String replicationId, long offset, long keys) {
@@ -62,6 +66,25 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
         cluster.redis().listen(this);
     }
 
+    /**
+     * Checks confirmed writes from now on, in place of the loss checks and their exemptions.
+     *
+     * @param acknowledgmentMicros how long a replica's acknowledgment travels
+     */
+    public ConfirmedWriteCheck checkConfirmedWrites(long acknowledgmentMicros) {
+        ConfirmedWriteCheck check = new ConfirmedWriteCheck(this, cluster.redis());
+        confirmed = Optional.of(check);
+        check.onCommitted(cluster.map());
+        cluster.redis().acknowledgments().listen(acknowledgmentMicros, check::answerWaits);
+        cluster.time().every(CHECK_MICROS, CHECK_MICROS, check::check);
+        return check;
+    }
+
+    /** Returns the check that {@link #checkConfirmedWrites} has started. */
+    public Optional<ConfirmedWriteCheck> confirmedWrites() {
+        return confirmed;
+    }
+
     public LossChecker checker() {
         return checker;
     }
@@ -71,15 +94,20 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
         checker.checkEnd(cluster.map().shards());
     }
 
+    /** Stops checking for split-brain, which is possible once a primary's agent is absent during another fault. */
+    public void allowSplitBrain() {
+        cluster.invariants().allowSplitBrain();
+    }
+
     /** Records that an agent has read the state of its node. */
     void onNodeRead(ReportedNodeState nodeState) {
-        if (checking) {
+        if (checking && confirmed.isEmpty()) {
             readNanos.put(new Progress(nodeState), cluster.nanos());
         }
     }
 
     void onProposed(FakeCoordinator proposer, SlotMapRecord record) {
-        if (checking && record instanceof PrimaryElected elected) {
+        if (checking && confirmed.isEmpty() && record instanceof PrimaryElected elected) {
             long heartbeatNanos = proposer.lastReportedState(elected.election().oldPrimary())
                     .map(nodeState -> readNanos.get(new Progress(nodeState)))
                     .orElse(Long.MIN_VALUE);
@@ -106,6 +134,7 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
                 .filter(shard -> shard.slots().isEmpty())
                 .forEach(shard -> withoutSlotsNanos.put(shard.id(), cluster.nanos()));
         checker.onCommitted(record, before);
+        confirmed.ifPresent(check -> check.onCommitted(outcome.state().map()));
     }
 
     /** Records that an agent is about to promote its node. */
@@ -115,7 +144,7 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
 
     @Override
     public void onAcknowledged(FakeNode node, Write write) {
-        checker.onAcknowledged(node, write);
+        confirmed.ifPresentOrElse(check -> check.onWritten(node, write), () -> checker.onAcknowledged(node, write));
     }
 
     @Override
@@ -127,7 +156,9 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
                 election != null && election.candidate().equals(node.id),
                 () -> nameOf(node) + " is promoted without a committed election");
         cluster.trace(() -> nameOf(node) + " takes over " + election.shard() + " with " + node.data);
-        checker.onPromoted(election, node);
+        if (confirmed.isEmpty()) {
+            checker.onPromoted(election, node);
+        }
     }
 
     @Override
@@ -158,7 +189,9 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
         cluster.trace(() -> "a full sync replaces " + replica.data + " on " + nameOf(replica) + " with " + primary.data
                 + " from " + nameOf(primary) + "; replication histories [" + replica.history.text() + "] and ["
                 + primary.history.text() + "]");
-        checker.onOverwrite(primary, replica);
+        if (confirmed.isEmpty()) {
+            checker.onOverwrite(primary, replica);
+        }
     }
 
     @Override

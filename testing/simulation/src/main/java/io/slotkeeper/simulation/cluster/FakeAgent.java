@@ -27,6 +27,7 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** A simulated agent process. It executes every command, unless a test has scheduled a different {@link Reaction}. */
 public final class FakeAgent {
@@ -50,6 +51,8 @@ public final class FakeAgent {
     private FakeGuard guard;
     private FakeExecutor executor;
     private FakeHistoryWatch data;
+    private FakeReplicationWatch replication;
+    private OptionalInt priority = OptionalInt.empty();
 
     FakeAgent(FakeCluster cluster, FakeNode node, AgentIdentity identity, long clockOffsetNanos) {
         this.cluster = cluster;
@@ -61,6 +64,7 @@ public final class FakeAgent {
         this.dueNanos = clockNanos();
         this.guard = new FakeGuard(cluster, this);
         this.data = new FakeHistoryWatch(cluster, this);
+        this.replication = new FakeReplicationWatch(cluster, this);
         this.executor = new FakeExecutor(cluster, this, guard, data);
     }
 
@@ -130,6 +134,15 @@ public final class FakeAgent {
         reactions.computeIfAbsent(type, t -> new ArrayDeque<>()).add(reaction);
     }
 
+    /** Sets the node's priority. From then on, the agent also reports all that confirmed writes depend on. */
+    public void priority(int newPriority) {
+        priority = OptionalInt.of(newPriority);
+    }
+
+    boolean reportsReplication() {
+        return priority.isPresent();
+    }
+
     public void problem(NodeProblem newProblem) {
         problem = newProblem;
     }
@@ -172,6 +185,7 @@ public final class FakeAgent {
         condition = Optional.empty();
         guard.stop();
         guard = new FakeGuard(cluster, this);
+        replication = new FakeReplicationWatch(cluster, this);
         data = new FakeHistoryWatch(cluster, this);
         executor = new FakeExecutor(cluster, this, guard, data);
         identity = new AgentIdentity(
@@ -211,7 +225,7 @@ public final class FakeAgent {
                 report,
                 Optional.of(guard.takeLeaseStatus()),
                 cluster.has(Flaw.DATA_NOT_TOLD) ? Optional.empty() : sentData,
-                condition,
+                reportsReplication() ? Optional.of(replication.condition(priority.getAsInt())) : condition,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -247,13 +261,17 @@ public final class FakeAgent {
         }
         guard.probeNode();
         long down = state == ProcessState.GONE ? DOWN_MICROS : 0;
+        if (reportsReplication()) {
+            replication.onProbe();
+            down = replication.downMicros();
+        }
         return new AgentReport(
                 identity,
                 ++sequence,
                 clockNanos(),
                 state,
                 down,
-                0,
+                replication.silentMicros(),
                 problem,
                 new GuardStatus(true, guard.guards(), name(), node.port, 0, guard.peerDigest()),
                 lastState);

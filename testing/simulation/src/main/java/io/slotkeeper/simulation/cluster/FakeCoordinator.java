@@ -1,5 +1,6 @@
 package io.slotkeeper.simulation.cluster;
 
+import io.slotkeeper.core.analysis.Checkpoint;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.control.ControlLoop;
@@ -11,6 +12,7 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.record.CheckpointTaken;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.simulation.machine.FakeProcess;
@@ -183,7 +185,20 @@ public final class FakeCoordinator implements Effect.Handler {
                     elected.election().oldPrimary(), elected.election().shard());
         }
         cluster.dataInvariants().onProposed(this, effect.record());
-        cluster.consensus().propose(this, effect.record());
+        cluster.consensus().propose(this, effect.record() instanceof CheckpointTaken taken ? withFlaws(taken) : effect.record());
+    }
+
+    /** Plants flaws in the promotion rule, by overstating how many replicas have each confirmed write. */
+    private CheckpointTaken withFlaws(CheckpointTaken taken) {
+        Checkpoint real = taken.checkpoint();
+        int minAcks = real.minAcks();
+        if (cluster.has(Flaw.ANY_MEMBER_PROMOTED)) {
+            minAcks = real.replicas().size() + real.foreignReplicas();
+        } else if (cluster.has(Flaw.MIN_ACKS_RAISED_AT_ONCE)) {
+            minAcks = Math.max(1, real.members().size());
+        }
+        Checkpoint planted = new Checkpoint(real.primaryRunId(), real.replicationId(), minAcks, real.members(), real.replicas(), real.foreignReplicas());
+        return new CheckpointTaken(taken.shard(), taken.epoch(), planted, taken.atMillis());
     }
 
     @Override

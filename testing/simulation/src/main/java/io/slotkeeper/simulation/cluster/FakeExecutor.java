@@ -96,6 +96,7 @@ final class FakeExecutor {
         return switch (command.type()) {
             case MOVE_KEYS, COPY_SLOTS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveStats(0, 0, 0, 0).toMap();
             case COUNT_KEYS -> Map.of(SlotCommand.CountKeys.KEYS, 0L, SlotCommand.CountKeys.ATOMIC, 1L);
+            case REPORT -> agent.reportsReplication() && node().hung ? Map.of(AgentCommand.Report.OUTDATED, 1L) : Map.of();
             case DISCLOSE -> node().localConfigStats;
             case LOOK ->
                 Map.of(Presence.STAT, probe((AgentCommand.ProbeNode) command).number());

@@ -49,6 +49,12 @@ public enum Flaw {
     BOOT_GUARD_MISSING,
     /** A demoted primary without cluster mode keeps its client connections. */
     CLIENTS_KEPT,
+    /** Any member of the in-sync set is promoted, although a replica outside the set may have answered {@code WAIT}. */
+    ANY_MEMBER_PROMOTED,
+    /** The leader relies on a higher number of acknowledgments while clients may still wait for the lower one. */
+    MIN_ACKS_RAISED_AT_ONCE,
+    /** The proof for a promotion ignores foreign replicas. */
+    FOREIGN_REPLICA_IGNORED,
     /** Clock rates differ by more than Slotkeeper assumes. */
     CLOCKS_DRIFT
 }

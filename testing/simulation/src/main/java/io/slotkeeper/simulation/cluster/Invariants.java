@@ -46,6 +46,7 @@ public final class Invariants {
 
     private final MovedKeys movedKeys;
     private SlotMap current;
+    private boolean splitBrainAllowed;
 
     Invariants(FakeCluster cluster) {
         this.cluster = cluster;
@@ -63,7 +64,13 @@ public final class Invariants {
                 checkPublished(coordinator, version);
             }
         }
-        checkOneWriter();
+        if (!splitBrainAllowed) {
+            checkOneWriter();
+        }
+    }
+
+    void allowSplitBrain() {
+        splitBrainAllowed = true;
     }
 
     /** Checks the map after a record was committed. */

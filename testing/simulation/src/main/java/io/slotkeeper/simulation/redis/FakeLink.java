@@ -34,6 +34,15 @@ public final class FakeLink {
     /** Whether the replication stream is stalled. */
     public boolean frozen;
 
+    /** The replication lag that this replica has in addition to all others. */
+    public long extraLagMicros;
+
+    /** The data that the replica has acknowledged last. */
+    Write acknowledged;
+
+    /** The {@link #number} of the connection on which it did so. */
+    int acknowledgedOn = -1;
+
     /** Closes the connection. */
     public void disconnect() {
         up = false;

@@ -35,6 +35,9 @@ public final class FakeNode extends FakeClusterMember {
     /** Whether the node hangs because its process was stopped, which its agent can see. */
     public boolean stopped;
 
+    /** How often the node has resumed after hanging. */
+    public int resumes;
+
     public final CpuWait cpuWait = new CpuWait();
 
     public long startedNanos = Long.MIN_VALUE / 2;

@@ -159,6 +159,11 @@ public final class FakeRedisCluster {
         return standalone;
     }
 
+    /** Returns the acknowledgments that {@code WAIT} counts. */
+    public FakeAcknowledgments acknowledgments() {
+        return replication.acknowledgments();
+    }
+
     public Collection<FakeNode> nodes() {
         return readable;
     }
@@ -248,6 +253,7 @@ public final class FakeRedisCluster {
         }
         node.hung = false;
         node.stopped = false;
+        node.resumes++;
         while (node.unread.writes > 0) {
             node.unread.writes--;
             write(node, 1);

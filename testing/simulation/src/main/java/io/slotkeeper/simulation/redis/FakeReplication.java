@@ -34,6 +34,7 @@ final class FakeReplication {
     private final BiPredicate<FakeNode, FakeNode> connected;
     private final Map<NodeId, FakeNode> nodes;
     private final List<FakeNode> all;
+    private final FakeAcknowledgments acknowledgments;
     private Release release = Release.REDIS_7_0;
     private long lagMicros;
     private long histories = 1;
@@ -48,6 +49,11 @@ final class FakeReplication {
         this.connected = connected;
         this.nodes = nodes;
         this.all = all;
+        this.acknowledgments = new FakeAcknowledgments(time, all);
+    }
+
+    FakeAcknowledgments acknowledgments() {
+        return acknowledgments;
     }
 
     void release(Release other) {
@@ -201,6 +207,7 @@ final class FakeReplication {
         if (replica.link.up || tryFullSync(replica, primary)) {
             replica.link.lastAckNanos = time.nanos();
             send(replica, primary);
+            acknowledgments.send(replica, primary);
         }
     }
 
@@ -210,12 +217,13 @@ final class FakeReplication {
         if (replica.link.frozen || hasAll) {
             return;
         }
-        if (lagMicros == 0) {
+        long micros = lagMicros + replica.link.extraLagMicros;
+        if (micros == 0) {
             receive(replica, new Stream(primary, replica.link.number));
         } else if (!replica.link.streaming) {
             replica.link.streaming = true;
             Stream stream = new Stream(primary, replica.link.number);
-            time.after(lagMicros, () -> arrive(replica, primary, stream));
+            time.after(micros,  () -> arrive(replica, primary, stream));
         }
     }
 

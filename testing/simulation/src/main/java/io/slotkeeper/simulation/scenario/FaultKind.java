@@ -74,7 +74,16 @@ enum FaultKind {
     EMPTY_WITHOUT_AGENT(GroupFaults::restartEmptyWithoutAgent),
     CHAINED(GroupFaults::chain),
     PAUSER_DEATH(GroupFaults::killAgentAfterPause),
-    REPLICATE_LATE(NetworkFaults::delayReplicate);
+    REPLICATE_LATE(NetworkFaults::delayReplicate),
+    PRIMARY_EMPTIED(ReplicaFaults::restartPrimaryEmpty),
+    REPLICA_SLOW(ReplicaFaults::slowDown),
+    REPLICA_STALLED(ReplicaFaults::stall),
+    REPLICA_CUT_OFF(ReplicaFaults::cutOff),
+    REPLICA_DOWN(ReplicaFaults::killAndStart),
+    REPLICA_CRASH(ReplicaFaults::kill),
+    PRIORITY_CHANGED(ReplicaFaults::changePriority),
+    REPLICA_REMOVED(ReplicaFaults::remove),
+    REPLICA_ADDED(ReplicaFaults::add);
 
     private static final Set<FaultKind> SET_UP_AT_START =
             EnumSet.of(PROMISER_RESTART, PAUSED_UNHEARD, PROMOTED_ISOLATED, PROMOTED_CRASH, DUMPS_ONLY);
@@ -85,11 +94,11 @@ enum FaultKind {
         this.effect = effect;
     }
 
-    /** Returns the general faults: all kinds except maintenance, resharding, data and group faults. */
+    /** Returns the general faults: all kinds that belong to no particular part of a scenario. */
     static List<FaultKind> general() {
         return Arrays.stream(values())
                 .filter(kind -> !maintenance().contains(kind) && !resharding().contains(kind) && !data().contains(kind))
-                .filter(kind -> !groups().contains(kind))
+                .filter(kind -> !groups().contains(kind) && kind != PRIMARY_EMPTIED && !replicas().contains(kind))
                 .toList();
     }
 
@@ -105,6 +114,11 @@ enum FaultKind {
     /** Returns the faults that occur only without cluster mode. */
     static List<FaultKind> groups() {
         return List.copyOf(EnumSet.range(RELEASE, REPLICATE_LATE));
+    }
+
+    /** Returns the faults of replicas that occur only in runs with confirmed writes. */
+    static List<FaultKind> replicas() {
+        return List.copyOf(EnumSet.range(REPLICA_SLOW, REPLICA_ADDED));
     }
 
     /** Returns the faults that make data outdated or destroy it. */

@@ -77,7 +77,7 @@ final class NetworkFaults {
         return cut(storm, inside, outside, true, fault.withDuration(LONG_MILLIS + fault.second() % MAX_DELAY_MILLIS));
     }
 
-    private static String cut(Storm storm, List<String> from, List<String> to, boolean bothWays, Fault fault) {
+    static String cut(Storm storm, List<String> from, List<String> to, boolean bothWays, Fault fault) {
         if (!storm.tryAdmitDisruption()) {
             return "";
         }

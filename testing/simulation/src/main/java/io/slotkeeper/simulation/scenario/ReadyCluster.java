@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Builds a cluster or groups that are already formed, because the formation would take longer than most runs. */
 final class ReadyCluster {
@@ -59,7 +60,7 @@ final class ReadyCluster {
     private final FakeCluster cluster;
     private final List<Shard> shards = new ArrayList<>();
 
-    private ReadyCluster(Setup setup, Optional<GroupSetup> groups, Random random, Set<Flaw> flaws, boolean traced) {
+    private ReadyCluster(Setup setup, Optional<GroupSetup> groups, UnaryOperator<ControlOptions> change, Random random, Set<Flaw> flaws, boolean traced) {
         this.setup = setup;
         this.groups = groups;
         this.random = random;
@@ -68,11 +69,16 @@ final class ReadyCluster {
                 .withMigration(concurrentMigrations(setup.atomic()))
                 .withPolicies(Policies.DEFAULTS.with(setup.strict() ? WriteSafety.STRICT : WriteSafety.LEASE))
                 .withFailover(FailoverSettings.defaults().withPromotePartitioned(setup.promotePartitioned()));
-        cluster = FakeCluster.withRaft(options, setup.coordinators(), random, flaws, traced);
+        cluster = FakeCluster.withRaft(change.apply(options), setup.coordinators(), random, flaws, traced);
     }
 
     static FakeCluster of(Setup setup, Optional<GroupSetup> groups, Random random, Set<Flaw> flaws, boolean traced) {
-        return new ReadyCluster(setup, groups, random, flaws, traced).build();
+        return of(setup, groups, UnaryOperator.identity(), random, flaws, traced);
+    }
+
+    /** Builds a cluster whose coordinators have other options than those of the setup. */
+    static FakeCluster of(Setup setup, Optional<GroupSetup> groups, UnaryOperator<ControlOptions> change, Random random, Set<Flaw> flaws, boolean traced) {
+        return new ReadyCluster(setup, groups, change, random, flaws, traced).build();
     }
 
     /** Returns the ID of the shard or group with this index, from 0. */
@@ -150,12 +156,13 @@ final class ReadyCluster {
         long firstReportMicros = 1L + random.nextInt(HEARTBEAT_MICROS);
         FakeAgent agent = groups.isPresent()
                 ? FakeGroups.addAgent(cluster, shard, zone, firstReportMicros)
-                : addClusterAgent(zone, firstReportMicros);
+                : addClusterAgent(cluster, zone, firstReportMicros);
         AgentIdentity self = agent.identity();
         return new Node(agent.node().id, self.host(), self.port(), self.busPort(), zone, self.name());
     }
 
-    private FakeAgent addClusterAgent(String zone, long firstReportMicros) {
+    /** Starts an empty cluster node with its agent. */
+    static FakeAgent addClusterAgent(FakeCluster cluster, String zone, long firstReportMicros) {
         FakeNode node = cluster.addNode();
         int number = cluster.redis().nodes().size();
         AgentIdentity identity = new AgentIdentity("a" + number, "i1", zone, "10.0.0." + number, REDIS_PORT, BUS_PORT);

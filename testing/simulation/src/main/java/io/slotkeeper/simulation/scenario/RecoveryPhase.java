@@ -174,7 +174,7 @@ final class RecoveryPhase {
                                 && entry.code().equals(SkipReason.REPLICA_AWAITED.name()));
     }
 
-    private void undrainAll() {
+    void undrainAll() {
         if (raft.hasLeader()) {
             cluster.leader()
                     .loop()
@@ -228,7 +228,7 @@ final class RecoveryPhase {
     }
 
     /** Resumes an operation that a problem or the operator has paused. */
-    private void resumeOperations() {
+    void resumeOperations() {
         cluster.consensus()
                 .state()
                 .operations()

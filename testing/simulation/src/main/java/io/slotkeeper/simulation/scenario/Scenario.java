@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
  * @param seed the seed of all random choices during the run
  * @param faults sorted by time
  * @param groups present if the servers run without cluster mode
+ * @param confirmed present under {@code write-safety confirmed}
  */
-record Scenario(long seed, Setup setup, List<Fault> faults, Optional<GroupSetup> groups) {
+record Scenario(long seed, Setup setup, List<Fault> faults, Optional<GroupSetup> groups, Optional<ConfirmedSetup> confirmed) {
     private static final int SPREAD = 1 << 20;
     private static final int MAX_DURATION_MILLIS = 2500;
     private static final int STRICT_ONE_IN = 4;
@@ -34,7 +35,7 @@ record Scenario(long seed, Setup setup, List<Fault> faults, Optional<GroupSetup>
 
     /** Creates a scenario in cluster mode. */
     Scenario(long seed, Setup setup, List<Fault> faults) {
-        this(seed, setup, faults, Optional.empty());
+        this(seed, setup, faults, Optional.empty(), Optional.empty());
     }
 
     /** Returns the same scenario for groups without cluster mode. Group faults replace the slot migrations. */
@@ -48,7 +49,7 @@ record Scenario(long seed, Setup setup, List<Fault> faults, Optional<GroupSetup>
             all.addAll(randomFaults(FaultKind.groups(), MAX_GROUP_FAULTS, random, lastMillis));
         }
         all.sort(Comparator.comparingLong(Fault::atMillis));
-        return new Scenario(seed, setup, all, Optional.of(groupSetup));
+        return new Scenario(seed, setup, all, Optional.of(groupSetup), confirmed);
     }
 
     /**
@@ -134,11 +135,11 @@ record Scenario(long seed, Setup setup, List<Fault> faults, Optional<GroupSetup>
     }
 
     Scenario with(List<Fault> others) {
-        return new Scenario(seed, setup, others, groups);
+        return new Scenario(seed, setup, others, groups, confirmed);
     }
 
     Scenario with(Setup other) {
-        return new Scenario(seed, other, faults, groups);
+        return new Scenario(seed, other, faults, groups, confirmed);
     }
 
     long endMillis() {
@@ -150,7 +151,7 @@ record Scenario(long seed, Setup setup, List<Fault> faults, Optional<GroupSetup>
 
     @Override
     public String toString() {
-        return "seed " + seed + ": " + setup + groups.map(each -> "; " + each).orElse("") + "\n"
+        return "seed " + seed + ": " + setup + groups.map(each -> "; " + each).orElse("") + confirmed.map(each -> "; overridden by " + each).orElse("") + "\n"
                 + faults.stream().map(f -> "  " + f).collect(Collectors.joining("\n"));
     }
 }

@@ -56,6 +56,10 @@ record Setup(
                 release);
     }
 
+    Setup withReplicas(int other) {
+        return new Setup(shards, other, coordinators, zones, promotePartitioned, impairments, stepDownMicros, strict, atomic, release);
+    }
+
     Setup withAtomic(boolean other) {
         return new Setup(
                 shards,

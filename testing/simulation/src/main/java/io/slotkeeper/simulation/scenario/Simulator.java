@@ -6,6 +6,7 @@ import io.slotkeeper.simulation.loss.Exemptions;
 import io.slotkeeper.simulation.machine.InvariantViolation;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,16 +24,18 @@ public final class Simulator {
     private final Set<Flaw> flaws;
     private final boolean withDataFaults;
     private final boolean standalone;
+    private final boolean confirmed;
 
     /**
      * The result of one run.
      *
      * @param violation the violated invariant; empty if there is none
-     * @param acknowledged the number of acknowledged writes
+     * @param acknowledged the number of acknowledged writes; in a run with confirmed writes, the number of those
      * @param lost the number of acknowledged writes that are missing at the end
      * @param promotions the number of epoch changes, summed over all shards
      * @param millis the virtual time that the run took
      * @param exemptions the documented limits that applied
+     * @param waits the cause for each shard that waited for a forced failover
      */
     public record Outcome(
             long seed,
@@ -41,7 +44,8 @@ public final class Simulator {
             long lost,
             long promotions,
             long millis,
-            Exemptions exemptions) {}
+            Exemptions exemptions,
+            List<ShardWait> waits) {}
 
     /** Creates a simulator without injected bugs. */
     public Simulator() {
@@ -69,6 +73,16 @@ public final class Simulator {
      * @param standalone whether to simulate groups of servers without cluster mode instead of a cluster
      */
     public Simulator(Set<Flaw> flaws, boolean withDataFaults, boolean standalone) {
+        this(flaws, withDataFaults, standalone, false);
+    }
+
+    /**
+     * Creates a simulator for either server mode and either promise.
+     *
+     * @param confirmed whether to run with {@code write-safety confirmed}, and check that no confirmed write is lost
+     */
+    public Simulator(Set<Flaw> flaws, boolean withDataFaults, boolean standalone, boolean confirmed) {
+        this.confirmed = confirmed;
         this.flaws = Set.copyOf(flaws);
         this.withDataFaults = withDataFaults;
         this.standalone = standalone;
@@ -76,7 +90,8 @@ public final class Simulator {
 
     private Scenario scenario(long seed) {
         Scenario scenario = Scenario.of(seed, withDataFaults);
-        return standalone ? scenario.standalone() : scenario;
+        Scenario ofMode = standalone ? scenario.standalone() : scenario;
+        return confirmed ? ConfirmedScenarios.of(ofMode) : ofMode;
     }
 
     /** Runs the scenario of a seed. */
@@ -91,13 +106,14 @@ public final class Simulator {
         return new Outcome(
                 scenario.seed(),
                 violation,
-                cluster.dataInvariants().checker().acknowledged(),
+                storm.confirmed().map(ConfirmedRun::confirmedWrites).orElseGet(cluster.dataInvariants().checker()::acknowledged),
                 cluster.dataInvariants().checker().lost(),
                 cluster.map().shards().stream()
                         .mapToLong(shard -> shard.epoch() - 1)
                         .sum(),
                 (long) cluster.time().millis(),
-                cluster.exemptions());
+                cluster.exemptions(),
+                storm.confirmed().map(ConfirmedRun::waits).orElse(List.of()));
     }
 
     /** Returns the trace of a seed's run, and its result. */

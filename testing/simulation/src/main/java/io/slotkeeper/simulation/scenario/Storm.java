@@ -56,6 +56,7 @@ public final class Storm {
 
     private final List<String> hosts = new ArrayList<>();
     private final List<Runnable> unfinished = new ArrayList<>();
+    private final Optional<ConfirmedRun> confirmed;
     private boolean calm;
     private boolean released;
     private long faultsBlockedUntilNanos;
@@ -64,13 +65,22 @@ public final class Storm {
     Storm(Scenario scenario, Set<Flaw> flaws, boolean traced) {
         this.scenario = scenario;
         this.random = new Random(scenario.seed());
-        this.cluster = ReadyCluster.of(scenario.setup(), scenario.groups(), random, flaws, traced);
+        this.cluster = ReadyCluster.of(scenario.setup(), scenario.groups(), options -> scenario.confirmed().map(setup -> setup.applyTo(options)).orElse(options), random, flaws, traced);
         this.raft = (FakeRaft) cluster.consensus();
         this.agents = cluster.agents().stream()
                 .filter(agent -> !agent.node().group().equals(GroupSetup.BYSTANDER))
                 .toList();
         agents.forEach(agent -> hosts.add(agent.name()));
         cluster.coordinators().forEach(coordinator -> hosts.add(coordinator.name()));
+        this.confirmed = scenario.confirmed().map(setup -> new ConfirmedRun(cluster, setup));
+    }
+
+    Scenario scenario() {
+        return scenario;
+    }
+
+    Optional<ConfirmedRun> confirmed() {
+        return confirmed;
     }
 
     FakeCluster cluster() {
@@ -91,6 +101,7 @@ public final class Storm {
         if (Math.floorMod(scenario.seed(), BOOT_GUARD_ONE_IN) == BOOT_GUARD_ONE_IN - 1) {
             cluster.redis().useBootGuard();
         }
+        confirmed.ifPresent(ConfirmedRun::begin);
         cluster.run(WARM_UP_MILLIS + idleMillis());
         readyNanos = cluster.nanos();
         cluster.redis().gossipEvery(GOSSIP_MICROS);
@@ -101,6 +112,24 @@ public final class Storm {
         for (Fault fault : scenario.faults()) {
             cluster.time().at(readyNanos + fault.atMillis() * 1_000_000, () -> inject(fault));
         }
+        if (scenario.confirmed().filter(ConfirmedSetup::singleFault).isPresent()) {
+            scenario.faults().forEach(fault -> confirmed.orElseThrow().awaitFailover(shard(fault.first())));
+        } else {
+            runFaults();
+        }
+        endAllFaults();
+        if (confirmed.isPresent()) {
+            confirmed.get().recover();
+            return;
+        }
+        groups.ifPresent(GroupRun::onCalm);
+        RecoveryPhase recovery = new RecoveryPhase(cluster);
+        recovery.run();
+        groups.ifPresent(run -> run.awaitConvergence(recovery));
+        cluster.dataInvariants().checkEnd();
+    }
+
+    private void runFaults() {
         long last = scenario.faults().isEmpty()
                 ? 0
                 : scenario.faults().get(scenario.faults().size() - 1).atMillis();
@@ -110,12 +139,6 @@ public final class Storm {
                                 .max()
                                 .orElse(0)
                         / 2);
-        endAllFaults();
-        groups.ifPresent(GroupRun::onCalm);
-        RecoveryPhase recovery = new RecoveryPhase(cluster);
-        recovery.run();
-        groups.ifPresent(run -> run.awaitConvergence(recovery));
-        cluster.dataInvariants().checkEnd();
     }
 
     /**
@@ -208,10 +231,7 @@ public final class Storm {
      * the caller skips the fault.
      */
     boolean tryAdmitDisruption() {
-        if (areFaultsBlocked()) {
-            cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT);
-        }
-        return !areFaultsBlocked();
+        return !areFaultsBlocked() || admitDespiteAbsentAgent();
     }
 
     /**
@@ -219,11 +239,13 @@ public final class Storm {
      * or shortens the fault.
      */
     boolean tryAdmitAbsentAgent(long millis) {
-        boolean admitted = tryBlockFaults(millis);
-        if (!admitted) {
-            cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT);
-        }
-        return admitted;
+        return tryBlockFaults(millis) || admitDespiteAbsentAgent();
+    }
+
+    /** Confirmed writes must survive even a split-brain, so their runs skip no fault. */
+    private boolean admitDespiteAbsentAgent() {
+        confirmed.ifPresentOrElse(run -> cluster.dataInvariants().allowSplitBrain(), () -> cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT));
+        return confirmed.isPresent();
     }
 
     private boolean areFaultsBlocked() {

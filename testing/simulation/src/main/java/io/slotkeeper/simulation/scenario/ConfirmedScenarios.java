@@ -1,0 +1,91 @@
+package io.slotkeeper.simulation.scenario;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** Turns the scenario of a seed into one for confirmed writes. It draws from a random source of its own. */
+final class ConfirmedScenarios {
+    private static final int SPREAD = 1 << 20;
+    private static final long SALT = 0x5eed_c0f1L;
+    private static final long SINGLE_FAULT_MILLIS = 30_000;
+
+    /** Neither changes outside Slotkeeper nor released groups are part of the promise. */
+    private static final Set<FaultKind> NOT_PROMISED = EnumSet.of(FaultKind.MOVE_BY_HAND, FaultKind.RELEASE);
+
+    private static final List<FaultKind> OF_PRIMARY = List.of(
+            FaultKind.PRIMARY_CRASH,
+            FaultKind.PRIMARY_RESTART,
+            FaultKind.PRIMARY_EMPTIED,
+            FaultKind.PRIMARY_RESTORED,
+            FaultKind.PRIMARY_STOPPED,
+            FaultKind.PRIMARY_ISOLATED);
+
+    private static final List<FaultKind> OF_REPLICA = List.of(
+            FaultKind.REPLICA_SLOW, FaultKind.REPLICA_STALLED, FaultKind.REPLICA_CUT_OFF, FaultKind.REPLICA_DOWN);
+
+    private ConfirmedScenarios() {}
+
+    static Scenario of(Scenario base) {
+        Random random = new Random(new SplittableRandom(base.seed() ^ SALT).nextLong());
+        ConfirmedSetup confirmed = ConfirmedSetup.draw(random);
+        Setup setup = base.setup().withStrict(false).withReplicas(List.of(1, 2, 2, 3).get(random.nextInt(4)));
+        List<Fault> faults = new ArrayList<>();
+        if (confirmed.singleFault()) {
+            setup = setup.with(setup.impairments().withoutLoss().withoutDelays());
+            faults.add(fault(random.nextInt(1000), pick(OF_PRIMARY, random), SINGLE_FAULT_MILLIS, random));
+        } else {
+            addStretched(base, faults, random);
+            for (int i = random.nextInt(3); i > 0; i--) {
+                addLagAndFailover(faults, random);
+            }
+            int endMillis = (int) faults.stream().mapToLong(Fault::atMillis).max().orElse(0);
+            for (int i = random.nextInt(4); i > 0; i--) {
+                faults.add(fault(random.nextInt(endMillis + 1), pick(FaultKind.replicas(), random), random.nextInt(4000), random));
+            }
+        }
+        faults.sort(Comparator.comparingLong(Fault::atMillis));
+        return new Scenario(base.seed(), setup, faults, base.groups(), Optional.of(confirmed));
+    }
+
+    /** Slows the faults down, because the in-sync set changes over seconds. Half of the runs keep only some faults. */
+    private static void addStretched(Scenario base, List<Fault> faults, Random random) {
+        int stretch = 1 + random.nextInt(3);
+        boolean all = random.nextBoolean();
+        for (Fault fault : base.faults()) {
+            boolean kept = all || random.nextInt(4) == 0 || FaultKind.resharding().contains(fault.kind());
+            if (kept && !NOT_PROMISED.contains(fault.kind())) {
+                faults.add(new Fault(fault.atMillis() * stretch, fault.kind(), fault.first(), fault.second(), fault.durationMillis() * stretch));
+            }
+        }
+    }
+
+    /** Adds the case that defeats simple rules: replicas fall behind in turn, and then the primary fails. */
+    private static void addLagAndFailover(List<Fault> faults, Random random) {
+        int shard = random.nextInt(2);
+        int replica = random.nextInt(SPREAD);
+        long at = random.nextInt(2000);
+        for (int i = 1 + random.nextInt(2); i > 0; i--) {
+            long millis = 1000 + random.nextInt(2500);
+            faults.add(new Fault(at, pick(OF_REPLICA, random), shard, replica++, millis));
+            at += i > 1 ? millis + random.nextInt(3000) : random.nextInt(1500);
+        }
+        if (random.nextBoolean()) {
+            faults.add(new Fault(at, pick(FaultKind.replicas(), random), shard, replica, random.nextInt(4000)));
+        }
+        faults.add(new Fault(at + random.nextInt(50), pick(OF_PRIMARY, random), shard, random.nextInt(SPREAD), random.nextInt(8000)));
+    }
+
+    private static Fault fault(long atMillis, FaultKind kind, long millis, Random random) {
+        return new Fault(atMillis, kind, random.nextInt(SPREAD), random.nextInt(SPREAD), millis);
+    }
+
+    private static FaultKind pick(List<FaultKind> kinds, Random random) {
+        return kinds.get(random.nextInt(kinds.size()));
+    }
+}
