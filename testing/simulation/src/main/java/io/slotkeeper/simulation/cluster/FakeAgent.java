@@ -294,7 +294,7 @@ public final class FakeAgent {
 
     /** Returns whether the agent has to wait before it can execute the command. */
     boolean mustWait(GuardedCommand command) {
-        return FakeAgentCommands.mustWait(command.command(), node);
+        return FakeAgentCommands.mustWait(command.command(), node) || executor.awaitsReplicas(command);
     }
 
     /** Returns the fencing token of the highest term that the agent has seen. */

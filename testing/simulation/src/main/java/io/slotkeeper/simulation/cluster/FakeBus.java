@@ -104,6 +104,9 @@ public final class FakeBus {
     /** Starts a command. A command that has to wait is validated when it arrives, and again after the wait. */
     private void begin(
             Requester sender, FakeAgent agent, GuardedCommand command, Reaction reaction, long waitUntilNanos) {
+        if (reaction.isExecuted()) {
+            agent.executor().begin(command);
+        }
         boolean waits = reaction.isExecuted() && agent.mustWait(command);
         if (waits && agent.executor().validate(command).isEmpty()) {
             awaitAndFinish(sender, agent, command, reaction, waitUntilNanos);

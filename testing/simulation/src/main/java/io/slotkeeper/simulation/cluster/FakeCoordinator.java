@@ -197,7 +197,7 @@ public final class FakeCoordinator implements Effect.Handler {
         } else if (cluster.has(Flaw.MIN_ACKS_RAISED_AT_ONCE)) {
             minAcks = Math.max(1, real.members().size());
         }
-        Checkpoint planted = new Checkpoint(real.primaryRunId(), real.replicationId(), minAcks, real.members(), real.replicas(), real.foreignReplicas());
+        Checkpoint planted = new Checkpoint(real.primaryRunId(), real.replicationId(), real.offset(), minAcks, real.members(), real.replicas(), real.foreignReplicas());
         return new CheckpointTaken(taken.shard(), taken.epoch(), planted, taken.atMillis());
     }
 

@@ -51,6 +51,18 @@ final class FakeExecutor {
         return refusal(command).or(() -> peerLeaseRefusal(command.command()));
     }
 
+    /** Runs the part of a command that precedes its wait. */
+    void begin(GuardedCommand command) {
+        if (copy.isModeledFinish(command.command()) && node().up && !node().hung && validate(command).isEmpty()) {
+            copy.beginFinish((SlotCommand.CopySlots) command.command());
+        }
+    }
+
+    /** Returns whether the command waits for the replicas of a migration's target. */
+    boolean awaitsReplicas(GuardedCommand command) {
+        return copy.awaitsReplicas(command.command());
+    }
+
     private Optional<Result> peerLeaseRefusal(AgentCommand command) {
         return Optional.of(command)
                 .filter(AgentCommand.Promote.class::isInstance)
@@ -94,7 +106,8 @@ final class FakeExecutor {
 
     private Map<String, Long> stats(AgentCommand command) {
         return switch (command.type()) {
-            case MOVE_KEYS, COPY_SLOTS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveStats(0, 0, 0, 0).toMap();
+            case COPY_SLOTS -> copy.stats(command);
+            case MOVE_KEYS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveStats(0, 0, 0, 0).toMap();
             case COUNT_KEYS -> Map.of(SlotCommand.CountKeys.KEYS, 0L, SlotCommand.CountKeys.ATOMIC, 1L);
             case REPORT -> agent.reportsReplication() && node().hung ? Map.of(AgentCommand.Report.OUTDATED, 1L) : Map.of();
             case DISCLOSE -> node().localConfigStats;
@@ -198,6 +211,9 @@ final class FakeExecutor {
         }
         if (agentCommand instanceof SlotCommand.CutOverSlots slots) {
             return copy.execute(slots);
+        }
+        if (!new FakeKeyTransfers(cluster).apply(agentCommand, node())) {
+            return Result.FAILED;
         }
         Result result = node().isStandalone()
                 ? FakeGroupAgentCommands.execute(agentCommand, node(), redis, cluster.time())

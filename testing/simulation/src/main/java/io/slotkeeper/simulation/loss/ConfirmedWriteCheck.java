@@ -111,7 +111,7 @@ public final class ConfirmedWriteCheck {
         }
         SlotSet served = node.slots.intersect(shard.slots());
         for (ClientWrite write : confirmed) {
-            if (write.slots.intersects(served)) {
+            if (write.node.group().equals(node.group()) && write.slots.intersects(served)) {
                 SlotSet missing = contents.missing(node.data, write.write, write.slots.intersect(served));
                 require(
                         missing.isEmpty(),
@@ -121,8 +121,11 @@ public final class ConfirmedWriteCheck {
         }
     }
 
-    /** Forgets the writes to slots whose loss the operator has accepted with {@code failover --force}. */
-    public void onForced(SlotSet slots) {
-        confirmed.replaceAll(write -> new ClientWrite(write.write, write.slots.minus(slots), write.node, write.history, write.nanos));
+    /** Forgets the writes to a shard whose loss the operator has accepted with {@code failover --force}. */
+    public void onForced(Shard shard) {
+        String group = redis.node(shard.primary().id()).group();
+        confirmed.replaceAll(write -> write.node.group().equals(group)
+                ? new ClientWrite(write.write, write.slots.minus(shard.slots()), write.node, write.history, write.nanos)
+                : write);
     }
 }

@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.scenario;
 
 import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
+import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -28,8 +29,8 @@ final class ConfirmedRun {
     private static final long POLL_MILLIS = 200;
     private static final long FAILOVER_MILLIS = 10_000;
 
-    /** How long dead nodes stay down after the faults. It covers the longest wait of a proof. */
-    private static final long DOWN_MILLIS = 7000;
+    /** How long dead nodes stay down after the faults, in addition to the time that an open election takes. */
+    private static final long DOWN_MILLIS = 2000;
 
     /** How long the status must ask for a forced failover, with all nodes running, before the operator believes it. */
     private static final long WAIT_NANOS = 4_000_000_000L;
@@ -91,6 +92,7 @@ final class ConfirmedRun {
         cluster.redis().acknowledgments().disconnectForeignReplicas();
         cluster.coordinators().stream().filter(each -> !each.process().isUp()).forEach(raft::restart);
         await(this::restartAgentsAndCheckServing, DOWN_MILLIS);
+        await(cluster::allActive, InSyncSet.EXPIRY_MILLIS);
         cluster.time().every(BAN_MICROS, BAN_MICROS, cluster.redis().commands()::expireBans);
         long since = cluster.nanos();
         require(
@@ -148,7 +150,7 @@ final class ConfirmedRun {
     private void force(Shard shard, String status) {
         boolean keepPrimary = status.contains("`slotkeeper failover " + shard.id() + " --to " + shard.primary().agent());
         cluster.trace(() -> "the operator forces a failover of " + shard.id() + ": " + waits.get(shard.id()));
-        check.onForced(shard.slots());
+        check.onForced(shard);
         cluster.request(new PromotionRequest(
                 ElectionKind.FAILOVER, shard.id(), keepPrimary ? Optional.of(shard.primary().agent()) : Optional.empty(),
                 PromotionRequest.DEFAULT_TIMEOUT_MILLIS, false, Optional.empty(), true));

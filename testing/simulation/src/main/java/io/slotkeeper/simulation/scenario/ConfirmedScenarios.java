@@ -41,22 +41,22 @@ final class ConfirmedScenarios {
             faults.add(fault(random.nextInt(1000), pick(OF_PRIMARY, random), SINGLE_FAULT_MILLIS, random));
         } else {
             addStretched(base, faults, random);
-            for (int i = random.nextInt(3); i > 0; i--) {
+            for (int i = List.of(0, 1, 1, 1, 2).get(random.nextInt(5)); i > 0; i--) {
                 addLagAndFailover(faults, random);
             }
             int endMillis = (int) faults.stream().mapToLong(Fault::atMillis).max().orElse(0);
-            for (int i = random.nextInt(4); i > 0; i--) {
+            for (int i = random.nextInt(3); i > 0; i--) {
                 faults.add(fault(random.nextInt(endMillis + 1), pick(FaultKind.replicas(), random), random.nextInt(4000), random));
             }
         }
         faults.sort(Comparator.comparingLong(Fault::atMillis));
-        return new Scenario(base.seed(), setup, faults, base.groups(), Optional.of(confirmed));
+        return new Scenario(base.seed(), setup, faults, base.groups().map(groups -> new GroupSetup(groups.configFiles(), false)), Optional.of(confirmed));
     }
 
-    /** Slows the faults down, because the in-sync set changes over seconds. Half of the runs keep only some faults. */
+    /** Slows the faults down, because the in-sync set changes over seconds. Most runs keep only some of them, so that their shards can fail over. */
     private static void addStretched(Scenario base, List<Fault> faults, Random random) {
         int stretch = 1 + random.nextInt(3);
-        boolean all = random.nextBoolean();
+        boolean all = random.nextInt(4) == 0;
         for (Fault fault : base.faults()) {
             boolean kept = all || random.nextInt(4) == 0 || FaultKind.resharding().contains(fault.kind());
             if (kept && !NOT_PROMISED.contains(fault.kind())) {
