@@ -292,8 +292,9 @@ public final class SlotCopy {
         pump.get().waitForReplicas(wanted, REPLICA_WAIT_MILLIS).onComplete(answer -> {
             awaitingReplicas = false;
             if (answer.succeeded()) {
-                // A WAIT that was sent before the write pause does not cover the last writes.
-                replicated = answer.result() >= wanted && offsetAtRequest == untilOffset;
+                // A WAIT that was sent before the write pause does not cover the last writes. A later command may
+                // also require more replicas.
+                replicated = answer.result() >= Math.max(wanted, replicas) && offsetAtRequest == untilOffset;
                 advance();
             }
         });

@@ -40,6 +40,9 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> extends MigrationComma
     long movedKeys;
     long movedBytes;
     private final OwnerAnnouncement announcement = new OwnerAnnouncement(this);
+    private final InSyncBarrier purgeBarrier = new InSyncBarrier(this);
+    /** The process that has completed {@link #purgeForGood}. */
+    private Optional<String> purgedRunId = Optional.empty();
 
     AbstractMigrationEngine(
             MigrationPort port,
@@ -206,6 +209,7 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> extends MigrationComma
     void restart() {
         step = restartStep();
         announcement.restart();
+        purgedRunId = Optional.empty();
     }
 
     @Override
@@ -255,9 +259,29 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> extends MigrationComma
 
     /** Deletes the keys of the slots on the shard's primary, and then continues with {@code next}. */
     final void purge(Shard shard, SlotSet slots, NodeId owner, S next) {
+        purgeThen(shard, slots, owner, () -> step = next);
+    }
+
+    /**
+     * Like {@link #purge}, but also waits for the shard's in-sync set, if it has one. A replica that was promoted with
+     * the keys after the batch has closed could bring back keys whose deletion was confirmed.
+     */
+    final void purgeForGood(Shard shard, SlotSet slots, NodeId owner, S next) {
+        Optional<String> runId = Optional.of(port.runId(shard.primary()));
+        if (port.state().checkpoint(shard.id()).isEmpty()) {
+            purge(shard, slots, owner, next);
+        } else if (!purgedRunId.equals(runId)) {
+            purgeBarrier.reset();
+            purgeThen(shard, slots, owner, () -> purgedRunId = runId);
+        } else if (purgeBarrier.advance(shard)) {
+            step = next;
+        }
+    }
+
+    private void purgeThen(Shard shard, SlotSet slots, NodeId owner, Runnable onPurged) {
         sendToVerifiedPrimary(shard, new SlotCommand.PurgeSlots(slots, owner, MigrationLimiter.SLICE_MILLIS), stats -> {
             if (stats.remaining() == 0) {
-                step = next;
+                onPurged.run();
             }
         });
     }

@@ -57,7 +57,7 @@ final class BatchOpener {
                     .filter(w -> w.isOpen() && isPair(w.move(), waiting))
                     .count();
             if (open < options.batchesPerPair()) {
-                SlotSet free = waiting.slots().minus(ManualMigrations.toThirdShard(port, waiting));
+                SlotSet free = nextSlots(waiting).minus(ManualMigrations.toThirdShard(port, waiting));
                 SlotSet slots = free.isEmpty()
                         ? free
                         : estimator.nextBatch(new SlotMove(free, waiting.from(), waiting.to()), operation.settings());
@@ -71,8 +71,22 @@ final class BatchOpener {
             handleManualMigrations(operation);
         } else {
             port.propose(new BatchesOpened(operation.id(), next, opening));
-            opening.stream().map(SlotMove::to).forEach(this::warnIfNoReplicaKeepsUp);
+            opening.stream()
+                    .filter(move -> !ConfirmedMoves.isProtected(port, move))
+                    .map(SlotMove::to)
+                    .forEach(this::warnIfNoReplicaKeepsUp);
         }
+    }
+
+    /**
+     * Returns the slots from which to take the next batch. Key-by-key migration does not protect confirmed writes, so
+     * slots that need it then share no batch with others.
+     */
+    private SlotSet nextSlots(SlotMove waiting) {
+        SlotSet manual =
+                ConfirmedMoves.isProtected(port, waiting) ? ManualMigrations.begun(port, waiting) : SlotSet.empty();
+        SlotSet ready = manual.minus(estimator.bigSlots());
+        return ready.isEmpty() ? waiting.slots().minus(manual) : ready;
     }
 
     /**

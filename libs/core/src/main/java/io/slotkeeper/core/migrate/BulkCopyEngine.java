@@ -1,5 +1,6 @@
 package io.slotkeeper.core.migrate;
 
+import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -65,9 +66,8 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
      */
     private static final int MAX_IDLE_SLICES = 20;
 
-    /** How long to wait for a target replica that is down. A restarted replica is back within this time. */
-    private static final long REPLICA_WAIT_MILLIS = 10_000;
-
+    private final TargetReplicas replicas = new TargetReplicas(this);
+    private Optional<InSyncSet> lastInSync = Optional.empty();
     private int idleSlices;
     private long finishMillis = FINISH_MILLIS;
     private long finishedNanos;
@@ -123,6 +123,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
     @Override
     void restart() {
         super.restart();
+        replicas.restart();
         limiter.release(batch().number());
     }
 
@@ -159,6 +160,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
                 if (!waitIfTargetIsHandingOver(to)
                         && !waitIfSourceIsTakingOver(from)
                         && mayMove
+                        && !replicas.waitIfUnprotected(from, to)
                         && tryReserveImport(from, to)) {
                     sendSlotState(
                             to,
@@ -235,12 +237,16 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
     }
 
     private void finish(Shard from, Shard to) {
-        if (checkReplicaWait(to)) {
-            // Keep copying changed keys meanwhile, without pausing writes.
-            step = Step.COPYING;
-            waitReason = "no replica of shard " + to.id() + " is keeping up with its primary "
-                    + to.primary().address() + ", so the keys stay on the source for now";
-            retryAfter(PROBLEM_RETRY_MILLIS);
+        Optional<InSyncSet> inSync =
+                Optional.ofNullable(port.state().map().inSyncSets().get(to.id()));
+        if (!inSync.equals(lastInSync)) {
+            // Earlier pauses may have been too short only because a replica had stalled.
+            lastInSync = inSync;
+            finishMillis = FINISH_MILLIS;
+        }
+        if (!replicas.tryBeginPause(from, to)) {
+            // Keep copying changed keys during a longer wait, without pausing writes.
+            step = port.now().nanos() < retryAtNanos ? Step.COPYING : Step.FINISHING;
             return;
         }
         long startedNanos = port.now().nanos();
@@ -295,27 +301,8 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
     }
 
     private AgentCommand copyCommand(Shard to, CopyStep copyStep, MoveLimits limits) {
-        boolean confirmed = copyStep == CopyStep.FINISH ? hasReplicaUp(to) : port.hasReplicaKeepingUp(to.primary());
         return new SlotCommand.CopySlots(
-                batch().move().slots(), Endpoint.of(to.primary()), copyStep, confirmed ? 1 : 0, limits);
-    }
-
-    /**
-     * Returns whether the cutover has to wait for a replica of the target. A replica that has just started to replicate
-     * could be promoted without the keys, after the source has deleted its own. Replicas that are down are awaited only
-     * for a limited time.
-     */
-    private boolean checkReplicaWait(Shard to) {
-        if (to.replicas().isEmpty() || port.hasReplicaKeepingUp(to.primary())) {
-            limiter.onReplicaKeepsUp(to.id());
-            return false;
-        }
-        long nanosWithoutReplica = limiter.trackTimeWithoutReplica(to.id());
-        return hasReplicaUp(to) || nanosWithoutReplica < REPLICA_WAIT_MILLIS * 1_000_000;
-    }
-
-    private boolean hasReplicaUp(Shard shard) {
-        return shard.replicas().stream().anyMatch(port::isUp);
+                batch().move().slots(), Endpoint.of(to.primary()), copyStep, replicas.required(to, copyStep), limits);
     }
 
     /**
@@ -325,7 +312,10 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
      */
     private void commit(Shard from, Shard to) {
         boolean late = port.now().nanos() - finishedNanos > COMMIT_MILLIS * 1_000_000;
-        if (late || !finishedEpochs.equals(epochs(from, to)) || !checkBothServing(from, to)) {
+        // Without the copy's end position, an election could bring back keys whose deletion was confirmed.
+        boolean unconfirmed =
+                ConfirmedMoves.isProtected(port, from) && (copyEnd.isEmpty() || !replicas.haveConfirmed(from, to));
+        if (late || unconfirmed || !finishedEpochs.equals(epochs(from, to)) || !checkBothServing(from, to)) {
             port.propose(new BatchCopyStarted(operation(), batch().number()));
         } else {
             BatchHandedOver handover = new BatchHandedOver(operation(), batch().number(), movedKeys, movedBytes);
@@ -359,7 +349,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
                         step = Step.SETTLED;
                         return;
                     }
-                    purge(to, copiedSlots, source, Step.SETTLED);
+                    purgeForGood(to, copiedSlots, source, Step.SETTLED);
                 }
             }
             default -> {}

@@ -52,6 +52,8 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
     private List<Long> completeAtEpochs = List.of();
 
     private final CopyEndTracker copyEnd;
+    /** Restored keys were not confirmed with the copy, so the source keeps its own until the target's replicas have them. */
+    private final InSyncBarrier restored = new InSyncBarrier(this);
 
     private long sinceNanos;
     /** Whether the source has handed over the slots without the target's knowledge. */
@@ -157,9 +159,10 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
                         && !port.isChangingPrimary(to.id())
                         && !waitIfUnverified(to)
                         && checkTargetOwnsSlots(to)) {
-                    if (completeAtEpochs.equals(epochs(from, to))) {
-                        purge(from, batch().move().slots(), target, Step.SETTLED);
-                    } else if (!copyEnd.hasPendingQuery()) {
+                    boolean complete = completeAtEpochs.equals(epochs(from, to));
+                    if (complete && (!copyEnd.isLost() || restored.advance(to))) {
+                        purgeForGood(from, batch().move().slots(), target, Step.SETTLED);
+                    } else if (!complete && !copyEnd.hasPendingQuery()) {
                         restore(from, to);
                     }
                 }
@@ -348,6 +351,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
         sendToVerifiedPrimary(from, command, stats -> {
             if (stats.remaining() == 0) {
                 completeAtEpochs = epochs;
+                restored.reset();
             } else {
                 markKeysLost();
             }

@@ -50,7 +50,10 @@ final class DryRunChecks {
                 .filter(i -> !moves.get(i).to().isEmpty())
                 .boxed()
                 .flatMap(i -> Stream.of(
-                        pauses(moves.get(i)), bigKeys(moves.get(i), slotStats.get(i)), manualMigrations(moves.get(i))))
+                        pauses(moves.get(i)),
+                        bigKeys(moves.get(i), slotStats.get(i)),
+                        manualMigrations(moves.get(i)),
+                        confirmedWrites(moves.get(i))))
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
@@ -60,6 +63,7 @@ final class DryRunChecks {
         Optional<MigrationTraits> source = traits(move.from());
         Optional<MigrationTraits> target = traits(move.to());
         boolean atomic = mayBeAtomic
+                && !ServerSideBackoff.isRuledOut(port)
                 && !settings.isThrottled()
                 && MoveChecks.supportsServerSide(reports.get(move.from()))
                 && MoveChecks.supportsServerSide(reports.get(move.to()));
@@ -88,6 +92,11 @@ final class DryRunChecks {
                 ? Stream.empty()
                 : Stream.of(prediction(
                         "wait", MoveProblem.MOVED_BY_HAND.name(), move.from(), ManualMigrations.reason(move, open)));
+    }
+
+    private Stream<MoveObstacle> confirmedWrites(SlotMove move) {
+        return ConfirmedMoves.refusal(port, move).stream()
+                .map(cause -> prediction("abort", ConfirmedMoves.AT_RISK, move.to(), cause));
     }
 
     private static MoveObstacle prediction(String verb, String code, String shard, String cause) {

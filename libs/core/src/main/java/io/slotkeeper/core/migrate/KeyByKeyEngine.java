@@ -175,6 +175,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
                 }
             }
             case MARKING_SOURCE -> {
+                warnIfProtected(from, to);
                 targetMayHoldKeys = true;
                 setSlotState(from, SlotStateChange.Kind.MIGRATING, target, Step.MOVING);
             }
@@ -196,6 +197,14 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             }
             case DRAINED -> port.propose(new BatchHandedOver(operation(), batch().number(), movedKeys, movedBytes));
             default -> throw new IllegalStateException(step + " in " + batch());
+        }
+    }
+
+    private void warnIfProtected(Shard from, Shard to) {
+        if (!targetMayHoldKeys && ConfirmedMoves.isProtected(port, from)) {
+            String text = "Slots " + batch().move().slots() + " may already be partly migrated to shard " + to.id()
+                    + ", so they move key by key. A failover of that shard meanwhile can lose confirmed writes.";
+            port.warn(from.id(), ConfirmedMoves.AT_RISK, text);
         }
     }
 

@@ -4,6 +4,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,6 +21,17 @@ final class ManualMigrations {
     /** Returns the slots of a migration that its source is migrating to the target key by key. */
     static SlotSet toTarget(MigrationPort port, SlotMove move) {
         return migratingSlots(port, move, move.to()::equals);
+    }
+
+    /** Like {@link #toTarget}, but includes slots whose nodes have lost their slot states since. */
+    static SlotSet begun(MigrationPort port, SlotMove move) {
+        SlotSet open = toTarget(port, move);
+        if (!port.wasStartedManually(move)) {
+            return open;
+        }
+        return open.union(SlotSet.ofSlots(move.slots().stream()
+                .filter(slot -> port.wasStartedManually(
+                        new SlotMove(SlotSet.of(SlotRange.of(slot)), move.from(), move.to())))));
     }
 
     /**

@@ -69,6 +69,15 @@ public interface MigrationPort {
     /** Returns whether a replica has acknowledged this primary's stream within the last second or two. */
     boolean hasReplicaKeepingUp(Node node);
 
+    /** Returns whether every shard with a promotable replica gets an in-sync set. */
+    boolean confirmsWrites();
+
+    /** Returns the replication offset in the node's latest report. */
+    long offset(Node node);
+
+    /** Returns whether the replica has reported this offset of the primary's current replication stream, or a later one. */
+    boolean hasReached(Node replica, Node primary, long offset);
+
     /** Returns whether the node responds to its agent. */
     boolean isUp(Node node);
 

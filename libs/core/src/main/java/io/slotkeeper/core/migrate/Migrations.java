@@ -13,6 +13,7 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Capability;
@@ -124,6 +125,27 @@ public final class Migrations implements MigrationPort {
         return context.observed(node)
                 .reportedState()
                 .filter(nodeState -> nodeState.replicaRequirement().goodReplicas() > 0)
+                .isPresent();
+    }
+
+    @Override
+    public boolean confirmsWrites() {
+        return context.options().policies().writeSafety() == WriteSafety.CONFIRMED
+                && context.isReadable(RecordType.CHECKPOINT_TAKEN);
+    }
+
+    @Override
+    public long offset(Node node) {
+        return context.observed(node).offset();
+    }
+
+    @Override
+    public boolean hasReached(Node replica, Node primary, long offset) {
+        Optional<String> stream = context.observed(primary).reportedState().map(ReportedNodeState::replicationId);
+        return context.observed(replica)
+                .reportedState()
+                .filter(state -> state.synced() && state.offset() >= offset)
+                .filter(state -> stream.equals(Optional.of(state.replicationId())))
                 .isPresent();
     }
 

@@ -113,7 +113,7 @@ public final class Migrator implements ActiveMigrations {
                     lifecycle.replan(operation);
                     return;
                 }
-                if (lifecycle.abortIfJoinFailed(operation)) {
+                if (lifecycle.abortIfJoinFailed(operation) || lifecycle.abortIfUnprotected(operation)) {
                     return;
                 }
                 opener.openMore(operation);

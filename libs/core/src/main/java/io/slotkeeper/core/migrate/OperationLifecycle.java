@@ -2,6 +2,7 @@ package io.slotkeeper.core.migrate;
 
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MovePlans;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
@@ -9,11 +10,13 @@ import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.operation.Shortfall;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.record.OperationChanged;
 import io.slotkeeper.core.record.OperationReplanned;
 import io.slotkeeper.core.record.ShardRemoved;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Starts, replans and ends operations. */
 final class OperationLifecycle {
@@ -105,6 +108,23 @@ final class OperationLifecycle {
                 .filter(reason -> port.lastCopyRisk(operation.plan().nodes()).isEmpty());
         failure.ifPresent(reason -> change(operation, OperationState.ABORTING, "NODE_NOT_JOINED", reason));
         return failure.isPresent();
+    }
+
+    /**
+     * Aborts an operation that would move confirmed writes to a shard that cannot protect them, and returns whether it
+     * was aborted. It must not wait, because adding a replica would queue behind it. Manual migrations are completed.
+     */
+    boolean abortIfUnprotected(Operation operation) {
+        Stream<SlotMove> copying = operation.journal().batches().stream()
+                .filter(batch -> batch.state() == SlotBatch.State.COPYING)
+                .map(SlotBatch::move);
+        Optional<String> refusal = Stream.concat(operation.journal().pending().stream(), copying)
+                .flatMap(move -> ConfirmedMoves.refusal(port, move)
+                        .filter(reason -> ManualMigrations.begun(port, move).isEmpty())
+                        .stream())
+                .findFirst();
+        refusal.ifPresent(reason -> change(operation, OperationState.ABORTING, ConfirmedMoves.AT_RISK, reason + "."));
+        return refusal.isPresent();
     }
 
     /**

@@ -18,8 +18,13 @@ final class ServerSideBackoff {
         this.nextAttemptNanos = port.now().nanos();
     }
 
+    /** Returns whether confirmed writes rule out a server-side migration, which deletes the source's keys on its own. */
+    static boolean isRuledOut(MigrationPort port) {
+        return port.confirmsWrites() || !port.state().map().inSyncSets().isEmpty();
+    }
+
     boolean mayTry() {
-        return enabled && port.now().nanos() - nextAttemptNanos >= 0;
+        return enabled && !isRuledOut(port) && port.now().nanos() - nextAttemptNanos >= 0;
     }
 
     void onSuccess() {

@@ -93,7 +93,10 @@ final class ServerSideEngine extends AbstractMigrationEngine<ServerSideEngine.St
 
     @Override
     void runStep(Shard from, Shard to, boolean mayMove) {
-        if (!mayMove || !port.servesAsPrimary(from.primary()) || !port.servesAsPrimary(to.primary())) {
+        if (!mayMove
+                || ServerSideBackoff.isRuledOut(port)
+                || !port.servesAsPrimary(from.primary())
+                || !port.servesAsPrimary(to.primary())) {
             stopMoving();
         }
         switch (step) {

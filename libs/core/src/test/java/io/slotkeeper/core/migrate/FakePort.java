@@ -46,6 +46,10 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     /** Whether each primary has a replica that keeps up with it. */
     boolean replicaKeepsUp = true;
+    /** Whether the write safety is {@code confirmed}. */
+    boolean confirmed;
+    /** The replicas that receive nothing from their primary. */
+    final Set<NodeId> stalled = new HashSet<>();
     /** Whether a server may delete the keys of slots that it does not own when it is promoted. */
     boolean trimming;
     /** The shards whose primary has just started, so that its data is unverified. */
@@ -155,6 +159,21 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     @Override
     public boolean hasReplicaKeepingUp(Node node) {
         return replicaKeepsUp;
+    }
+
+    @Override
+    public boolean confirmsWrites() {
+        return confirmed;
+    }
+
+    @Override
+    public long offset(Node node) {
+        return trace.size();
+    }
+
+    @Override
+    public boolean hasReached(Node replica, Node primary, long offset) {
+        return !stalled.contains(replica.id());
     }
 
     @Override
