@@ -32,7 +32,7 @@ final class ReplicaTracker {
     /** The primary's count of its replicas is this much older than the replicas' own reports, at most. */
     private static final long COUNT_DELAY_MILLIS = 3000;
 
-    /** The minimum time between checkpoints that do not change the in-sync set. */
+    /** The minimum time between rounds, unless the members have changed. A round can fail at once. */
     private static final long MIN_INTERVAL_MILLIS = 100;
 
     private final LoopContext context;
@@ -43,6 +43,7 @@ final class ReplicaTracker {
     private Stable<Integer> acks;
     private Stable<Integer> surplus;
     private long plannedNanos;
+    private List<NodeId> plannedMembers = List.of();
 
     /** A value, and since when it has applied. */
     private record Stable<T>(T value, long sinceNanos) {
@@ -149,14 +150,15 @@ final class ReplicaTracker {
                 Stream.concat(view.replicas().stream().map(ReplicaProcess::of), recentlyRemoved(view, committed))
                         .toList(),
                 foreignReplicas(committed));
-        boolean due = committed.isEmpty()
-                || !committed.get().members().equals(plan.members())
-                || (context.now().millisSince(plannedNanos) >= MIN_INTERVAL_MILLIS
-                        && isBetter(view, plan, committed.get()));
+        boolean changesSet = committed.isEmpty() || !committed.get().members().equals(plan.members());
+        boolean due = context.now().millisSince(plannedNanos) >= MIN_INTERVAL_MILLIS
+                ? changesSet || isBetter(view, plan, committed.get())
+                : changesSet && !members.equals(plannedMembers);
         if (!due) {
             return Optional.empty();
         }
         plannedNanos = context.now().nanos();
+        plannedMembers = members;
         return Optional.of(plan);
     }
 
