@@ -8,13 +8,13 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
 
 /**
- * A replica as its agent reported it before a {@link Checkpoint}. A later report shows whether it may have acknowledged writes
+ * A replica as its agent last reported it before a {@link Checkpoint}. A later report shows whether it may have acknowledged writes
  * since then.
  *
  * @param node the replica
- * @param runId its process; empty if its agent was silent, or if it was not a replica
+ * @param runId its process; empty if it was unknown, or if it was not a replica
  * @param replicationId the replication ID of that process
- * @param agentInstance the process of its agent; empty if that was silent
+ * @param agentInstance the process of its agent; empty if that had never reported
  * @param agentNanos the time of the report, on that agent's clock
  */
 public record ReplicaProcess(NodeId node, String runId, String replicationId, String agentInstance, long agentNanos) {
@@ -23,7 +23,7 @@ public record ReplicaProcess(NodeId node, String runId, String replicationId, St
     }
 
     public static ReplicaProcess of(ObservedNode replica) {
-        if (!replica.agentAlive() || replica.report().isEmpty()) {
+        if (replica.report().isEmpty()) {
             return unknown(replica.id());
         }
         AgentReport report = replica.report().orElseThrow();

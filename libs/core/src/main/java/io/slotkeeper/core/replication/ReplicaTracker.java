@@ -147,7 +147,7 @@ final class ReplicaTracker {
                 0,
                 Math.min(Math.max(1, members.size()), lowestAcksInUse(committed)),
                 members,
-                Stream.concat(view.replicas().stream().map(ReplicaProcess::of), recentlyRemoved(view, committed))
+                Stream.concat(view.replicas().stream().map(replica -> processOf(replica, committed)), recentlyRemoved(view, committed))
                         .toList(),
                 foreignReplicas(committed));
         boolean changesSet = committed.isEmpty() || !committed.get().members().equals(plan.members());
@@ -182,6 +182,13 @@ final class ReplicaTracker {
         return context.now().millisSince(acks.sinceNanos()) >= InSyncSet.EXPIRY_MILLIS
                 ? acks.value()
                 : committed.map(Checkpoint::minAcks).orElse(1);
+    }
+
+    /** A new leader has no report of a silent replica, but an older one serves as well. */
+    private static ReplicaProcess processOf(ObservedNode replica, Optional<Checkpoint> committed) {
+        return committed.filter(checkpoint -> replica.report().isEmpty())
+                .flatMap(checkpoint -> checkpoint.processOf(replica.id()))
+                .orElseGet(() -> ReplicaProcess.of(replica));
     }
 
     /** A removed replica may stay connected. It is listed until it would count as foreign. */
