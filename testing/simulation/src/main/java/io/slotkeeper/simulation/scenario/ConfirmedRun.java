@@ -3,6 +3,7 @@ package io.slotkeeper.simulation.scenario;
 import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
 import io.slotkeeper.core.map.InSyncSet;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The beginning and the end of a {@link Storm} under {@code write-safety confirmed}. After the faults, every shard must
@@ -140,19 +142,26 @@ final class ConfirmedRun {
             waitingSinceNanos.remove(shard.id());
         } else if (cluster.nanos() - waitingSinceNanos.computeIfAbsent(shard.id(), id -> cluster.nanos()) >= WAIT_NANOS) {
             waitingSinceNanos.remove(shard.id());
+            boolean again = waits.containsKey(shard.id());
             waits.computeIfAbsent(shard.id(), id -> ShardWait.of(cluster, shard)
                     .orElseThrow(() -> new InvariantViolation("a shard waits without a reason: " + describe(shard) + status)));
-            force(shard, status);
+            force(shard, again ? suggestedNode(shard, status) : Optional.empty());
         }
     }
 
-    /** After a forced failover, the status may still ask which of two data sets to keep. */
-    private void force(Shard shard, String status) {
-        boolean keepPrimary = status.contains("`slotkeeper failover " + shard.id() + " --to " + shard.primary().agent());
+    /** After a forced failover, the status may still ask to name the node whose data is kept. */
+    private static Optional<String> suggestedNode(Shard shard, String status) {
+        return shard.nodes()
+                .map(Node::agent)
+                .filter(agent -> Stream.of("`", " ").anyMatch(end -> status.contains("`slotkeeper failover " + shard.id() + " --to " + agent + end)))
+                .findFirst();
+    }
+
+    private void force(Shard shard, Optional<String> node) {
         cluster.trace(() -> "the operator forces a failover of " + shard.id() + ": " + waits.get(shard.id()));
         check.onForced(shard);
         cluster.request(new PromotionRequest(
-                ElectionKind.FAILOVER, shard.id(), keepPrimary ? Optional.of(shard.primary().agent()) : Optional.empty(),
+                ElectionKind.FAILOVER, shard.id(), node,
                 PromotionRequest.DEFAULT_TIMEOUT_MILLIS, false, Optional.empty(), true));
     }
 
