@@ -160,7 +160,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
                         && !waitIfUnverified(to)
                         && checkTargetOwnsSlots(to)) {
                     boolean complete = completeAtEpochs.equals(epochs(from, to));
-                    if (complete && (!copyEnd.isLost() || restored.advance(to))) {
+                    if (complete && (!copyEnd.isLost() || restored.confirm(to))) {
                         purgeForGood(from, batch().move().slots(), target, Step.SETTLED);
                     } else if (!complete && !copyEnd.hasPendingQuery()) {
                         restore(from, to);

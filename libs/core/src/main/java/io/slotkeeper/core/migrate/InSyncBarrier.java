@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Waits until every member of a shard's in-sync set has all that the primary has executed so far. No automatic failover
- * can undo those changes afterwards. A member that falls behind leaves the set, so the wait is short.
+ * Waits until every member of a shard's in-sync set has all that the primary has executed so far. Unless the set is
+ * empty, those changes are then as safe as a confirmed write. A member that falls behind leaves the set, which ends the wait.
  */
 final class InSyncBarrier {
     /** A member that takes longer to report is asked again. */
@@ -60,6 +60,18 @@ final class InSyncBarrier {
                 .findFirst();
         behind.ifPresent(member -> await(shard, member));
         return behind.isEmpty();
+    }
+
+    /** Like {@link #advance}, but also waits while the in-sync set is empty. */
+    boolean confirm(Shard shard) {
+        if (port.state()
+                .checkpoint(shard.id())
+                .filter(checkpoint -> checkpoint.members().isEmpty())
+                .isPresent()) {
+            engine.retrySoon("no replica of shard " + shard.id() + " is in sync, so the source keeps its keys for now");
+            return false;
+        }
+        return advance(shard);
     }
 
     private void readOffset(Shard shard) {

@@ -157,6 +157,23 @@ class ConfirmedMovesTest extends MigrationFixture {
     }
 
     @Test
+    void theSourceKeepsItsKeysUntilRestoredKeysAreOnAReplica() {
+        runUntil(() -> port.ownedSlots(shard("s1").primary()).containsAll(MOVE.slots()));
+        inSync("s1");
+        port.node(1).owners.put(9000, id(4));
+        port.node(1).keys.remove(9000);
+        runUntil(() -> !port.warnings.isEmpty());
+        port.node(1).owners.put(9000, id(1));
+
+        runSteps();
+        assertThat(port.node(1).keys).containsEntry(9000, FakePort.KEYS_PER_SLOT);
+        assertThat(port.node(4).copies).containsKey(9000);
+
+        inSync("s1", 2);
+        runUntilDone();
+    }
+
+    @Test
     void anAbortWaitsUntilTheTargetsReplicasHaveDeletedTheCopies() {
         port.stalled.add(id(2));
         runSteps();
@@ -187,6 +204,7 @@ class ConfirmedMovesTest extends MigrationFixture {
         Checkpoint checkpoint = new Checkpoint(
                 port.runId(shard(shard).primary()),
                 "stream",
+                0,
                 1,
                 Arrays.stream(members).mapToObj(Samples::id).toList(),
                 List.of(),
