@@ -76,6 +76,12 @@ final class SimulateCommand implements Callable<Integer> {
             description = "Simulate groups of servers without cluster mode instead of clusters.")
     boolean standalone;
 
+    @Option(
+            names = "--confirmed",
+            fallbackValue = "true",
+            description = "Simulate write-safety confirmed, and check without exemptions that no confirmed write is lost.")
+    boolean confirmed;
+
     @Mixin
     OutputOption output;
 
@@ -85,7 +91,7 @@ final class SimulateCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--trace needs --seed: name the seed whose run to print.");
         }
         Terminal terminal = Terminal.of(spec);
-        SimulateBench bench = new SimulateBench(Optional.ofNullable(flaw), dataFaults, standalone, terminal::message);
+        SimulateBench bench = new SimulateBench(Optional.ofNullable(flaw), dataFaults, standalone, confirmed, terminal::message);
         if (trace) {
             terminal.line(bench.trace(seed));
         }

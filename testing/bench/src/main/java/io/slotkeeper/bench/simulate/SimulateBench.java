@@ -62,6 +62,11 @@ public final class SimulateBench {
             terminal.block(table.render(terminal.ansi()));
             terminal.line("LOST counts acknowledged writes that were missing at the end of their run.");
             terminal.block(exemptionTable().render(terminal.ansi()));
+            if (!totals.waits().isEmpty()) {
+                Table waits = new Table("WAITED FOR --force", "SHARDS>", "MEANING");
+                totals.waits().forEach((cause, count) -> waits.row(Cell.of(cause.name()), Cell.of(count), Cell.of(cause.description())));
+                terminal.block(waits.render(terminal.ansi()));
+            }
             if (violating.isPresent()) {
                 terminal.line(explanation);
                 terminal.line("again: slotkeeper bench simulate " + flags + "--seed " + violating.getAsLong());
@@ -96,6 +101,9 @@ public final class SimulateBench {
                 exemptions.put(exemption.name(), totals.exemptions().count(exemption));
             }
             json.put("exemptions", exemptions);
+            Map<String, Long> waits = new LinkedHashMap<>();
+            totals.waits().forEach((cause, count) -> waits.put(cause.name(), count));
+            json.put("waits", waits);
             violating.ifPresent(seed -> json.put("violatingSeed", seed));
             json.put("explanation", explanation);
             return Json.write(json);
@@ -108,12 +116,13 @@ public final class SimulateBench {
      * @param flaw a deliberate bug to inject
      * @param dataFaults whether to add data faults
      * @param standalone whether to simulate groups without cluster mode
+     * @param confirmed whether to simulate {@code write-safety confirmed}
      * @param progress receives progress messages
      */
-    public SimulateBench(Optional<Flaw> flaw, boolean dataFaults, boolean standalone, Consumer<String> progress) {
-        this.flags = (standalone ? "--standalone " : "") + (dataFaults ? "--data-faults " : "");
+    public SimulateBench(Optional<Flaw> flaw, boolean dataFaults, boolean standalone, boolean confirmed, Consumer<String> progress) {
+        this.flags = (confirmed ? "--confirmed " : "") + (standalone ? "--standalone " : "") + (dataFaults ? "--data-faults " : "");
         this.simulator =
-                new Simulator(flaw.map(EnumSet::of).orElse(EnumSet.noneOf(Flaw.class)), dataFaults, standalone);
+                new Simulator(flaw.map(EnumSet::of).orElse(EnumSet.noneOf(Flaw.class)), dataFaults, standalone, confirmed);
         this.progress = progress;
     }
 

@@ -315,7 +315,7 @@ public final class FakeNode extends FakeClusterMember {
     }
 
     /** Marks the replica as in sync with its primary and receiving the replication stream. */
-    void onLinkUp() {
+    public void onLinkUp() {
         link.established();
         holdsLoadedData = false;
     }

@@ -218,7 +218,7 @@ final class FakeReplication {
             return;
         }
         long micros = lagMicros + replica.link.extraLagMicros;
-        if (micros == 0) {
+        if (micros == 0 && !replica.link.streaming) {
             receive(replica, new Stream(primary, replica.link.number));
         } else if (!replica.link.streaming) {
             replica.link.streaming = true;

@@ -14,6 +14,7 @@ import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.loss.ConfirmedWriteCheck;
 import io.slotkeeper.simulation.machine.InvariantViolation;
+import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,7 @@ final class ConfirmedRun {
     /** Runs until every shard protects confirmed writes. */
     void begin() {
         cluster.redis().useBootGuard();
+        cluster.redis().nodes().stream().filter(FakeNode::isSynced).forEach(FakeNode::onLinkUp);
         cluster.agents().forEach(agent -> agent.priority(NodeCondition.DEFAULT_PRIORITY));
         if (setup.foreignReplica()) {
             cluster.redis().acknowledgments().connectForeignReplica(cluster.agent("a1").node());

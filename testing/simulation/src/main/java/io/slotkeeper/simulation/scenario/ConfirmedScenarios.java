@@ -34,7 +34,12 @@ final class ConfirmedScenarios {
     static Scenario of(Scenario base) {
         Random random = new Random(new SplittableRandom(base.seed() ^ SALT).nextLong());
         ConfirmedSetup confirmed = ConfirmedSetup.draw(random);
-        Setup setup = base.setup().withStrict(false).withReplicas(List.of(1, 2, 2, 3).get(random.nextInt(4)));
+        // These runs are long, so they have a second shard or more than one coordinator only as often as needed.
+        boolean moves = base.faults().stream().anyMatch(fault -> FaultKind.resharding().contains(fault.kind()));
+        Setup setup = base.setup().withStrict(false).withSize(
+                moves || random.nextInt(8) == 0 ? base.setup().shards() : 1,
+                List.of(1, 2, 2, 3).get(random.nextInt(4)),
+                base.setup().coordinators() == 3 ? 3 : 1 + 2 * random.nextInt(2));
         List<Fault> faults = new ArrayList<>();
         if (confirmed.singleFault()) {
             setup = setup.with(setup.impairments().withoutLoss().withoutDelays());

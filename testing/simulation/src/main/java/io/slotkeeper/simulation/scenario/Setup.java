@@ -56,8 +56,8 @@ record Setup(
                 release);
     }
 
-    Setup withReplicas(int other) {
-        return new Setup(shards, other, coordinators, zones, promotePartitioned, impairments, stepDownMicros, strict, atomic, release);
+    Setup withSize(int otherShards, int otherReplicas, int otherCoordinators) {
+        return new Setup(otherShards, otherReplicas, otherCoordinators, zones, promotePartitioned, impairments, stepDownMicros, strict, atomic, release);
     }
 
     Setup withAtomic(boolean other) {

@@ -45,6 +45,11 @@ final class FlawFixture {
         return prepare(StagedGroups.formed(1, SHARD));
     }
 
+    /** Returns one shard with two replicas under {@code write-safety confirmed}. */
+    ConfirmedCluster confirmed(ConfirmedSetup setup) {
+        return new ConfirmedCluster(false, 2, setup, flaws);
+    }
+
     private StagedCluster prepare(StagedCluster cluster) {
         flaws.forEach(cluster::add);
         cluster.dataInvariants().begin();

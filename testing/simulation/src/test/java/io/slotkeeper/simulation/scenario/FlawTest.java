@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class FlawTest {
     private static final String SPLIT_BRAIN = "more than one node accepts writes for a slot";
+    private static final String CONFIRMED_LOST = "a confirmed write is lost";
 
     /** A scenario, and a part of the message with which it must fail when the flaw is planted. */
     private record Detection(Consumer<FlawFixture> scenario, String failure) {}
@@ -87,6 +88,9 @@ class FlawTest {
             case CLIENTS_KEPT ->
                 new Detection(
                         GroupScenarios::sentinelClientDuringSwitchover, "timed out waiting until the client can write");
+            case ANY_MEMBER_PROMOTED -> new Detection(PromotionRuleScenarios::formerMemberStandsIn, CONFIRMED_LOST);
+            case MIN_ACKS_RAISED_AT_ONCE -> new Detection(PromotionRuleScenarios::clientUsesReplacedAcks, CONFIRMED_LOST);
+            case FOREIGN_REPLICA_IGNORED -> new Detection(PromotionRuleScenarios::foreignReplicaStandsIn, CONFIRMED_LOST);
             case MEMORY_NOT_WATCHED ->
                 new Detection(DataSafetyScenarios::migrationTargetIsOutOfMemory, "a move evicts keys");
         };

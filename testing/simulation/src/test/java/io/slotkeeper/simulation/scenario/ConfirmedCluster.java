@@ -1,0 +1,85 @@
+package io.slotkeeper.simulation.scenario;
+
+import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.request.PromotionRequest;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.FakeCluster;
+import io.slotkeeper.simulation.cluster.Flaw;
+import io.slotkeeper.simulation.redis.Release;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * One shard under {@code write-safety confirmed}, with clients that write and wait all the time. The primary is a1 in
+ * zone z1, and the replicas a2 and a3 are in zones z2 and z3. A lost confirmed write fails the test.
+ */
+final class ConfirmedCluster {
+    private static final long WRITE_MICROS = 20_000;
+
+    final FakeCluster cluster;
+    final String shard;
+
+    ConfirmedCluster(boolean standalone, int replicas, ConfirmedSetup confirmed, Set<Flaw> flaws) {
+        Setup setup = new Setup(1, replicas, 1, 3, false, Impairments.NONE, 500_000, false, false, Release.REDIS_7_0);
+        Optional<GroupSetup> groups = Optional.of(new GroupSetup(GroupSetup.ConfigFiles.NO_REPLICAOF, false)).filter(group -> standalone);
+        cluster = ReadyCluster.of(setup, groups, confirmed::applyTo, new Random(0), flaws, true);
+        shard = ReadyCluster.shardId(0, standalone);
+        cluster.time().every(WRITE_MICROS, WRITE_MICROS, () -> cluster.redis().nodes().forEach(cluster.redis()::clientWrites));
+        new ConfirmedRun(cluster, confirmed).begin();
+    }
+
+    /** Returns a shard with two replicas, no preferences and no planted flaw. */
+    static ConfirmedCluster plain(boolean standalone) {
+        return new ConfirmedCluster(standalone, 2, ConfirmedSetup.PLAIN, Set.of());
+    }
+
+    /** Returns a shard with two replicas and these coordinator settings. */
+    static ConfirmedCluster preferring(boolean standalone, String zone, long failbackMillis) {
+        return new ConfirmedCluster(standalone, 2, new ConfirmedSetup(zone, failbackMillis, 200, true, false, false), Set.of());
+    }
+
+    FakeAgent agent(String name) {
+        return cluster.agent(name);
+    }
+
+    void run(long millis) {
+        cluster.run(millis);
+    }
+
+    /** Stalls or resumes the replication to a node. */
+    void stall(String name, boolean stalled) {
+        agent(name).node().link.frozen = stalled;
+    }
+
+    void crash(String name) {
+        cluster.crash(agent(name));
+    }
+
+    String primary() {
+        return cluster.primaryOf(shard).name();
+    }
+
+    void awaitPrimary(String name) {
+        FlawFixture.await(cluster, name + " serves as the primary", () -> primary().equals(name) && cluster.acceptsWrites(agent(name)));
+    }
+
+    void awaitAcks(int acks) {
+        FlawFixture.await(cluster, "acks is " + acks, () -> cluster.map().acksOf(cluster.shard(shard)).equals(OptionalInt.of(acks)));
+    }
+
+    boolean isServing() {
+        return cluster.agents().stream().anyMatch(cluster::acceptsWrites);
+    }
+
+    void request(ElectionKind kind, Optional<String> node, Optional<String> zone, boolean force) {
+        cluster.request(new PromotionRequest(kind, shard, node, PromotionRequest.DEFAULT_TIMEOUT_MILLIS, false, zone, force));
+    }
+
+    /** Returns the reason codes in the history, oldest first. */
+    List<String> codes() {
+        return cluster.consensus().state().history().stream().map(entry -> entry.code()).toList();
+    }
+}

@@ -1,0 +1,113 @@
+package io.slotkeeper.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.record.ElectionKind;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Priorities, the preferred zone, failback and standbys, in clusters and in groups. */
+class PriorityScenarioTest {
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void lowerPriorityWinsAmongEquals(boolean standalone) {
+        for (String preferred : List.of("a2", "a3")) {
+            ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+            shard.agent(preferred).priority(10);
+            shard.run(500);
+            shard.crash("a1");
+            shard.awaitPrimary(preferred);
+        }
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void moreDataWinsOverPriority(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+        shard.agent("a2").priority(10);
+        shard.stall("a2", true);
+        shard.run(300);
+        shard.crash("a1");
+        shard.awaitPrimary("a3");
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void preferredZoneWinsOverPriority(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.preferring(standalone, "z3", 0);
+        shard.agent("a2").priority(10);
+        shard.run(5000);
+        assertThat(shard.primary()).as("the primary without failback").isEqualTo("a1");
+
+        shard.crash("a1");
+        shard.awaitPrimary("a3");
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void failbackWaitsForTheQuietPeriodAndHappensOnce(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.preferring(standalone, "z1", 4000);
+        shard.crash("a1");
+        shard.run(2000);
+        shard.cluster.start(shard.agent("a1"), false);
+        shard.run(3500);
+        assertThat(shard.primary()).isNotEqualTo("a1");
+
+        shard.awaitPrimary("a1");
+        shard.run(20_000);
+        assertThat(shard.cluster.shard(shard.shard).epoch()).isEqualTo(3);
+        assertThat(shard.codes()).contains("FAILBACK");
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void noFailbackToNodeThatKeepsRestarting(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.preferring(standalone, "z1", 4000);
+        for (int i = 0; i < 5; i++) {
+            shard.cluster.restartUnnoticed(shard.agent("a1"), false);
+            shard.run(3000);
+        }
+        assertThat(shard.cluster.shard(shard.shard).epoch()).isEqualTo(2);
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void primaryNeedsNoPeerLeaseFromStandby(boolean standalone) {
+        for (boolean standby : List.of(false, true)) {
+            ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+            shard.agent("a3").priority(standby ? 0 : 100);
+            shard.run(2000);
+            shard.cluster.isolate(shard.agent("a3"));
+            shard.cluster.agents().forEach(shard.cluster::isolateFromCoordinators);
+            shard.run(10_000);
+            assertThat(shard.isServing()).isEqualTo(standby);
+        }
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void standbyLeavesTheInSyncSetAndIsPromotedOnlyByName(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+        shard.agent("a3").priority(0);
+        shard.awaitAcks(1);
+        shard.cluster.redis().crash(shard.agent("a2").node());
+        shard.crash("a1");
+        shard.run(10_000);
+        assertThat(shard.isServing()).isFalse();
+
+        shard.request(ElectionKind.FAILOVER, Optional.of("a3"), Optional.empty(), true);
+        shard.awaitPrimary("a3");
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void switchoverReachesStandbyByItsZone(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+        shard.agent("a3").priority(0);
+        shard.awaitAcks(1);
+        shard.request(ElectionKind.SWITCHOVER, Optional.empty(), Optional.of("z3"), false);
+        shard.awaitPrimary("a3");
+    }
+}
