@@ -5,6 +5,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,7 +32,7 @@ final class InSyncBarrier {
         this.port = engine.port;
     }
 
-    /** Makes the barrier also cover what the primary has executed since the first call of {@link #advance}. */
+    /** Makes the barrier also cover what the primary has executed since it read the offset. */
     void reset() {
         runId = Optional.empty();
         asked.clear();
@@ -50,19 +51,27 @@ final class InSyncBarrier {
             engine.retrySoon(ConfirmedMoves.outdatedText(shard));
             return false;
         }
-        if (!runId.equals(Optional.of(checkpoint.get().primaryRunId()))) {
+        return advance(
+                shard,
+                shard.replicas().stream()
+                        .filter(replica -> checkpoint.get().members().contains(replica.id()))
+                        .toList());
+    }
+
+    /** Like {@link #advance(Shard)}, but waits for the given replicas instead of the in-sync set. */
+    boolean advance(Shard shard, List<Node> members) {
+        if (!runId.equals(Optional.of(port.runId(shard.primary())))) {
             readOffset(shard);
             return false;
         }
-        Optional<Node> behind = shard.replicas().stream()
-                .filter(replica -> checkpoint.get().members().contains(replica.id()))
+        Optional<Node> behind = members.stream()
                 .filter(member -> !port.hasReached(member, shard.primary(), offset))
                 .findFirst();
         behind.ifPresent(member -> await(shard, member));
         return behind.isEmpty();
     }
 
-    /** Like {@link #advance}, but also waits while the in-sync set is empty. */
+    /** Like {@link #advance(Shard)}, but also waits while the in-sync set is empty. */
     boolean confirm(Shard shard) {
         if (port.state()
                 .checkpoint(shard.id())
@@ -89,8 +98,7 @@ final class InSyncBarrier {
             engine.sendCommand(member, shard.id(), new AgentCommand.Report(), REPORT_TIMEOUT_MILLIS, result -> {});
         } else {
             asked.clear();
-            engine.retrySoon("replica " + member.address() + " of shard " + shard.id()
-                    + " must first catch up, or leave the in-sync set");
+            engine.retrySoon("replica " + member.address() + " of shard " + shard.id() + " must first catch up");
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.slotkeeper.core.migrate;
 
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.CopyStep;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -53,7 +55,7 @@ final class TargetReplicas {
     boolean tryBeginPause(Shard from, Shard to) {
         requested = Optional.empty();
         if (!ConfirmedMoves.isProtected(port, from)) {
-            return !waitIfNoneKeepsUp(to);
+            return !waitIfNoneKeepsUp(to) && !waitIfOnlyStandbysKeepUp(to);
         }
         if (waitIfUnprotected(from, to) || !barrier.advance(to)) {
             return false;
@@ -91,7 +93,9 @@ final class TargetReplicas {
      * own. Replicas that are down are awaited only for a limited time.
      */
     private boolean waitIfNoneKeepsUp(Shard to) {
-        if (to.replicas().isEmpty() || port.hasReplicaKeepingUp(to.primary())) {
+        boolean keepsUp = port.hasReplicaKeepingUp(to.primary())
+                && (!isMixed(to) || !followers(to).isEmpty());
+        if (to.replicas().isEmpty() || keepsUp) {
             engine.limiter.onReplicaKeepsUp(to.id());
             return false;
         }
@@ -104,12 +108,37 @@ final class TargetReplicas {
         return waiting;
     }
 
+    /** A standby answers {@code WAIT}, but keys that only a standby has are lost in a failover. */
+    private boolean waitIfOnlyStandbysKeepUp(Shard to) {
+        boolean waiting = isMixed(to) && !barrier.advance(to, followers(to));
+        if (!waiting) {
+            barrier.reset();
+        }
+        return waiting;
+    }
+
     private void waitFor(String reason) {
         engine.waitReason = reason;
         engine.retryAfter(AbstractMigrationEngine.PROBLEM_RETRY_MILLIS);
     }
 
     private boolean hasReplicaUp(Shard shard) {
-        return shard.replicas().stream().anyMatch(port::isUp);
+        return (isMixed(shard) ? promotable(shard) : shard.replicas()).stream().anyMatch(port::isUp);
+    }
+
+    /** Returns whether the shard has both standbys and promotable replicas. */
+    private boolean isMixed(Shard shard) {
+        int promotable = promotable(shard).size();
+        return promotable > 0 && promotable < shard.replicas().size();
+    }
+
+    private List<Node> followers(Shard shard) {
+        return promotable(shard).stream()
+                .filter(replica -> port.follows(replica, shard.primary()))
+                .toList();
+    }
+
+    private List<Node> promotable(Shard shard) {
+        return port.state().maintenance().replicaRoles().promotable(shard);
     }
 }

@@ -146,6 +146,20 @@ class ConfirmedMovesTest extends MigrationFixture {
     }
 
     @Test
+    void aStandbyDoesNotStandInForAPromotableReplicaInOtherModes() {
+        port.confirmed = false;
+        endInSyncSet("s1");
+        endInSyncSet("s2");
+        port.apply(new StandbyChanged(id(3), true, AT));
+        port.stalled.add(id(2));
+
+        assertWaitsOnSource("10.0.0.2:6379 of shard s1 must first catch up");
+
+        port.stalled.clear();
+        runUntilDone();
+    }
+
+    @Test
     void theBatchStaysOpenUntilTheSourcesReplicasHaveDeletedTheLeftoverKeys() {
         port.stalled.add(id(5));
 
