@@ -60,6 +60,7 @@ final class AgentHarness implements AutoCloseable {
     private final Map<String, DataReport> dataReports = new ConcurrentHashMap<>();
     private final Map<String, NodeCondition> lastConditions = new ConcurrentHashMap<>();
     private final Map<String, Heartbeat> heartbeats = new ConcurrentHashMap<>();
+    private final Map<String, Heartbeat> firstWithState = new ConcurrentHashMap<>();
     volatile long term = 1;
     /** Whether heartbeats are answered with a lease. */
     volatile boolean grantingLeases = true;
@@ -76,7 +77,14 @@ final class AgentHarness implements AutoCloseable {
             long now = System.nanoTime();
             AgentReport report = heartbeat.report();
             heartbeat.data().ifPresent(data -> dataReports.put(data.agent(), data));
-            heartbeat.condition().ifPresent(condition -> lastConditions.put(condition.instance(), condition));
+            // Until the agent's first check of the node, the condition has only the replication facts.
+            heartbeat
+                    .condition()
+                    .filter(condition -> condition.release().isPresent())
+                    .ifPresent(condition -> lastConditions.put(condition.instance(), condition));
+            if (report.nodeState().isPresent()) {
+                firstWithState.putIfAbsent(report.identity().instance(), heartbeat);
+            }
             heartbeats.put(report.identity().instance(), heartbeat);
             received.add(new ReceivedReport(report, now));
             latestReports.put(report.identity().instance(), report);
@@ -90,6 +98,12 @@ final class AgentHarness implements AutoCloseable {
                 .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> heartbeats.get(instance), latest -> latest != null && wanted.test(latest));
+    }
+
+    /** Returns the agent's first heartbeat that has a node state. */
+    Heartbeat awaitFirstState(int index) {
+        String instance = agents.get(index).identity().instance();
+        return Awaitility.await().atMost(TIMEOUT).until(() -> firstWithState.get(instance), first -> first != null);
     }
 
     /** Waits until the agent's latest data report matches, and returns that report. */
