@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.system.MigrationIT.Pair;
+import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.SlotData;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -16,7 +17,7 @@ class ConfirmedMoveIT implements PrintLogs.Source {
     private static final int REPLICAS = 2;
     private static final int KEYS_PER_SLOT = 5;
     /** Keeps the copy running while the test stops replicas. */
-    private static final int KEYS_PER_SECOND = 1000;
+    private static final int KEYS_PER_SECOND = 500;
 
     private final SystemCluster cluster = SystemCluster.start(SystemOptions.of("confirmed-move", 2, REPLICAS)
             .withCoordinatorFlags("--write-safety", "confirmed", "--migrate-atomic")
@@ -41,6 +42,9 @@ class ConfirmedMoveIT implements PrintLogs.Source {
             String primary = cluster.primary(pair.to());
             writes.start();
             long id = MigrationIT.move(cluster, pair.to(), KEYS_PER_SECOND);
+            try (RedisProbe target = cluster.probe(primary)) {
+                Await.until(SystemCluster.SOON, () -> "the first copied key", () -> target.dbSize() > 0);
+            }
             cluster.replicas(pair.to()).forEach(replica -> cluster.server(replica).sigstop());
 
             Await.asserted(SystemCluster.SOON, () -> assertThat(waitingFor(id))
@@ -57,8 +61,10 @@ class ConfirmedMoveIT implements PrintLogs.Source {
             cluster.heal();
             MigrationIT.awaitDone(cluster, id);
 
-            // The way back is not throttled, so the servers could migrate atomically.
-            MigrationIT.awaitDone(cluster, MigrationIT.move(cluster, pair.from(), 0));
+            // Without a throttle, the servers could migrate atomically. The second target has no slots, like a new shard.
+            CommandResult drained = cluster.cli("drain-shard", pair.to());
+            assertThat(drained.code()).as(drained.toString()).isZero();
+            MigrationIT.awaitDone(cluster, MigrationIT.move(cluster, pair.to(), 0));
             writes.stop();
             System.out.println(writes);
             assertThat(writes.toString()).doesNotStartWith("0 ");

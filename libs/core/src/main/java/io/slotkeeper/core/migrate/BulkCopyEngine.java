@@ -155,12 +155,15 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
         switch (step) {
             case STOPPING ->
                 send(from, to, CopyStep.STOP, limits(COMMAND_TIMEOUT_MILLIS), result -> step = Step.CLEARING);
-            case CLEARING -> purge(to, batch().move().slots(), source, Step.MARKING);
+            case CLEARING -> {
+                if (clearing || !replicas.waitIfUnprotected(from, to)) {
+                    purge(to, batch().move().slots(), source, Step.MARKING);
+                }
+            }
             case MARKING -> {
                 if (!waitIfTargetIsHandingOver(to)
                         && !waitIfSourceIsTakingOver(from)
                         && mayMove
-                        && !replicas.waitIfUnprotected(from, to)
                         && tryReserveImport(from, to)) {
                     sendSlotState(
                             to,

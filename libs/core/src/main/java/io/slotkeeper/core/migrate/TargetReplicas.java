@@ -68,7 +68,9 @@ final class TargetReplicas {
     /** Returns how many replicas a step of the copy waits for. */
     int required(Shard to, CopyStep step) {
         if (step != CopyStep.FINISH) {
-            return port.hasReplicaKeepingUp(to.primary()) ? 1 : 0;
+            // The barrier lets an in-sync set catch up, and unlike the agent it can report the reason for the wait.
+            boolean hasBarrier = ConfirmedMoves.isProtected(port, engine.batch().move());
+            return !hasBarrier && port.hasReplicaKeepingUp(to.primary()) ? 1 : 0;
         }
         return requested.map(Confirmation::acks).orElse(hasReplicaUp(to) ? 1 : 0);
     }
