@@ -47,6 +47,20 @@ spec:
           \ }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }}."
         description: "Run `slotkeeper status` to see the details and the next step."
         runbook_url: "docs/troubleshooting.md#{{ $labels.code | toLower }}"
+    - alert: "SlotkeeperWritesUnconfirmed"
+      expr: "max without (code) (\n  slotkeeper_shard_in_sync_replicas < bool slotkeeper_shard_acks\n\
+        \  or slotkeeper_finding{code=\"CONFIRMED_WRITES_AT_RISK\"}\n) == 1\nand on\
+        \ (cluster, namespace, instance) slotkeeper_leader == 1"
+      for: "15s"
+      labels:
+        severity: "critical"
+      annotations:
+        summary: "Writes to {{ if match `^s[0-9]+$` $labels.shard }}shard{{ else }}group{{\
+          \ end }} {{ $labels.shard }}{{ with $labels.cluster }} in cluster {{ . }}{{\
+          \ end }} cannot be confirmed."
+        description: "No replica is in sync, or a failover waits to protect confirmed\
+          \ writes. Run `slotkeeper status`."
+        runbook_url: "docs/troubleshooting.md#slotkeeperwritesunconfirmed"
     - alert: "SlotkeeperGroupUnprotected"
       expr: "slotkeeper_group_managed == 0 and slotkeeper_group_sentinels == 0\nand\
         \ on (cluster, namespace, instance) slotkeeper_leader == 1"

@@ -427,6 +427,13 @@ spec:
                   writeSafety: "Lease"
                 description: "Settings for failure detection and failover."
                 properties:
+                  failbackAfterSeconds:
+                    description: "How long a shard must be healthy before it switches\
+                      \ over to a replica in the preferred zone, in seconds. If omitted,\
+                      \ there is no failback."
+                    maximum: 86400.0
+                    minimum: 1.0
+                    type: "integer"
                   leaseMillis:
                     default: 1000
                     description: "How long a primary may accept writes without a lease\
@@ -441,6 +448,11 @@ spec:
                     maximum: 3600000.0
                     minimum: 0.0
                     type: "integer"
+                  preferredZone:
+                    description: "Zone whose replicas are preferred for promotion:\
+                      \ a value of the label in placement.zoneLabel."
+                    pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$"
+                    type: "string"
                   promotePartitioned:
                     default: false
                     description: "Whether to fail over a primary that the coordinators\
@@ -449,11 +461,14 @@ spec:
                     type: "boolean"
                   writeSafety:
                     default: "Lease"
-                    description: "How writes are stopped on a primary that is cut\
-                      \ off by a network partition. Lease: its agent fences it when\
-                      \ the lease expires. Strict: the server also rejects writes\
-                      \ by itself when it loses its replicas. Default: Lease."
+                    description: "How acknowledged writes are protected. Lease: the\
+                      \ agent of a partitioned primary fences it when the lease expires.\
+                      \ Strict: the server also rejects writes by itself when it loses\
+                      \ its replicas. Confirmed: like Lease, and a write that WAIT\
+                      \ has confirmed survives every automatic failover. Default:\
+                      \ Lease."
                     enum:
+                    - "Confirmed"
                     - "Lease"
                     - "Strict"
                     type: "string"
@@ -1845,6 +1860,13 @@ spec:
                   writeSafety: "Lease"
                 description: "Settings for failure detection and failover."
                 properties:
+                  failbackAfterSeconds:
+                    description: "How long a shard must be healthy before it switches\
+                      \ over to a replica in the preferred zone, in seconds. If omitted,\
+                      \ there is no failback."
+                    maximum: 86400.0
+                    minimum: 1.0
+                    type: "integer"
                   leaseMillis:
                     default: 1000
                     description: "How long a primary may accept writes without a lease\
@@ -1859,6 +1881,11 @@ spec:
                     maximum: 3600000.0
                     minimum: 0.0
                     type: "integer"
+                  preferredZone:
+                    description: "Zone whose replicas are preferred for promotion:\
+                      \ a value of the label in placement.zoneLabel."
+                    pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$"
+                    type: "string"
                   promotePartitioned:
                     default: false
                     description: "Whether to fail over a primary that the coordinators\
@@ -1867,11 +1894,14 @@ spec:
                     type: "boolean"
                   writeSafety:
                     default: "Lease"
-                    description: "How writes are stopped on a primary that is cut\
-                      \ off by a network partition. Lease: its agent fences it when\
-                      \ the lease expires. Strict: the server also rejects writes\
-                      \ by itself when it loses its replicas. Default: Lease."
+                    description: "How acknowledged writes are protected. Lease: the\
+                      \ agent of a partitioned primary fences it when the lease expires.\
+                      \ Strict: the server also rejects writes by itself when it loses\
+                      \ its replicas. Confirmed: like Lease, and a write that WAIT\
+                      \ has confirmed survives every automatic failover. Default:\
+                      \ Lease."
                     enum:
+                    - "Confirmed"
                     - "Lease"
                     - "Strict"
                     type: "string"

@@ -35,10 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
-    /**
-     * A connection that is silent for this many times {@code hang-after} is replaced, because the network may have
-     * dropped it.
-     */
+    /** A connection that is silent for this many times {@code hang-after} may have been dropped, and is replaced. */
     private static final int REPLACE_AFTER_HANGS = 15;
     /** The time to serialize or restore the largest value that Redis accepts, on a busy machine. */
     public static final long LARGEST_VALUE_MILLIS = 60_000;

@@ -49,8 +49,9 @@ public final class NodesView {
         if (!problem.isEmpty()) {
             parts.add(problem);
         }
-        if (node.has("inSync")) {
-            parts.add(node.path("inSync").asBoolean() ? "in sync" : "outside the in-sync set");
+        // Priority 0 already explains why a replica is not in the in-sync set.
+        if (node.has("inSync") && node.path("priority").asInt(1) != 0) {
+            parts.add(node.path("inSync").asBoolean() ? "in sync" : "not in sync");
         }
         ReplicationView.priority(node).ifPresent(priority -> parts.add("priority " + priority));
         return Cell.of(String.join(", ", parts), problem.isEmpty() ? Style.PLAIN : Style.WARNING);
