@@ -38,8 +38,9 @@ final class Preflight {
      * open batches.
      */
     boolean isPassed() {
-        return passed
-                || engine.port
+        return passed || isAborting(); }
+
+boolean isAborting() { return engine.port
                         .state()
                         .operations()
                         .find(engine.operation())

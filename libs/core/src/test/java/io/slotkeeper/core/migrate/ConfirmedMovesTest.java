@@ -214,6 +214,16 @@ class ConfirmedMovesTest extends MigrationFixture {
         assertThat(port.warnings).singleElement().asString().startsWith("CONFIRMED_WRITES_AT_RISK Slots 9001 ");
     }
 
+    @Test
+    void strayKeysOnTheTargetPauseTheOperation() {
+        port.node(1).keys.put(9001, 1L);
+
+        runUntil(() -> operation().state() == OperationState.PAUSED);
+
+        assertThat(operation().status().text()).contains("shard s1 holds stray keys");
+        assertThat(port.trace).noneMatch(line -> line.contains("MoveKeys"));
+    }
+
     private void inSync(String shard, int... members) {
         Checkpoint checkpoint = new Checkpoint(
                 port.runId(shard(shard).primary()),
