@@ -263,22 +263,10 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
                         + " --cluster-search-multiple-owners";
                 failure = Optional.of(new MigrationFailure(problem, problem.message(text)));
                 retryAfter(PROBLEM_RETRY_MILLIS);
-            } else if (mustAskAboutStrayKeys(from)) {
-                MoveProblem problem = MoveProblem.MOVED_BY_HAND;
-                String text = "shard " + to.id() + " holds stray keys of slots " + batch().move().slots()
-                        + ", and moving the others key by key would not protect confirmed writes; redis-cli finds such keys with"
-                        + " --cluster-search-multiple-owners";
-                failure = Optional.of(new MigrationFailure(problem, problem.message(text)));
-                retryAfter(PROBLEM_RETRY_MILLIS);
             } else {
                 step = Step.MARKING_TARGET;
             }
         });
-    }
-
-    /** Returns whether the operator must explain keys on the target that no known migration has put there. */
-    private boolean mustAskAboutStrayKeys(Shard from) {
-        return ConfirmedMoves.isProtected(port, from) && !inherited && !mayHaveBegun(from) && !preflight.isAborting();
     }
 
     /** Returns whether the operator must explain keys on the target that no known migration has put there. */
