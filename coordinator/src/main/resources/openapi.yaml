@@ -1198,6 +1198,7 @@ components:
         warnings: {$ref: '#/components/schemas/Warnings'}
         id: {type: integer, minimum: 1}
         kind: {type: string, enum: [move, rebalance, add-shard, drain-shard, remove-shard, add-replica, remove-replica, forget-node, revert]}
+        by: {const: memory, description: Present only for a rebalance by memory}
         state: {type: string, enum: [queued, running, paused, aborting, done, aborted]}
         code: {type: string, description: Stable reason code of the last state change}
         text: {type: string, description: Description of the operation}
@@ -1279,6 +1280,8 @@ components:
         shard: {type: string}
         slots: {type: integer}
         nodes: {$ref: '#/components/schemas/OperationNodes'}
+        by: {const: memory, description: Present only for a rebalance by memory}
+        memory: {$ref: '#/components/schemas/MemoryBalance'}
         moves: {$ref: '#/components/schemas/WeighedMoves'}
         problems:
           type: array
@@ -1290,6 +1293,37 @@ components:
               code: {type: string}
               shard: {type: string}
               text: {type: string}
+    MemoryBalance:
+      type: object
+      description: The effect of a rebalance by memory. Sizes are the measured memory usage of keys.
+      required: [bytesToMove, toleranceBytes, shards, oversizedSlots]
+      properties:
+        bytesToMove: {type: integer, format: int64}
+        toleranceBytes: {type: integer, format: int64, description: Slots move only if some shard changes by more than this}
+        shards:
+          type: array
+          items:
+            type: object
+            required: [shard, weight, bytesBefore, bytesAfter, slotsBefore, slotsAfter, limitedByMaxmemory, method]
+            properties:
+              shard: {type: string}
+              weight: {type: number}
+              bytesBefore: {type: integer, format: int64}
+              bytesAfter: {type: integer, format: int64}
+              slotsBefore: {type: integer}
+              slotsAfter: {type: integer}
+              limitedByMaxmemory: {type: boolean, description: Whether the shard lacks the free memory for its share}
+              method: {type: [string, 'null'], description: 'slot-stats, scan or sample; null for a drained shard'}
+        oversizedSlots:
+          type: array
+          description: The slots that are too large to help, the largest first
+          items:
+            type: object
+            required: [slot, shard, bytes]
+            properties:
+              slot: {type: integer, minimum: 0, maximum: 16383}
+              shard: {type: string, description: The owner after the rebalance}
+              bytes: {type: integer, format: int64}
     OperationAnswer:
       oneOf:
         - $ref: '#/components/schemas/Operation'
@@ -1313,6 +1347,10 @@ components:
             Agent names or node IDs. For add-shard and add-replica, the spare nodes to use; the default is any spare
             that was not removed earlier. For remove-replica, the replicas to remove. For forget-node, replicas or
             spares whose agents have stopped sending heartbeats.
+        by:
+          type: string
+          enum: [slots, memory]
+          description: What a rebalance evens out; the default is slots. With memory, the response can take a minute.
         placement: {type: string, enum: [balanced, ring, merged]}
         weights: {type: object, additionalProperties: {type: number}}
         keysPerSecond: {type: integer, minimum: 0, maximum: 1000000000}
@@ -1717,6 +1755,8 @@ components:
         - LAST_SHARD
         - SLOT_NOT_OWNED
         - SLOTS_WITHOUT_OWNER
+        - NOT_ENOUGH_MEMORY
+        - MEMORY_NOT_MEASURED
         - NOT_IN_CHARGE
         - ALREADY_IN_CHARGE
         - ADOPTION_REFUSED

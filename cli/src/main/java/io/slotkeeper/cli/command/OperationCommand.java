@@ -32,6 +32,11 @@ abstract class OperationCommand extends ClientCommand {
     /** Adds the command's own fields to the request. */
     abstract void addFields(Map<String, Object> request);
 
+    /** Returns how much longer than usual the leader may take to plan the operation. */
+    Duration planningTime() {
+        return Duration.ZERO;
+    }
+
     /** Returns one request per operation that the command starts, in execution order. */
     List<Map<String, Object>> requests() {
         Map<String, Object> request = new LinkedHashMap<>();
@@ -78,7 +83,7 @@ abstract class OperationCommand extends ClientCommand {
 
     private String post(CoordinatorClient client, String request) {
         try {
-            return client.post("/v1/operations", request, ELECTION_ALLOWANCE);
+            return client.post("/v1/operations", request, ELECTION_ALLOWANCE.plus(planningTime()));
         } catch (ProblemException e) {
             if (!e.code().equals(OperationView.NOTHING_TO_DO)) {
                 throw e;

@@ -54,6 +54,9 @@ final class OperationView {
         }
         Table moves = answer.path("dryRun").asBoolean() ? movesWithSizes(answer) : moves(answer);
         terminal.block(moves.isEmpty() ? "" : moves.render(terminal.ansi()));
+        if (answer.has("memory")) {
+            MemoryBalanceView.print(terminal, answer.path("memory"));
+        }
         Json.elements(answer.path("problems"))
                 .forEach(problem -> terminal.line(terminal.paint(Style.WARNING, Json.text(problem.path("text")))));
     }

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 final class OperationBody {
     private static final Set<String> START_FIELDS = Set.of(
             "kind",
+            "by",
             "slots",
             "shard",
             "nodes",
@@ -35,6 +36,7 @@ final class OperationBody {
             "dryRun");
     private static final OperationKind[] KINDS = Arrays.stream(OperationKind.values())
             .filter(OperationKind::isRequestable)
+            .filter(kind -> kind != OperationKind.REBALANCE_BY_MEMORY)
             .toArray(OperationKind[]::new);
     private static final Set<String> CONTROL_FIELDS = Set.of("id", "action", "keysPerSecond");
     private static final Set<String> THROTTLE_FIELDS = Set.of("keysPerSecond");
@@ -83,7 +85,7 @@ final class OperationBody {
         require("slots", slots.isPresent(), kind == OperationKind.MOVE, kind);
         try {
             return new OperationRequest.Start(
-                    kind,
+                    withMeasure(kind, json),
                     SlotSet.parse(slots.orElse("")),
                     shard.orElse(""),
                     choice(json, "placement", Placement.values(), Placement::label)
@@ -95,6 +97,20 @@ final class OperationBody {
         } catch (IllegalArgumentException e) {
             throw new ApiException(ProblemCode.INVALID_REQUEST, e.getMessage());
         }
+    }
+
+    /** Applies the field {@code by}, which selects what a rebalance evens out. */
+    private static OperationKind withMeasure(OperationKind kind, JsonNode json) {
+        Optional<String> by = choice(json, "by", new String[] {"slots", "memory"}, Function.identity());
+        require("by", by.isPresent(), by.isPresent() && kind == OperationKind.REBALANCE, kind);
+        if (!by.equals(Optional.of("memory"))) {
+            return kind;
+        }
+        if (!JsonBody.text(json, "placement").orElse("balanced").equals("balanced")) {
+            throw new ApiException(
+                    ProblemCode.INVALID_REQUEST, "a rebalance by memory does not use the field placement; omit it");
+        }
+        return OperationKind.REBALANCE_BY_MEMORY;
     }
 
     private static List<String> nodes(JsonNode json, OperationKind kind) {

@@ -8,6 +8,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveJournal;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.Operations;
@@ -102,9 +103,16 @@ final class OperationJson {
                                 .map(LiveProgress::etaMillis)
                                 .filter(eta -> eta >= 0)
                                 .orElse(null));
+        addMeasure(json, operation.plan());
         json.set("nodes", nodes(operation.plan()));
         json.set("moves", moves(operation.plan().moves()));
         return json;
+    }
+
+    private static void addMeasure(ObjectNode json, OperationPlan plan) {
+        if (plan.kind() == OperationKind.REBALANCE_BY_MEMORY) {
+            json.put("by", "memory");
+        }
     }
 
     private static String endedAt(Operation operation) {
@@ -121,6 +129,8 @@ final class OperationJson {
                 .put("text", plan.text())
                 .put("shard", plan.shard())
                 .put("slots", plan.slots().size());
+        addMeasure(json, plan);
+        planned.memory().ifPresent(memory -> json.set("memory", MemoryJson.of(memory)));
         json.set("nodes", nodes(plan));
         ArrayNode moves = moves(plan.moves());
         for (int i = 0; i < moves.size(); i++) {

@@ -4,6 +4,9 @@ import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.RequestFailedException;
 import io.slotkeeper.coordinator.JsonMessage;
 import io.slotkeeper.core.migrate.PlanEstimator;
+import io.slotkeeper.core.migrate.ShardMeasurement;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -41,6 +44,29 @@ record LeaderForwarder(MessageTransport transport, AppliedPosition progress) {
      * here, so that the client's next read sees the change.
      */
     Future<Result> forward(String leader, Request<?> request) {
+        return isRebalanceByMemory(request) ? sendIfSupported(leader, request) : send(leader, request);
+    }
+
+    private static boolean isRebalanceByMemory(Request<?> request) {
+        return request instanceof OperationRequest.Start start && start.kind() == OperationKind.REBALANCE_BY_MEMORY;
+    }
+
+    /** A leader of release 0.2 cannot decode the request, which would look like an unknown outcome. */
+    private Future<Result> sendIfSupported(String leader, Request<?> request) {
+        Result outdated = new Result.Refused(
+                RefusalCode.WRONG_STATE,
+                "the request needs release 0.3, but the leader " + leader
+                        + " runs an earlier release or runs with --allow-rollback; finish the upgrade first");
+        return KnownTerm.ask(transport, leader, DEFAULT_TIMEOUT_MILLIS)
+                .compose(
+                        known -> known.level() < FeatureLevel.V0_3
+                                ? Future.succeededFuture(outdated)
+                                : send(leader, request),
+                        failure -> Future.succeededFuture(new Result.Refused(
+                                RefusalCode.NOT_LEADER, "the leader " + leader + " cannot be reached; try again")));
+    }
+
+    private Future<Result> send(String leader, Request<?> request) {
         RequestCodec codec = RequestCodec.of(request);
         byte[] bytes = JsonMessage.encode(codec.write(request));
         return transport
@@ -68,7 +94,8 @@ record LeaderForwarder(MessageTransport transport, AppliedPosition progress) {
             return request instanceof MaintenanceRequest.Drain drain ? drain.timeoutMillis() : 0;
         }
         if (request instanceof OperationRequest.Start start) {
-            return OperationRequests.SPARE_WAIT_MILLIS + (start.dryRun() ? PlanEstimator.TIMEOUT_MILLIS : 0);
+            return (isRebalanceByMemory(start) ? ShardMeasurement.TIMEOUT_MILLIS : OperationRequests.SPARE_WAIT_MILLIS)
+                    + (start.dryRun() ? PlanEstimator.TIMEOUT_MILLIS : 0);
         }
         return request instanceof OperationRequest ? 0 : DEFAULT_TIMEOUT_MILLIS;
     }

@@ -20,6 +20,7 @@ import io.slotkeeper.agent.slots.AtomicSlotsHandler;
 import io.slotkeeper.agent.slots.DisownSlotsHandler;
 import io.slotkeeper.agent.slots.FencedImportCleaner;
 import io.slotkeeper.agent.slots.FinishedCopies;
+import io.slotkeeper.agent.slots.MeasureSlotsHandler;
 import io.slotkeeper.agent.slots.MoveKeysHandler;
 import io.slotkeeper.agent.slots.OpenSlotsHandler;
 import io.slotkeeper.agent.slots.PurgeSlotsHandler;
@@ -180,6 +181,7 @@ public final class ClusterDriver implements NodeDriver {
                 SlotCommand.RestoreKeys.class,
                 new RestoreKeysHandler(vertx, options, side, finished));
         registry.on(CommandType.SCAN_SLOTS, SlotCommand.ScanSlots.class, new ScanSlotsHandler(side));
+        registry.on(CommandType.MEASURE_SLOTS, SlotCommand.MeasureSlots.class, new MeasureSlotsHandler(side));
         OpenSlotsHandler openSlots = new OpenSlotsHandler(node, slotStateConnection);
         registry.on(CommandType.COUNT_KEYS, SlotCommand.CountKeys.class, openSlots::count);
         registry.on(CommandType.CLOSE_SLOTS, SlotCommand.CloseSlots.class, openSlots::close);

@@ -35,7 +35,7 @@ public final class MembershipProgress {
     /** Returns what the operation waits for, as a clause; empty if there is nothing to wait for. */
     public Optional<String> waitingFor(Operation operation) {
         return switch (operation.plan().kind()) {
-            case MOVE, REBALANCE, DRAIN_SHARD, REVERT -> Optional.empty();
+            case MOVE, REBALANCE, REBALANCE_BY_MEMORY, DRAIN_SHARD, REVERT -> Optional.empty();
             case ADD_SHARD -> outdatedMemberList();
             case ADD_REPLICA -> firstOf(joining(operation).or(() -> blacklisted(operation)), outdatedMemberList());
             case REMOVE_SHARD, REMOVE_REPLICA, FORGET_NODE -> firstOf(leaving(operation), outdatedMemberList());

@@ -150,7 +150,7 @@ final class OperationLifecycle {
         return switch (operation.plan().kind()) {
             case REMOVE_SHARD -> shard.filter(s -> !aborting && s.slots().isEmpty());
             case ADD_SHARD -> shard.filter(s -> aborting && s.state() == ShardState.FORMING);
-            case MOVE, REBALANCE, DRAIN_SHARD, REVERT, ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE -> Optional.empty();
+            case MOVE, REBALANCE, REBALANCE_BY_MEMORY, DRAIN_SHARD, REVERT, ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE -> Optional.empty();
         };
     }
 

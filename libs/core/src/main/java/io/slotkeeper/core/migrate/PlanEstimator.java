@@ -88,6 +88,11 @@ public final class PlanEstimator {
         onReply.run();
     }
 
+    /** Measures every slot of a shard; see {@link ShardMeasurement}. */
+    public void measure(Shard shard, Consumer<ShardMeasurement> callback) {
+        ShardMeasurement.start(port, shard, callback);
+    }
+
     /** Queries the primary of a shard, or the future primary of a shard that the plan adds. */
     private void askPrimary(OperationPlan plan, String id, Consumer<MigrationPort.Result> callback) {
         port.state()

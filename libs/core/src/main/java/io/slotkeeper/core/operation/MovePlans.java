@@ -33,7 +33,7 @@ public final class MovePlans {
             case MOVE -> plan.moves().isEmpty() ? plan : move(map, plan.slots(), plan.shard());
             case REBALANCE, DRAIN_SHARD, REMOVE_SHARD -> spread(map, plan.kind(), plan.shard(), plan.spread());
             case ADD_SHARD -> add(map, plan.added().orElseThrow(), plan.spread());
-            case REVERT -> revert(map, plan);
+            case REVERT, REBALANCE_BY_MEMORY -> stillPossible(map, plan);
             case ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE -> plan;
         };
     }
@@ -65,8 +65,8 @@ public final class MovePlans {
                 + (remove ? " and remove it." : ".");
     }
 
-    /** Replans a revert. Slots that have since moved to a third shard stay there. */
-    private static OperationPlan revert(SlotMap map, OperationPlan plan) {
+    /** Keeps the migrations that are still possible. Slots that have since moved to a third shard stay there. */
+    private static OperationPlan stillPossible(SlotMap map, OperationPlan plan) {
         List<SlotMove> remaining = new ArrayList<>();
         for (SlotMove move : plan.moves()) {
             SlotSet owned = map.shard(move.from()).map(Shard::slots).orElse(SlotSet.empty());

@@ -24,7 +24,9 @@ public enum OperationKind {
      * Brings slots that were moved, or partly moved, outside Slotkeeper to the right shard. Only the leader starts this
      * operation.
      */
-    REVERT;
+    REVERT,
+    /** Redistributes slots by their measured memory usage. The APIs show it as a rebalance with an option. */
+    REBALANCE_BY_MEMORY;
 
     /** Returns whether the operator can request this type. */
     public boolean isRequestable() {
@@ -43,6 +45,6 @@ public enum OperationKind {
 
     /** Returns the name used in the APIs, such as {@code remove-shard}. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return (this == REBALANCE_BY_MEMORY ? REBALANCE : this).name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -8,5 +8,6 @@ public enum PlanRefusal {
     SHARD_FORMING,
     LAST_SHARD,
     SLOT_NOT_OWNED,
-    SLOTS_WITHOUT_OWNER
+    SLOTS_WITHOUT_OWNER,
+    NOT_ENOUGH_MEMORY
 }

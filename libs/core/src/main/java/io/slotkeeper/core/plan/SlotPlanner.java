@@ -23,6 +23,13 @@ public final class SlotPlanner {
      * @param weights the weight of each shard; a shard that is not listed has weight 1
      */
     public static MovePlan rebalance(SlotMap map, Placement placement, Map<String, Double> weights) {
+        ShardWeights all = rebalanceWeights(map, weights);
+        Ownership current = Ownership.of(map);
+        return MovePlan.between(current, placement.place(current, all));
+    }
+
+    /** Checks that all slots can be redistributed, and returns the weight of every shard. */
+    static ShardWeights rebalanceWeights(SlotMap map, Map<String, Double> weights) {
         checkAllSlotsOwned(map);
         Ownership current = Ownership.of(map);
         SortedMap<String, Double> all =
@@ -34,7 +41,7 @@ public final class SlotPlanner {
                 checkMovable(shard);
             }
         }
-        return MovePlan.between(current, placement.place(current, new ShardWeights(all)));
+        return new ShardWeights(all);
     }
 
     /**

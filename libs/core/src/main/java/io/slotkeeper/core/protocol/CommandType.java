@@ -36,6 +36,7 @@ public enum CommandType {
     SWITCH_SLOTS(SlotCommand.CutOverSlots.class),
     PURGE_SLOTS(SlotCommand.PurgeSlots.class),
     SCAN_SLOTS(SlotCommand.ScanSlots.class),
+    MEASURE_SLOTS(SlotCommand.MeasureSlots.class),
     REQUIRE_REPLICAS(AgentCommand.RequireReplicas.class),
     TAKE_SLOTS(SlotCommand.TakeSlots.class),
     RETIRE(AgentCommand.Retire.class),

@@ -196,4 +196,25 @@ public sealed interface SlotCommand extends AgentCommand {
      * @param bigKeyBytes the memory usage above which a key is big
      */
     record ScanSlots(SlotSet slots, long bigKeyBytes) implements SlotCommand {}
+
+    /**
+     * Measures the memory usage of each slot. Changes nothing, and can also run on a replica of the owner. The text of
+     * the reply lists the {@link SlotUsage} of the keys that this command has reached. Sent only to agents of
+     * {@link FeatureLevel#V0_3} or later.
+     *
+     * @param method how to measure
+     * @param slots the slots to measure, all of which the node must serve
+     * @param cursor 0 to start, or the {@link #CURSOR} of the previous reply to continue
+     * @param maxMillis how long to work before replying
+     */
+    record MeasureSlots(MeasuringMethod method, SlotSet slots, long cursor, long maxMillis) implements SlotCommand {
+        /** Reply stat: where to continue; 0 if the measurement is complete. */
+        public static final String CURSOR = "cursor";
+        /** Reply stat: present if the server does not support the method. */
+        public static final String UNSUPPORTED = "unsupported";
+        /** Reply stat: the server's {@code used_memory_dataset}. */
+        public static final String DATASET_BYTES = "datasetBytes";
+        /** Reply stat: the server's {@code used_memory}. */
+        public static final String USED_BYTES = "usedBytes";
+    }
 }

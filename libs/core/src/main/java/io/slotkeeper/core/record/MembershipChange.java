@@ -46,7 +46,7 @@ final class MembershipChange {
                                 .isPresent())
                         .findFirst()
                         .map(node -> node.agent() + " has become a primary");
-            case MOVE, REBALANCE, ADD_SHARD, DRAIN_SHARD, REMOVE_SHARD, REVERT -> Optional.empty();
+            case MOVE, REBALANCE, REBALANCE_BY_MEMORY, ADD_SHARD, DRAIN_SHARD, REMOVE_SHARD, REVERT -> Optional.empty();
         };
     }
 
@@ -89,7 +89,7 @@ final class MembershipChange {
                 }
                 yield retire(without, plan.nodes(), "NODE_FORGOTTEN");
             }
-            case MOVE, REBALANCE, ADD_SHARD, DRAIN_SHARD, REMOVE_SHARD, REVERT -> ApplyOutcome.unpublished(state);
+            case MOVE, REBALANCE, REBALANCE_BY_MEMORY, ADD_SHARD, DRAIN_SHARD, REMOVE_SHARD, REVERT -> ApplyOutcome.unpublished(state);
         };
     }
 

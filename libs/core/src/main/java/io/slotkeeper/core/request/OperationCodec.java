@@ -83,7 +83,8 @@ public final class OperationCodec {
                                 ? OptionalLong.of(stats.get(MEMORY_LEFT))
                                 : OptionalLong.empty())
                         .toList(),
-                obstacles(sizes));
+                obstacles(sizes),
+                in.hasMore() ? Optional.of(FieldCodec.read(in, MemoryReport.class)) : Optional.empty());
     }
 
     private static List<MoveObstacle> obstacles(List<Map<String, Long>> sizes) {
@@ -105,6 +106,7 @@ public final class OperationCodec {
             out.putByte(PLANNED);
             FieldCodec.write(out, planned.plan());
             writeSizes(out, planned);
+            planned.memory().ifPresent(memory -> FieldCodec.write(out, memory));
         } else if (result instanceof Result.Refused refused) {
             out.putByte(REFUSED);
             FieldCodec.write(out, refused);

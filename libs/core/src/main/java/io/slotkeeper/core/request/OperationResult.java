@@ -29,18 +29,30 @@ public sealed interface OperationResult extends Result
      * @param memoryLeft the free memory of each migration's target, in bytes; empty where the target has no limit, or
      *     did not report in time
      * @param obstacles the problems that would stop the operation, other than a lack of memory
+     * @param memory the effect of a rebalance by memory; empty for other operations
      */
     record Planned(
             OperationPlan plan,
             List<Optional<ScanStats>> weights,
             List<OptionalLong> memoryLeft,
-            List<MoveObstacle> obstacles)
+            List<MoveObstacle> obstacles,
+            Optional<MemoryReport> memory)
             implements OperationResult {
         public Planned {
             Objects.requireNonNull(plan);
             weights = List.copyOf(weights);
             memoryLeft = List.copyOf(memoryLeft);
             obstacles = List.copyOf(obstacles);
+            Objects.requireNonNull(memory);
+        }
+
+        /** Creates the result for any operation but a rebalance by memory. */
+        public Planned(
+                OperationPlan plan,
+                List<Optional<ScanStats>> weights,
+                List<OptionalLong> memoryLeft,
+                List<MoveObstacle> obstacles) {
+            this(plan, weights, memoryLeft, obstacles, Optional.empty());
         }
 
         /** Creates a result without obstacles. */

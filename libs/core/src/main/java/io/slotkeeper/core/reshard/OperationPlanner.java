@@ -93,6 +93,7 @@ final class OperationPlanner {
             case ADD_SHARD ->
                 isAnyAlive(map) ? MovePlans.add(map, newShard(start), spread) : planShardWithoutSlots(newShard(start));
             case ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE -> nodes.plan(start);
+            case REBALANCE_BY_MEMORY -> throw new IllegalArgumentException("the slots must be measured first");
             case REVERT -> throw new IllegalArgumentException(start.kind() + " operations cannot be requested");
         };
     }

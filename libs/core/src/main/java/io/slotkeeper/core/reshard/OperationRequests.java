@@ -39,6 +39,7 @@ public final class OperationRequests {
     private final OperationPlanner planner;
     private final PlanEstimator estimator;
     private final SilentSpares silentSpares;
+    private final MemoryRebalances memoryRebalances;
     private final List<PendingRequest> waiting = new ArrayList<>();
 
     private record PendingRequest(long requestId, OperationRequest.Start start, long sinceNanos) {}
@@ -48,6 +49,7 @@ public final class OperationRequests {
         this.estimator = estimator;
         this.planner = new OperationPlanner(context);
         this.silentSpares = new SilentSpares(context);
+        this.memoryRebalances = new MemoryRebalances(context, estimator);
     }
 
     public void onRequest(long requestId, OperationRequest request) {
@@ -90,6 +92,10 @@ public final class OperationRequests {
                             : "the cluster is not formed yet; wait until its shards are active");
             return;
         }
+        if (start.kind() == OperationKind.REBALANCE_BY_MEMORY) {
+            memoryRebalances.start(requestId, start, measured -> commit(requestId, start, measured));
+            return;
+        }
         OperationPlan plan;
         try {
             plan = planner.plan(start);
@@ -115,13 +121,16 @@ public final class OperationRequests {
                     RefusalCode.NOTHING_TO_DO,
                     "all slots are already on their intended shards; there is nothing to move");
         } else {
-            long id = context.state().operations().nextId();
-            propose(
-                    requestId,
-                    id,
-                    new OperationStarted(
-                            id, plan, start.settings(), context.now().epochMillis()));
+            commit(requestId, start, plan);
         }
+    }
+
+    private void commit(long requestId, OperationRequest.Start start, OperationPlan plan) {
+        long id = context.state().operations().nextId();
+        propose(
+                requestId,
+                id,
+                new OperationStarted(id, plan, start.settings(), context.now().epochMillis()));
     }
 
     private void waitOrRefuse(PendingRequest pending, RefusedException refused) {

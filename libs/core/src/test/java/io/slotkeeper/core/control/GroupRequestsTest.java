@@ -30,7 +30,7 @@ class GroupRequestsTest {
     private final FakeGroups groups = new FakeGroups();
 
     @ParameterizedTest
-    @EnumSource(names = {"MOVE", "REBALANCE", "ADD_SHARD", "DRAIN_SHARD", "REMOVE_SHARD"})
+    @EnumSource(names = {"MOVE", "REBALANCE", "REBALANCE_BY_MEMORY", "ADD_SHARD", "DRAIN_SHARD", "REMOVE_SHARD"})
     void slotOperationsAreRefused(OperationKind kind) {
         groups.form("jobs", "a1", "a2");
 

@@ -24,6 +24,7 @@ import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.MeasuringMethod;
 import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.ReplicationPosition;
@@ -135,6 +136,7 @@ final class GoldenSamples {
         SlotStateChange slotState = new SlotStateChange(SlotStateChange.Kind.IMPORTING, SlotSet.parse("0-63"), id(2));
         return List.of(
                 new SlotCommand.SetSlots(List.of(slotState)),
+                new SlotCommand.MeasureSlots(MeasuringMethod.SCAN, SlotSet.parse("0-63"), 4711, 1500),
                 new SlotCommand.ScanSlots(SlotSet.parse("0-63"), 1 << 24),
                 new SlotCommand.MoveKeys(
                         SlotSet.parse("0-63"), Endpoint.of(node(2)), new MoveLimits(1000, 250, 20, 1 << 24)),

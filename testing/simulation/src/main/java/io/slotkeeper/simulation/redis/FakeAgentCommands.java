@@ -53,7 +53,7 @@ public final class FakeAgentCommands {
             case DECLARE, DISCLOSE, CHECK_USER -> Result.DONE;
 
             case SET_SLOTS -> setSlots((SlotCommand.SetSlots) command, node, redis);
-            case MOVE_KEYS, SCAN_SLOTS, PURGE_SLOTS, RESTORE_KEYS -> Result.DONE;
+            case MOVE_KEYS, SCAN_SLOTS, MEASURE_SLOTS, PURGE_SLOTS, RESTORE_KEYS -> Result.DONE;
             case MIGRATE_SLOTS -> {
                 SlotCommand.MigrateSlots move = (SlotCommand.MigrateSlots) command;
                 FakeNode target = redis.node(move.target().id());

@@ -110,9 +110,10 @@ final class NetworkFaults {
     }
 
     static String delayCommand(Storm storm, Fault fault) {
-        // A storm has no managed users, settings or functions.
+        // A storm has no managed users, settings or functions, and does not rebalance by memory.
         List<CommandType> types = Arrays.stream(CommandType.values())
                 .filter(type -> type != CommandType.DECLARE && type != CommandType.DISCLOSE)
+                .filter(type -> type != CommandType.MEASURE_SLOTS)
                 .toList();
         return delay(storm, types.get(fault.first() % types.size()), fault);
     }

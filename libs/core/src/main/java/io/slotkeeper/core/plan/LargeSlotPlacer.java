@@ -1,0 +1,76 @@
+package io.slotkeeper.core.plan;
+
+import io.slotkeeper.core.plan.MemoryLayout.Bin;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Places the slots that are so large that each one matters, for {@link MemoryPlanner}. */
+final class LargeSlotPlacer {
+    private final MemoryLayout layout;
+    private final List<Integer> large;
+
+    /** A possible move, and the highest level that it leaves on its two shards once small slots have moved too. */
+    private record Candidate(int slot, Bin to, double level) {}
+
+    LargeSlotPlacer(MemoryLayout layout) {
+        this.layout = layout;
+        this.large = layout.largeSlots();
+    }
+
+    void place() {
+        large.forEach(this::moveIfItFits);
+        layout.descending(bin -> bin.level(bin.indivisibleBytes())).stream()
+                .filter(bin -> !bin.isDrained())
+                .forEach(this::separate);
+    }
+
+    /**
+     * Moves a slot that fits into both its owner's surplus and another shard's deficit. That moves no more bytes than
+     * small slots would, and keeps the slot counts closer together.
+     */
+    private void moveIfItFits(int slot) {
+        Bin from = layout.owner(slot);
+        long bytes = layout.bytes(slot);
+        long slack = layout.largeBytes() / 2;
+        if (bytes <= from.bytes() - layout.share(from) + slack) {
+            emptiestFor(layout, slot)
+                    .filter(to -> from.isDrained() || to.bytes() + bytes <= layout.share(to) + slack)
+                    .ifPresent(to -> layout.move(slot, to));
+        }
+    }
+
+    /** Returns the shard that would have the lowest level with the slot, among those that may receive it. */
+    static Optional<Bin> emptiestFor(MemoryLayout layout, int slot) {
+        return layout.bins().stream()
+                .filter(to -> layout.canMove(slot, to))
+                .min(Comparator.comparingDouble(to -> to.level(to.bytes() + layout.bytes(slot))));
+    }
+
+    /** Takes large slots from a shard while they alone keep it above the others. */
+    private void separate(Bin from) {
+        for (Optional<Candidate> next = bestMove(from); next.isPresent(); next = bestMove(from)) {
+            layout.move(next.get().slot(), next.get().to());
+        }
+    }
+
+    private Optional<Candidate> bestMove(Bin from) {
+        double water = layout.waterLevel();
+        double worthwhile = from.level(from.indivisibleBytes() - layout.largeBytes());
+        return large.stream()
+                .filter(slot -> layout.owner(slot) == from && water < worthwhile)
+                .flatMap(slot -> layout.bins().stream()
+                        .filter(to -> layout.canMove(slot, to))
+                        .map(to -> new Candidate(slot, to, Math.max(water, levelAfter(slot, to)))))
+                .filter(candidate -> candidate.level() < worthwhile)
+                .min(Comparator.comparingDouble(Candidate::level)
+                        .thenComparingLong(candidate -> layout.bytes(candidate.slot()))
+                        .thenComparingDouble(candidate -> candidate.to().level()));
+    }
+
+    private double levelAfter(int slot, Bin to) {
+        Bin from = layout.owner(slot);
+        long bytes = layout.bytes(slot);
+        return Math.max(from.level(from.indivisibleBytes() - bytes), to.level(to.indivisibleBytes() + bytes));
+    }
+}
