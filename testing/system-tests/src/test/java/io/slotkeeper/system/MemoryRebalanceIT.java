@@ -2,11 +2,11 @@ package io.slotkeeper.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.testkit.RedisProbe;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -48,7 +48,7 @@ class MemoryRebalanceIT {
             assertThat(succeed(cluster).out()).contains("Nothing was changed");
             long average = before.stream().mapToLong(bytes -> bytes).sum() / 3;
             assertThat(before.get(0)).isGreaterThan(2 * average);
-            await().untilAsserted(() -> assertThat(growth(cluster, empty))
+            Await.asserted(Duration.ofSeconds(10), () -> assertThat(growth(cluster, empty))
                     .allSatisfy(bytes -> assertThat(bytes).isCloseTo(average, withinPercentage(20))));
             System.out.println("FIGURE used memory before " + before + ", after " + growth(cluster, empty));
             assertThat(keys(cluster)).isEqualTo(keys);
