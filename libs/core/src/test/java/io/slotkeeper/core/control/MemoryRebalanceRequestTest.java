@@ -95,7 +95,7 @@ class MemoryRebalanceRequestTest {
         loop.step(new ControlEvent.LeadershipGained(1, state, "c-1"), NOW);
         loop.step(new ControlEvent.LeadershipConfirmed(0, coordinatorLevel), NOW);
         Heartbeat heartbeat =
-                Heartbeat.of(agentLevel, Samples.report(1, "i1", 1, ProcessState.DOWN, Samples.primaryView(1)));
+                Heartbeat.of(agentLevel, Samples.report(1, "i1", 1, ProcessState.GONE, Samples.primaryView(1)));
         loop.step(new ControlEvent.HeartbeatReceived(heartbeat), NOW);
         OperationRequest request = new OperationRequest.Start(
                 KIND, SlotSet.empty(), "", Placement.BALANCED, Map.of(), List.of(), MoveSettings.DEFAULTS, false);
