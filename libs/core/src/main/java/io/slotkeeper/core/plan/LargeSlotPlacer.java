@@ -7,11 +7,15 @@ import java.util.Optional;
 
 /** Places the slots that are so large that each one matters, for {@link MemoryPlanner}. */
 final class LargeSlotPlacer {
+    private static final Comparator<Candidate> BEST_FIRST = Comparator.comparingDouble(Candidate::level)
+            .thenComparingLong(Candidate::bytes)
+            .thenComparingDouble(candidate -> candidate.to().level());
+
     private final MemoryLayout layout;
     private final List<Integer> large;
 
     /** A possible move, and the highest level that it leaves on its two shards once small slots have moved too. */
-    private record Candidate(int slot, Bin to, double level) {}
+    private record Candidate(int slot, long bytes, Bin to, double level) {}
 
     LargeSlotPlacer(MemoryLayout layout) {
         this.layout = layout;
@@ -21,7 +25,7 @@ final class LargeSlotPlacer {
     void place() {
         large.forEach(this::moveIfItFits);
         layout.descending(bin -> bin.level(bin.indivisibleBytes())).stream()
-                .filter(bin -> !bin.isDrained())
+                .filter(bin -> !bin.isDrained() && bin.indivisibleBytes() > 0)
                 .forEach(this::separate);
     }
 
@@ -57,15 +61,30 @@ final class LargeSlotPlacer {
     private Optional<Candidate> bestMove(Bin from) {
         double water = layout.waterLevel();
         double worthwhile = from.level(from.indivisibleBytes() - layout.largeBytes());
-        return large.stream()
+        List<Candidate> candidates = large.stream()
                 .filter(slot -> layout.owner(slot) == from && water < worthwhile)
                 .flatMap(slot -> layout.bins().stream()
                         .filter(to -> layout.canMove(slot, to))
-                        .map(to -> new Candidate(slot, to, Math.max(water, levelAfter(slot, to)))))
+                        .map(to -> new Candidate(slot, layout.bytes(slot), to, Math.max(water, levelAfter(slot, to))))
+                        .min(BEST_FIRST)
+                        .stream())
                 .filter(candidate -> candidate.level() < worthwhile)
-                .min(Comparator.comparingDouble(Candidate::level)
-                        .thenComparingLong(candidate -> layout.bytes(candidate.slot()))
-                        .thenComparingDouble(candidate -> candidate.to().level()));
+                .sorted(BEST_FIRST)
+                .toList();
+        return candidates.stream().filter(this::leavesEnough).findFirst();
+    }
+
+    /**
+     * Returns whether the slot's owner can still reach the common level without it. A very full shard may not receive
+     * slots, so only a second rebalance could fill it up again.
+     */
+    private boolean leavesEnough(Candidate candidate) {
+        Bin from = layout.owner(candidate.slot());
+        layout.move(candidate.slot(), candidate.to());
+        double water = layout.waterLevel();
+        boolean enough = from.level(layout.target(from, water) + layout.largeBytes()) >= water;
+        layout.move(candidate.slot(), from);
+        return enough;
     }
 
     private double levelAfter(int slot, Bin to) {

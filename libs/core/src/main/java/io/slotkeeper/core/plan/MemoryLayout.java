@@ -4,11 +4,14 @@ import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -44,20 +47,25 @@ final class MemoryLayout {
         final String id;
         final double weight;
         private final long memoryLeft;
+        private final BitSet slots = new BitSet();
         private long initialBytes;
         private long bytes;
-        private int slots;
         /** The size of the large and the pinned slots, which cannot be handed over in ranges. */
         private long indivisibleBytes;
         /** The size of the slots from other shards. They may all arrive before any slot has left. */
         private long incomingBytes;
 
-        private long largestIncomingKey;
+        /** How many of the slots from other shards have a largest key of each size. */
+        private final NavigableMap<Long, Integer> incomingKeys = new TreeMap<>();
 
         private Bin(String id, double weight, long memoryLeft) {
             this.id = id;
             this.weight = weight;
             this.memoryLeft = memoryLeft;
+        }
+
+        private long largestIncomingKey() {
+            return incomingKeys.isEmpty() ? 0 : incomingKeys.lastKey();
         }
 
         long bytes() {
@@ -152,9 +160,7 @@ final class MemoryLayout {
 
     /** Returns the matching slots of a shard in ascending order. */
     int[] slots(Bin bin, IntPredicate filter) {
-        return IntStream.range(0, KeySlot.SLOTS)
-                .filter(slot -> owner[slot] == bin && filter.test(slot))
-                .toArray();
+        return bin.slots.stream().filter(filter).toArray();
     }
 
     /** Returns the large slots, the largest first. */
@@ -185,18 +191,18 @@ final class MemoryLayout {
             return 0;
         }
         long belowPeak = (long) (initialPeak * bin.weight - bin.initialBytes);
-        return Math.max(0, Math.min(belowPeak, bin.memoryLeft - bin.largestIncomingKey) - bin.incomingBytes);
+        return Math.max(0, Math.min(belowPeak, bin.memoryLeft - bin.largestIncomingKey()) - bin.incomingBytes);
     }
 
     /** Returns whether the memory limit keeps a shard from reaching its share. */
     boolean lacksMemory(Bin bin) {
-        return bin.memoryLeft - bin.largestIncomingKey < share(bin) - bin.initialBytes;
+        return bin.memoryLeft - bin.largestIncomingKey() < share(bin) - bin.initialBytes;
     }
 
     /** Returns whether a slot may move. A shard keeps its last slot, because it would otherwise count as drained. */
     boolean canMove(int slot, Bin to) {
         Bin from = owner[slot];
-        if (from == to || to.isDrained() || isPinned(slot) || (from.slots == 1 && !from.isDrained())) {
+        if (from == to || to.isDrained() || isPinned(slot) || (from.bytes == bytes(slot) && !from.isDrained())) {
             return false;
         }
         return to == origin[slot]
@@ -208,18 +214,18 @@ final class MemoryLayout {
         count(slot, -1);
         owner[slot] = to;
         count(slot, 1);
-        if (to != origin[slot]) {
-            to.largestIncomingKey = Math.max(to.largestIncomingKey, sizes.largestKeyBytes(slot));
-        }
     }
 
     private void count(int slot, int sign) {
         Bin bin = owner[slot];
         long change = sign * bytes(slot);
-        bin.slots += sign;
+        bin.slots.set(slot, sign > 0);
         bin.bytes += change;
         bin.indivisibleBytes += isLarge(slot) || isPinned(slot) ? change : 0;
-        bin.incomingBytes += bin == origin[slot] ? 0 : change;
+        if (bin != origin[slot]) {
+            bin.incomingBytes += change;
+            bin.incomingKeys.merge(sizes.largestKeyBytes(slot), sign, (a, b) -> a + b == 0 ? null : a + b);
+        }
     }
 
     /** Returns the common level that the shards reach if only small slots move. */
@@ -254,7 +260,7 @@ final class MemoryLayout {
 
     Ownership ownership() {
         Map<String, SlotSet> owned = new HashMap<>();
-        bins.forEach(bin -> owned.put(bin.id, SlotSet.ofSlots(Arrays.stream(slots(bin, slot -> true)))));
+        bins.forEach(bin -> owned.put(bin.id, SlotSet.ofSlots(bin.slots.stream())));
         return Ownership.of(owned);
     }
 }

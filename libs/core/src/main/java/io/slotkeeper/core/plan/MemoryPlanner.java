@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
  *
  * <p>A round first places the large slots one by one ({@link LargeSlotPlacer}), and then levels the shards with runs of
  * small slots ({@link SmallSlotPlacer}). A round is kept only if it changes some shard by more than the tolerance and
- * does not raise the highest level. Rounds repeat until one is discarded, so planning again finds nothing to move.
+ * does not raise the highest level. Rounds repeat until one is discarded. Planning again therefore finds nothing to
+ * move, unless the following limits have held this plan back.
  *
  * <p>In whatever order the slots move, no shard exceeds its memory limit or gets fuller than the fullest shard was,
  * relative to its weight. The result is a local optimum: two large slots are never swapped.

@@ -170,9 +170,26 @@ class MemoryPlannerTest {
     }
 
     @Test
-    void aSecondRunMovesNothing() {
+    void aSecondRunMovesNothingIfAllSlotsAreSmall() {
+        Property.check(20, input -> {
+            drawCluster(input, 0);
+
+            current = Ownerships.after(current, plan().moves());
+
+            assertThat(plan().moves().moves()).isEmpty();
+        });
+    }
+
+    @Test
+    void aSecondRunMovesNothingAfterOneShardHasGivenAwayLargeSlots() {
         Property.check(30, input -> {
-            drawCluster(input, input.draw("large slots", ints(0, 30)));
+            Random random = new Random(input.draw("seed", longs()));
+            current = even(3);
+            long others = input.draw("other data", longs(1, 100));
+            fill(others, others, others);
+            for (int i = input.draw("large slots", ints(1, 12)); i > 0; i--) {
+                bytes[random.nextInt(5000)] = (1 + random.nextInt(100)) * MB;
+            }
 
             current = Ownerships.after(current, plan().moves());
 
