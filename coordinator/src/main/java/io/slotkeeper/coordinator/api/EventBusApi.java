@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class EventBusApi {
     /** Request address: fails a shard over. */
     public static final String FAILOVER = "slotkeeper.failover";
-    /** Request address: switches a shard over. */
+    /** Request address: switches a shard over, or all shards to a zone. */
     public static final String SWITCHOVER = "slotkeeper.switchover";
     /** Request address: starts a maintenance pause. */
     public static final String PAUSE = "slotkeeper.pause";
@@ -87,7 +87,7 @@ public final class EventBusApi {
     /** Registers the consumers. The future completes when every member of the cluster can reach them. */
     public Future<Void> start() {
         answer(FAILOVER, body -> promote(ElectionKind.FAILOVER, body));
-        answer(SWITCHOVER, body -> promote(ElectionKind.SWITCHOVER, body));
+        answer(SWITCHOVER, this::switchOver);
         answer(PAUSE, body -> maintain(MaintenanceBody.pause(body)));
         answer(RESUME, body -> maintain(MaintenanceBody.resume(body)));
         answer(DRAIN, body -> maintain(MaintenanceBody.drain(body)));
@@ -95,10 +95,22 @@ public final class EventBusApi {
         answer(OBSERVE, body -> manage(ManagementAction.OBSERVE, body));
         answer(ADOPT, body -> manage(ManagementAction.ADOPT, body));
         answer(RELEASE, body -> manage(ManagementAction.RELEASE, body));
-        consume(SLOTS_GET, message -> message.reply(publisher.snapshot().toJson()));
+        consume(SLOTS_GET, this::sendSnapshot);
         progress.start();
         return Future.all(consumers.stream().map(MessageConsumer::completion).toList())
                 .mapEmpty();
+    }
+
+    /** Any body is valid here, because earlier releases ignored it. */
+    private void sendSnapshot(Message<Object> message) {
+        Object current = message.body() instanceof JsonObject json ? json.getValue("current") : null;
+        if (current != null && !(current instanceof Boolean)) {
+            fail(message, new ApiException(ProblemCode.INVALID_REQUEST, "field current is neither true nor false"));
+            return;
+        }
+        SlotEndpoints.snapshot(publisher, Boolean.TRUE.equals(current))
+                .onSuccess(snapshot -> message.reply(snapshot.toJson()))
+                .onFailure(e -> fail(message, e));
     }
 
     private void consume(String address, Handler<Message<Object>> handler) {
@@ -112,6 +124,12 @@ public final class EventBusApi {
                 .map(json -> new JsonObject(Responses.bytes(json)))
                 .onSuccess(message::reply)
                 .onFailure(e -> fail(message, e)));
+    }
+
+    private Future<JsonNode> switchOver(byte[] body) {
+        return PromotionBody.isForAllShards(body)
+                ? ZoneSwitchover.run(operations, body)
+                : promote(ElectionKind.SWITCHOVER, body);
     }
 
     private Future<JsonNode> promote(ElectionKind kind, byte[] body) {

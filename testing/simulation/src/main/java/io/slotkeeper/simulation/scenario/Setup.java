@@ -56,6 +56,10 @@ record Setup(
                 release);
     }
 
+    Setup withSize(int otherShards, int otherReplicas, int otherCoordinators) {
+        return new Setup(otherShards, otherReplicas, otherCoordinators, zones, promotePartitioned, impairments, stepDownMicros, strict, atomic, release);
+    }
+
     Setup withAtomic(boolean other) {
         return new Setup(
                 shards,
