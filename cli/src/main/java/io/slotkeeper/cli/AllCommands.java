@@ -34,6 +34,7 @@ import io.slotkeeper.cli.command.ReleaseCommand;
 import io.slotkeeper.cli.command.RemoveReplicaCommand;
 import io.slotkeeper.cli.command.RemoveShardCommand;
 import io.slotkeeper.cli.command.ResumeCommand;
+import io.slotkeeper.cli.command.RollCommand;
 import io.slotkeeper.cli.command.SettingsListCommand;
 import io.slotkeeper.cli.command.SettingsResetCommand;
 import io.slotkeeper.cli.command.SettingsSetCommand;
@@ -91,6 +92,7 @@ final class AllCommands {
                 new Entry(ObserveCommand.class, ObserveCommand::new),
                 new Entry(ReleaseCommand.class, ReleaseCommand::new),
                 new Entry(DrainCommand.class, DrainCommand::new),
+                new Entry(RollCommand.class, () -> new RollCommand(environment)),
                 new Entry(PauseCommand.class, PauseCommand::new),
                 new Entry(ResumeCommand.class, ResumeCommand::new),
                 new Entry(HistoryCommand.class, HistoryCommand::new),

@@ -1,0 +1,72 @@
+package io.slotkeeper.cli.roll;
+
+import io.slotkeeper.cli.roll.RollSettings.Selection;
+import io.slotkeeper.cli.roll.RollSettings.Start;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * Decides whether a run continues the saved roll or starts a new one. The first matching row applies.
+ *
+ * <pre>
+ * flag          saved roll                                           result
+ * --resume      none, or with another selection                      refused
+ * --resume      any other                                            resumed, also with another command
+ * --start-over  any                                                  new roll
+ * neither       none, or finished                                    new roll
+ * neither       same command and selection, saved within a day       resumed
+ * neither       no node is done                                      new roll
+ * neither       any other                                            refused
+ * </pre>
+ */
+final class Resumption {
+    /** The same command may be meant for the next upgrade after this time, and must not skip nodes silently. */
+    private static final Duration MAX_AGE = Duration.ofDays(1);
+
+    private Resumption() {}
+
+    static Progress decide(RollSettings settings, String clusterId, Optional<Progress> saved, Instant now) {
+        if (settings.start() == Start.RESUME) {
+            return resume(settings, saved);
+        }
+        String command = settings.command().orElseThrow();
+        if (saved.isEmpty()) {
+            return new Progress(clusterId, command, settings.selection());
+        }
+        Progress earlier = saved.get();
+        if (settings.start() == Start.AUTOMATIC && !earlier.isFinished()) {
+            boolean same =
+                    earlier.command().equals(command) && earlier.selection().equals(settings.selection());
+            if (same && earlier.savedAt().plus(MAX_AGE).isAfter(now)) {
+                return earlier;
+            }
+            if (earlier.doneCount() > 0) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "A roll" + (same ? "" : " with another command or selection") + " stopped at "
+                                + earlier.savedAt().truncatedTo(ChronoUnit.SECONDS) + ", with " + earlier.doneCount()
+                                + " of its nodes done. Add --resume to skip them, or --start-over to restart them"
+                                + " again.");
+            }
+        }
+        return earlier.startOver(command, settings.selection());
+    }
+
+    private static Progress resume(RollSettings settings, Optional<Progress> saved) {
+        Progress earlier = saved.orElseThrow(() -> new CommandFailure(
+                ExitCode.FAILED,
+                "There is no roll to resume. Resume as the user and on the machine that started it, or name its"
+                        + " --state-file."));
+        if (!settings.selection().equals(Selection.ALL) && !settings.selection().equals(earlier.selection())) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "The roll was started with another --shard, --zone or --per-host. Omit these flags to resume it,"
+                            + " or use --start-over.");
+        }
+        return earlier.resumeWith(settings.command().orElse(earlier.command()));
+    }
+}

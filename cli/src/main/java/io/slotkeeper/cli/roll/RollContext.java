@@ -1,0 +1,18 @@
+package io.slotkeeper.cli.roll;
+
+import io.slotkeeper.commandline.Terminal;
+
+/** What the steps of one run share. */
+record RollContext(
+        RollSettings settings,
+        RollCluster cluster,
+        HealthGate health,
+        Poller poller,
+        Progress progress,
+        StateFile stateFile,
+        Terminal terminal) {
+    /** Saves the progress. */
+    void save() {
+        stateFile.write(progress);
+    }
+}
