@@ -12,6 +12,7 @@ import io.slotkeeper.core.plan.FailureReport;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Serves {@code GET /v1/placement}, which reports how the loss of each zone or host would affect the shards. */
@@ -28,15 +29,20 @@ record PlacementEndpoints(CoordinatorOperations operations) {
     }
 
     private static JsonNode report(SlotMap map, ClusterOverview overview) {
-        Set<NodeId> inSync = overview.nodes().stream()
-                .filter(NodeStatus::isInSync)
+        Set<NodeId> inSync = idsOf(overview, NodeStatus::isInSync);
+        Set<NodeId> standbys = idsOf(overview, status -> status.priority() == 0);
+        ObjectNode json = ApiJson.object().put("version", map.version());
+        ArrayNode losses = json.putArray("losses");
+        FailureReport.of(map, inSync, standbys).losses().forEach(loss -> losses.add(loss(loss)));
+        return json;
+    }
+
+    private static Set<NodeId> idsOf(ClusterOverview overview, Predicate<NodeStatus> wanted) {
+        return overview.nodes().stream()
+                .filter(wanted)
                 .flatMap(status -> status.node().stream())
                 .map(Node::id)
                 .collect(Collectors.toSet());
-        ObjectNode json = ApiJson.object().put("version", map.version());
-        ArrayNode losses = json.putArray("losses");
-        FailureReport.of(map, inSync).losses().forEach(loss -> losses.add(loss(loss)));
-        return json;
     }
 
     private static ObjectNode loss(FailureReport.Loss loss) {

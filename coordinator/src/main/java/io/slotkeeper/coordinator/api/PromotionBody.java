@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -49,7 +50,7 @@ final class PromotionBody {
      *
      * @throws ApiException if the body is invalid
      */
-    static List<PromotionRequest> ofAllShards(List<Shard> shards, byte[] body) {
+    static List<PromotionRequest> ofAllShards(Collection<Shard> shards, byte[] body) {
         JsonNode json = JsonBody.read(body, ALL_SHARDS_FIELDS);
         if (JsonBody.text(json, "zone").isEmpty()) {
             throw new ApiException(
