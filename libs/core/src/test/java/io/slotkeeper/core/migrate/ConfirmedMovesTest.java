@@ -146,6 +146,20 @@ class ConfirmedMovesTest extends MigrationFixture {
     }
 
     @Test
+    void aStandbyDoesNotStandInForAPromotableReplicaInOtherModes() {
+        port.confirmed = false;
+        endInSyncSet("s1");
+        endInSyncSet("s2");
+        port.apply(new StandbyChanged(id(3), true, AT));
+        port.stalled.add(id(2));
+
+        assertWaitsOnSource("10.0.0.2:6379 of shard s1 must first catch up");
+
+        port.stalled.clear();
+        runUntilDone();
+    }
+
+    @Test
     void theBatchStaysOpenUntilTheSourcesReplicasHaveDeletedTheLeftoverKeys() {
         port.stalled.add(id(5));
 
@@ -153,6 +167,23 @@ class ConfirmedMovesTest extends MigrationFixture {
         assertThat(port.hasBatch(SlotBatch.State.SWITCHED)).isTrue();
 
         port.stalled.clear();
+        runUntilDone();
+    }
+
+    @Test
+    void theSourceKeepsItsKeysUntilRestoredKeysAreOnAReplica() {
+        runUntil(() -> port.ownedSlots(shard("s1").primary()).containsAll(MOVE.slots()));
+        inSync("s1");
+        port.node(1).owners.put(9000, id(4));
+        port.node(1).keys.remove(9000);
+        runUntil(() -> !port.warnings.isEmpty());
+        port.node(1).owners.put(9000, id(1));
+
+        runSteps();
+        assertThat(port.node(1).keys).containsEntry(9000, FakePort.KEYS_PER_SLOT);
+        assertThat(port.node(4).copies).containsKey(9000);
+
+        inSync("s1", 2);
         runUntilDone();
     }
 
@@ -187,6 +218,7 @@ class ConfirmedMovesTest extends MigrationFixture {
         Checkpoint checkpoint = new Checkpoint(
                 port.runId(shard(shard).primary()),
                 "stream",
+                0,
                 1,
                 Arrays.stream(members).mapToObj(Samples::id).toList(),
                 List.of(),
