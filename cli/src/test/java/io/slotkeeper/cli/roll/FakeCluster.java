@@ -94,7 +94,7 @@ final class FakeCluster implements AutoCloseable {
     synchronized void replace(String primary, String cause) {
         ObjectNode former = node(primary);
         JsonNode successor = Json.elements(nodes)
-                .filter(node -> node != former && node.path("shard").equals(former.path("shard")))
+                .filter(node -> !node.equals(former) && node.path("shard").equals(former.path("shard")))
                 .findFirst()
                 .orElseThrow();
         ((ObjectNode) successor).put("role", "primary");

@@ -70,7 +70,7 @@ class RollTest {
         assertThat(roll(command, start).run(signal).failure()).isEmpty();
     }
 
-    private CommandFailure fail(String command) {
+    private CommandFailure failureOf(String command) {
         return roll(command, Start.AUTOMATIC).run(signal).failure().orElseThrow();
     }
 
@@ -98,7 +98,7 @@ class RollTest {
 
     @Test
     void aFailedCommandUndoesItsDrainAndAResumeSkipsTheNodesThatAreDone() {
-        assertThat(fail("test {name} != p1 && " + RESTART))
+        assertThat(failureOf("test {name} != p1 && " + RESTART))
                 .hasMessageContainingAll("(p1)", "exit code 1", "has not restarted", "is not drained", "--resume");
         assertThat(cluster.events()).endsWith("drain p1", "undrain p1");
 
@@ -110,7 +110,7 @@ class RollTest {
 
     @Test
     void aCommandThatRestartsNothingStopsTheRoll() {
-        assertThat(fail("true")).hasMessageContaining("the old server process still runs");
+        assertThat(failureOf("true")).hasMessageContaining("the old server process still runs");
         assertThat(cluster.events()).containsExactly("drain r1", "undrain r1");
     }
 
@@ -118,7 +118,7 @@ class RollTest {
     void aCommandThatHangsIsStopped() {
         timeout = Duration.ofMillis(100);
 
-        assertThat(fail("sleep 600")).hasMessageContaining("did not finish within 100 ms");
+        assertThat(failureOf("sleep 600")).hasMessageContaining("did not finish within 100 ms");
         Progress saved = new StateFile(directory.resolve("state"), "c").read().orElseThrow();
         assertThat(ShellCommand.isRunning(saved.process().orElseThrow())).isFalse();
     }
@@ -130,7 +130,7 @@ class RollTest {
             cluster.node(name).put("synced", false).put("drained", true);
             first.stop(ExitCode.INTERRUPTED);
         });
-        CommandFailure stopped = fail(RESTART);
+        CommandFailure stopped = failureOf(RESTART);
         assertThat(stopped.exitCode()).isEqualTo(ExitCode.INTERRUPTED);
         assertThat(stopped).hasMessageContaining("(r1) has restarted, is not in sync, and is still drained");
 
@@ -144,7 +144,7 @@ class RollTest {
 
     @Test
     void aResumeRunsTheCommandAgainForANodeThatItHasLeftDown() {
-        fail("false");
+        failureOf("false");
         cluster.node("r1").put("process", "gone").put("synced", false).putNull("runId");
         cluster.afterRestart(name -> cluster.node(name).put("process", "up").put("synced", true));
 
@@ -157,7 +157,7 @@ class RollTest {
     void aDrainOfSomeoneElseIsLeftAlone() {
         cluster.node("r1").put("drained", true);
 
-        assertThat(fail(RESTART)).hasMessageContaining("(r1) is drained by another roll or by hand");
+        assertThat(failureOf(RESTART)).hasMessageContaining("(r1) is drained by another roll or by hand");
         assertThat(cluster.events()).isEmpty();
     }
 
@@ -165,7 +165,7 @@ class RollTest {
     void aRollThatLosesTheDrainToAnotherRunsNoCommand() {
         cluster.refuseDrains("NODE_DRAINED");
 
-        assertThat(fail(RESTART)).hasMessageContaining("could not be drained");
+        assertThat(failureOf(RESTART)).hasMessageContaining("could not be drained");
         assertThat(cluster.restarted()).isEmpty();
     }
 
@@ -173,7 +173,7 @@ class RollTest {
     void anUnrelatedFailoverStopsTheRoll() {
         cluster.afterRestart(name -> cluster.replace("p2", "PRIMARY_CRASHED"));
 
-        assertThat(fail(RESTART)).hasMessageContaining("The primary of shard s2 changed unexpectedly");
+        assertThat(failureOf(RESTART)).hasMessageContaining("The primary of shard s2 changed unexpectedly");
         assertThat(cluster.restarted()).containsExactly("r1");
     }
 
@@ -193,7 +193,7 @@ class RollTest {
     @Test
     void aPrimaryWithOnlyAStandbyNeedsTheUsersConsent() {
         cluster.node("r2").put("priority", 0);
-        assertThat(fail(RESTART)).hasMessageContainingAll("(p2)", "--allow-downtime");
+        assertThat(failureOf(RESTART)).hasMessageContainingAll("(p2)", "--allow-downtime");
         assertThat(cluster.events()).isEmpty();
 
         allowDowntime = true;
@@ -209,7 +209,7 @@ class RollTest {
         selection = new Selection("s3", "", false);
         timeout = Duration.ofSeconds(2);
 
-        assertThat(fail(RESTART)).hasMessageContaining("(r3) is not in the in-sync set");
+        assertThat(failureOf(RESTART)).hasMessageContaining("(r3) is not in the in-sync set");
         assertThat(messages.toString()).containsSubsequence("Writes to shard s3 cannot be confirmed", "Restarting");
         assertThat(cluster.restarted()).containsExactly("r3");
     }
@@ -218,7 +218,7 @@ class RollTest {
     void onlyAGroupIsIndependentOfTheHealthOfTheOthers() {
         cluster.node("r2").put("synced", false);
         selection = new Selection("s1", "", false);
-        assertThat(fail(RESTART)).hasMessageContaining("(r2) is not in sync");
+        assertThat(failureOf(RESTART)).hasMessageContaining("(r2) is not in sync");
 
         cluster.status().put("mode", "standalone");
         succeed(RESTART, Start.AUTOMATIC);
@@ -231,7 +231,7 @@ class RollTest {
         List.of("p1", "r2").forEach(name -> cluster.node(name).put("host", "p1-r2"));
         List.of("p2", "r1").forEach(name -> cluster.node(name).put("host", "p2-r1"));
         String reboot = "echo {host} | tr - '\\n' >> \"$RESTARTS\"";
-        assertThat(fail(reboot)).hasMessageContaining("--per-host");
+        assertThat(failureOf(reboot)).hasMessageContaining("--per-host");
 
         selection = new Selection("", "", true);
         succeed(reboot, Start.AUTOMATIC);
@@ -245,7 +245,7 @@ class RollTest {
         cluster.node("r1").put("host", "p1.invalid");
         selection = new Selection("", "", true);
 
-        assertThat(fail("echo {host}")).hasMessageContaining("several nodes of shard s1");
+        assertThat(failureOf("echo {host}")).hasMessageContaining("several nodes of shard s1");
         assertThat(cluster.events()).isEmpty();
     }
 
@@ -253,9 +253,9 @@ class RollTest {
     void badInputIsRefusedBeforeTheFirstDrain() {
         assertThatThrownBy(() -> roll("echo {hots}", Start.AUTOMATIC)).hasMessageContaining("{hots}");
         cluster.node("p2").put("zone", "a;b");
-        assertThat(fail("echo {zone}")).hasMessageContaining("'a;b'");
+        assertThat(failureOf("echo {zone}")).hasMessageContaining("'a;b'");
         selection = new Selection("s9", "", false);
-        assertThat(fail(RESTART)).hasMessageContaining("No node is selected");
+        assertThat(failureOf(RESTART)).hasMessageContaining("No node is selected");
 
         assertThat(cluster.events()).isEmpty();
     }
