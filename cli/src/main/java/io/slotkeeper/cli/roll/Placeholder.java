@@ -15,8 +15,6 @@ enum Placeholder {
     /** One word that is not an option, and that no shell expands, however it is quoted or nested. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_:][A-Za-z0-9_:.-]*");
 
-    // The functions are stateless.
-    @SuppressWarnings("ImmutableEnumChecker")
     private final Function<RollNode, String> reader;
 
     Placeholder(Function<RollNode, String> reader) {
