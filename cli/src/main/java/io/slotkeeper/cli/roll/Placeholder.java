@@ -30,7 +30,7 @@ enum Placeholder {
         return "SLOTKEEPER_NODE_" + name();
     }
 
-    /** Returns the value, or {@code none}: an empty value would shift the arguments after it. */
+    /** Returns the value, or "none", because an empty value would shift the arguments after it. */
     String of(RollNode node) {
         String value = reader.apply(node);
         return value.isEmpty() ? "none" : value;
