@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -60,19 +61,34 @@ final class AgentJvms implements AutoCloseable {
                 start(register(i), redis.server(i));
             }
         } else {
-            startIn(arguments -> JavaProcess.together(logs.resolve("agents.log"), heapOf(options.nodes()), arguments));
+            indexes()
+                    .collect(Collectors.groupingBy(options::agentJvmOf))
+                    .forEach((jvm, members) -> startIn(
+                            members,
+                            arguments -> JavaProcess.together(
+                                    logs.resolve(jvm + ".log"), heapOf(members.size()), arguments)));
         }
     }
 
     /** Starts all agents in one JVM, which {@code jvm} creates from their combined arguments. */
     void startIn(Function<List<String>, JavaProcess> jvm) {
+        startIn(indexes().toList(), jvm);
+    }
+
+    private Stream<Integer> indexes() {
+        return IntStream.range(0, options.nodes()).boxed();
+    }
+
+    private void startIn(List<Integer> members, Function<List<String>, JavaProcess> jvm) {
+        List<String> names = new ArrayList<>();
         List<String> all = new ArrayList<>();
-        for (int i = 0; i < options.nodes(); i++) {
+        for (int i : members) {
             String name = register(i);
+            names.add(name);
             all.addAll(arguments(name, i, memberArguments(name, redis.server(i))));
         }
         JavaProcess together = jvm.apply(all);
-        servers.keySet().forEach(name -> jvms.put(name, together));
+        names.forEach(name -> jvms.put(name, together));
     }
 
     /** Adds a node to {@link #servers} and returns the name of its agent. */
@@ -184,10 +200,10 @@ final class AgentJvms implements AutoCloseable {
                 "agent",
                 "--name=" + name,
                 "--host=" + options.hostLayout().address(name),
-                "--zone=z" + (index % 2),
+                "--zone=" + options.zoneOf(index),
                 "--cluster-port=" + FreePorts.reserve(),
                 "--seeds=" + seeds.get()));
-        all.addAll(options.agentFlags());
+        all.addAll(options.agentFlags(name));
         all.addAll(arguments);
         return all;
     }

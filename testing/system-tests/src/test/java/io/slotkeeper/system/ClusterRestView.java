@@ -70,10 +70,11 @@ abstract class ClusterRestView {
 
     /** Returns the sequence number of the newest history event. */
     long historyEnd() {
-        List<JsonNode> entries = history(0);
-        return entries.isEmpty()
-                ? 0
-                : entries.get(entries.size() - 1).path("sequence").asLong();
+        JsonNode answer = rest().get("/v1/history?limit=1");
+        return (answer.isArray() ? answer : answer.path("history"))
+                .path(0)
+                .path("sequence")
+                .asLong();
     }
 
     /**

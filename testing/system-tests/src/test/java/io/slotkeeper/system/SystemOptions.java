@@ -4,11 +4,15 @@ import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.Certificates;
 import io.slotkeeper.testkit.Login;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The configuration of a {@link SystemCluster}. Immutable. */
 final class SystemOptions implements Cloneable {
@@ -29,6 +33,9 @@ final class SystemOptions implements Cloneable {
     private Release release = Release.THIS;
     private List<String> coordinatorFlags = List.of();
     private List<String> agentFlags = List.of();
+    private Map<String, List<String>> flagsByAgent = Map.of();
+    private List<String> zones = List.of("z0", "z1");
+    private IntFunction<String> agentJvms = index -> "agents";
 
     private SystemOptions(String name, int shards, int replicas) {
         this.name = name;
@@ -129,6 +136,23 @@ final class SystemOptions implements Cloneable {
         return with(copy -> copy.agentFlags = List.of(flags));
     }
 
+    /** Sets additional arguments for one agent. */
+    SystemOptions withFlagsOf(String agent, String... flags) {
+        Map<String, List<String>> all = new HashMap<>(flagsByAgent);
+        all.put(agent, List.of(flags));
+        return with(copy -> copy.flagsByAgent = Map.copyOf(all));
+    }
+
+    /** Sets the zones that the agents get in turn. */
+    SystemOptions withZones(String... names) {
+        return with(copy -> copy.zones = List.of(names));
+    }
+
+    /** Names the JVM of each agent by its index, from 0. Agents that share a JVM are killed or frozen together. */
+    SystemOptions withAgentJvms(IntFunction<String> names) {
+        return with(copy -> copy.agentJvms = names);
+    }
+
     String name() {
         return name;
     }
@@ -195,8 +219,17 @@ final class SystemOptions implements Cloneable {
         return coordinatorFlags;
     }
 
-    List<String> agentFlags() {
-        return agentFlags;
+    List<String> agentFlags(String agent) {
+        return Stream.concat(agentFlags.stream(), flagsByAgent.getOrDefault(agent, List.of()).stream())
+                .toList();
+    }
+
+    String zoneOf(int node) {
+        return zones.get(node % zones.size());
+    }
+
+    String agentJvmOf(int node) {
+        return agentJvms.apply(node);
     }
 
     /** Returns the credentials that clients use for the nodes. */

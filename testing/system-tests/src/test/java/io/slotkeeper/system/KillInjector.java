@@ -1,0 +1,145 @@
+package io.slotkeeper.system;
+
+import io.slotkeeper.testkit.RedisServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** Injects one {@link KillFault} into a shard that is under load, and kills its primary. */
+final class KillInjector {
+    /** Faults last up to this long before the kill, so that some end before the in-sync set shrinks and some after. */
+    private static final int MAX_HOLD_MILLIS = 2_000;
+
+    private static final String SLOW_READ = "local function now() local t = redis.call('TIME')"
+            + " return t[1] * 1000 + t[2] / 1000 end local e = now() + ARGV[1] while now() < e do end";
+
+    private final ShardFixture shard;
+    private final SystemCluster cluster;
+    private final Random random;
+    private final Runnable awaitWrite;
+    private final RedisServer primary;
+    private final String victim;
+    private final String other;
+    private final List<Runnable> remedies = new ArrayList<>();
+
+    /**
+     * Creates the injector for one round.
+     *
+     * @param victim the replica that is slow or cut off
+     * @param awaitWrite waits until a replica has acknowledged another write
+     */
+    KillInjector(ShardFixture shard, String victim, Random random, Runnable awaitWrite) {
+        this.shard = shard;
+        this.cluster = shard.cluster();
+        this.random = random;
+        this.awaitWrite = awaitWrite;
+        this.primary = cluster.server(shard.primary());
+        this.victim = victim;
+        this.other = cluster.replicas(shard.id()).stream()
+                .filter(replica -> !replica.equals(victim))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the {@link System#nanoTime} at which the primary was killed. */
+    long inject(KillFault fault) {
+        prepare(fault);
+        long killedNanos = primary.kill9();
+        switch (fault) {
+            case DOUBLE_FAILURE, DOUBLE_FAILURE_WITH_LAG -> cluster.server(other).close();
+            case SUCCESSIVE_FAILURE -> {
+                hold(80);
+                cluster.server(other).close();
+            }
+            case OLD_DISK -> primary.restart();
+            case EMPTY_DISK -> primary.restartEmpty();
+            default -> primary.close();
+        }
+        return killedNanos;
+    }
+
+    private void prepare(KillFault fault) {
+        switch (fault) {
+            case CRASH, DOUBLE_FAILURE, EMPTY_DISK -> hold(200);
+            case DOUBLE_FAILURE_WITH_LAG -> {
+                dropLink();
+                awaitWrite.run();
+            }
+            case DROPPED_LINK, SUCCESSIVE_FAILURE -> {
+                dropLink();
+                hold(MAX_HOLD_MILLIS / 2);
+            }
+            case SILENT_REPLICA -> {
+                cluster.agent(victim).freeze();
+                remedies.add(cluster.agent(victim)::thaw);
+                dropLink();
+                hold(2 * MAX_HOLD_MILLIS);
+            }
+            case STALLED_LINK -> {
+                shard.command(victim, "CLIENT", "PAUSE", "600000", "WRITE");
+                whileRunning(() -> shard.command(victim, "CLIENT", "UNPAUSE"));
+                hold(MAX_HOLD_MILLIS);
+            }
+            case STOPPED_REPLICA -> {
+                cluster.server(victim).sigstop();
+                whileRunning(cluster.server(victim)::sigcont);
+                hold(MAX_HOLD_MILLIS);
+            }
+            case SLOW_SCRIPT -> runSlowReads();
+            case OLD_DISK -> {
+                shard.command(shard.primary(), "SAVE");
+                awaitWrite.run();
+            }
+            case REPLICA_RESTART -> {
+                cluster.server(victim).restart();
+                hold(MAX_HOLD_MILLIS / 2);
+            }
+        }
+    }
+
+    /** Ends the faults that destroy nothing. Killed nodes stay down. */
+    void endFaults() {
+        remedies.forEach(Runnable::run);
+        remedies.clear();
+    }
+
+    private void dropLink() {
+        shard.dropLink(victim);
+        whileRunning(() -> shard.restoreLink(victim));
+    }
+
+    /** An agent may kill a node that hangs. */
+    private void whileRunning(Runnable remedy) {
+        remedies.add(() -> {
+            if (cluster.server(victim).isAlive()) {
+                remedy.run();
+            }
+        });
+    }
+
+    /** Returns shortly before the scripts end. */
+    private void runSlowReads() {
+        int millis = 300 + random.nextInt(500);
+        long began = System.nanoTime();
+        for (String replica : random.nextBoolean() ? List.of(victim) : List.of(victim, other)) {
+            try (Socket socket = new Socket(
+                    cluster.server(replica).address().getHost(),
+                    cluster.server(replica).port())) {
+                String command = "EVAL \"" + SLOW_READ + "\" 0 " + millis + "\r\n";
+                socket.getOutputStream().write(command.getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot send the script to " + replica, e);
+            }
+        }
+        Await.sleepUntilElapsed(began, Duration.ofMillis(millis * 8L / 10));
+    }
+
+    private void hold(int maxMillis) {
+        Await.sleepUntilElapsed(System.nanoTime(), Duration.ofMillis(random.nextInt(maxMillis)));
+    }
+}
