@@ -56,10 +56,11 @@ record KillReport(String mode, List<WriteRule> rules, List<Round> rounds) {
                 .sum();
     }
 
-    void print() {
+    void print(Duration elapsed) {
         StringBuilder table = new StringBuilder("FIGURE --write-safety " + mode + ": "
                 + rounds.stream().mapToLong(Round::writes).sum() + " writes with " + rules.get(1)
-                + ". The last columns are lost writes, and in parentheses those that --force gave up.\n");
+                + " in " + elapsed.toSeconds()
+                + " s. The last columns are lost writes, and in parentheses those that --force gave up.\n");
         table.append(line("fault", "kills", Stream.of(Outcome.values()), rules.stream()));
         for (KillFault fault : KillFault.values()) {
             List<Round> some =

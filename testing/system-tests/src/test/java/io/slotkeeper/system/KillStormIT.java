@@ -3,6 +3,7 @@ package io.slotkeeper.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -76,6 +77,7 @@ class KillStormIT {
 
     /** Runs the faults in turn, each on the next shard that is free. Stops after the first failure. */
     private static KillReport run(SystemCluster cluster, String mode, int count, WriteRule... rules) {
+        long began = System.nanoTime();
         Queue<KillFault> faults = new ConcurrentLinkedQueue<>();
         IntStream.range(0, count).forEach(round -> faults.add(FAULTS.get(round % FAULTS.size())));
         Queue<KillReport.Round> results = new ConcurrentLinkedQueue<>();
@@ -100,7 +102,7 @@ class KillStormIT {
                 .map(Throwable::getMessage)
                 .toList();
         KillReport report = new KillReport(mode, List.of(rules), List.copyOf(results));
-        report.print();
+        report.print(Duration.ofNanos(System.nanoTime() - began));
         assertThat(String.join("\n", failures))
                 .as("failed rounds in the mode %s", mode)
                 .isEmpty();
