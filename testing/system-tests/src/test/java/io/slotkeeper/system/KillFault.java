@@ -16,7 +16,10 @@ enum KillFault {
     DROPPED_LINK,
     /** The primary and a replica die together while all replicas are current. */
     DOUBLE_FAILURE,
-    /** A replica's link looks up, but the replica applies and acknowledges nothing. */
+    /**
+     * A replica's link looks up, but the replica applies and acknowledges nothing. A paused replica also discards its
+     * offset when the link closes.
+     */
     STALLED_LINK,
     /** One replica is disconnected. The other one dies just after the primary, around its promotion. */
     SUCCESSIVE_FAILURE,
@@ -27,9 +30,13 @@ enum KillFault {
     /** A replica restarts just before the primary dies. */
     REPLICA_RESTART;
 
-    /** Returns whether a replica loses its memory. After any other fault, the shard must recover without the operator. */
-    boolean killsReplica() {
-        return this == DOUBLE_FAILURE_WITH_LAG
+    /**
+     * Returns whether a replica can no longer tell what it has acknowledged. After any other fault, the shard must recover
+     * without the operator.
+     */
+    boolean destroysEvidence() {
+        return this == STALLED_LINK
+                || this == DOUBLE_FAILURE_WITH_LAG
                 || this == DOUBLE_FAILURE
                 || this == SUCCESSIVE_FAILURE
                 || this == REPLICA_RESTART;

@@ -15,8 +15,8 @@ final class KillInjector {
     /** Faults last up to this long before the kill, so that some end before the in-sync set shrinks and some after. */
     private static final int MAX_HOLD_MILLIS = 2_000;
 
-    private static final String SLOW_READ = "local function now() local t = redis.call('TIME')"
-            + " return t[1] * 1000 + t[2] / 1000 end local e = now() + ARGV[1] while now() < e do end";
+    /** The script counts, because TIME does not advance during a script on newer servers. */
+    private static final int LOOPS_PER_MILLI = 200_000;
 
     private final ShardFixture shard;
     private final SystemCluster cluster;
@@ -51,16 +51,22 @@ final class KillInjector {
         prepare(fault);
         long killedNanos = primary.kill9();
         switch (fault) {
-            case DOUBLE_FAILURE, DOUBLE_FAILURE_WITH_LAG -> cluster.server(other).close();
+            case DOUBLE_FAILURE, DOUBLE_FAILURE_WITH_LAG -> kill(other);
             case SUCCESSIVE_FAILURE -> {
                 hold(80);
-                cluster.server(other).close();
+                kill(other);
             }
             case OLD_DISK -> primary.restart();
             case EMPTY_DISK -> primary.restartEmpty();
             default -> primary.close();
         }
         return killedNanos;
+    }
+
+    /** Sends the signal first, because {@code close} can take as long as a failover. */
+    private void kill(String agent) {
+        cluster.server(agent).kill9();
+        cluster.server(agent).close();
     }
 
     private void prepare(KillFault fault) {
@@ -122,7 +128,7 @@ final class KillInjector {
         });
     }
 
-    /** Returns shortly before the scripts end. */
+    /** Returns while the scripts still run. */
     private void runSlowReads() {
         int millis = 300 + random.nextInt(500);
         long began = System.nanoTime();
@@ -130,13 +136,13 @@ final class KillInjector {
             try (Socket socket = new Socket(
                     cluster.server(replica).address().getHost(),
                     cluster.server(replica).port())) {
-                String command = "EVAL \"" + SLOW_READ + "\" 0 " + millis + "\r\n";
+                String command = "EVAL \"for i = 1, " + millis * LOOPS_PER_MILLI + " do end\" 0\r\n";
                 socket.getOutputStream().write(command.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot send the script to " + replica, e);
             }
         }
-        Await.sleepUntilElapsed(began, Duration.ofMillis(millis * 8L / 10));
+        Await.sleepUntilElapsed(began, Duration.ofMillis(millis / 2));
     }
 
     private void hold(int maxMillis) {

@@ -18,7 +18,7 @@ import redis.clients.jedis.HostAndPort;
  *
  * <ol>
  *   <li>It waits for the failover, or for the leader's reason not to start one. A waiting shard must reject writes.
- *   <li>It ends the faults. If no replica was killed, the shard must now continue by itself.
+ *   <li>It ends the faults. If all replicas have kept their offsets, the shard must now continue by itself.
  *   <li>It forces a failover, before or after the killed nodes restart.
  * </ol>
  *
@@ -163,7 +163,7 @@ final class KillRounds {
     }
 
     private Outcome recover(KillFault fault, long injected) {
-        if (!fault.killsReplica()) {
+        if (!fault.destroysEvidence()) {
             Await.until(SOON, () -> "the shard to continue by itself", () -> isServing(injected));
             return Outcome.RESUMED;
         }

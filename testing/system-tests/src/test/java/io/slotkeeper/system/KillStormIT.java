@@ -101,6 +101,7 @@ class KillStormIT {
                         .join())
                 .map(Throwable::getMessage)
                 .toList();
+        failures.forEach(System.out::println);
         KillReport report = new KillReport(mode, List.of(rules), List.copyOf(results));
         report.print(Duration.ofNanos(System.nanoTime() - began));
         assertThat(String.join("\n", failures))
