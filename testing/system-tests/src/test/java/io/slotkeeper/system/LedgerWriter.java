@@ -39,6 +39,9 @@ final class LedgerWriter {
     private volatile boolean writing;
     private int next;
 
+    /** Outlasts {@link #stop}, so that the next run can begin with an {@code acks} that has risen since. */
+    private Optional<Route> latest = Optional.empty();
+
     /** A batch that is done: when its connection was opened, when it was sent, and when the last reply arrived. */
     private record Batch(long connectedNanos, long sentNanos, long doneNanos) {}
 
@@ -115,6 +118,7 @@ final class LedgerWriter {
     }
 
     private void write() {
+        latest.filter(route -> route.age().compareTo(rule.mapLifetime()) < 0).ifPresent(this::writeTo);
         long failingSince = System.nanoTime();
         while (writing) {
             long attempt = System.nanoTime();
@@ -133,7 +137,8 @@ final class LedgerWriter {
         Rest.Response map = rest.exchange("/v1/slots?current=true");
         for (JsonNode entry : map.body().path("shards")) {
             if (entry.path("id").asText().equals(shard)) {
-                return Optional.of(new Route(entry, requested));
+                latest = Optional.of(new Route(entry, requested));
+                return latest;
             }
         }
         return Optional.empty();
@@ -179,12 +184,12 @@ final class LedgerWriter {
         boolean isDone = rule == WriteRule.NO_WAIT
                 || (Long) replies.get(BATCH) >= rule.requiredAcks(route.entry(), route.age());
         if (isDone) {
-            record(from, new Batch(connected, sent, System.nanoTime()));
+            remember(from, new Batch(connected, sent, System.nanoTime()));
         }
         return isDone;
     }
 
-    private synchronized void record(int from, Batch batch) {
+    private synchronized void remember(int from, Batch batch) {
         done.set(from, from + BATCH);
         batches.add(batch);
     }
