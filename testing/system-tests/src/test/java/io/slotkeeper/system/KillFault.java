@@ -31,8 +31,8 @@ enum KillFault {
     REPLICA_RESTART;
 
     /**
-     * Returns whether a replica can no longer tell what it has acknowledged. After any other fault, the shard must recover
-     * without the operator.
+     * Returns whether a replica can no longer tell what it has acknowledged. After any other fault, the shard must
+     * recover without the operator.
      */
     boolean destroysEvidence() {
         return this == STALLED_LINK

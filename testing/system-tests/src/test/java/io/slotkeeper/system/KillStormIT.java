@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * {@code --write-safety confirmed}, no confirmed write may be lost. The same servers then get the same faults in the
  * default mode, which must lose writes; otherwise the faults prove nothing.
  *
- * <p>The shards run their rounds independently, because most of a round is waiting. CONTRIBUTING.md lists the properties.
+ * <p>The shards run their rounds independently, because most of a round is waiting.
  */
 class KillStormIT {
     private static final int ROUNDS = Integer.getInteger("slotkeeper.storm.rounds", 6);

@@ -68,7 +68,7 @@ final class ShardFixture {
         }
     }
 
-    /** Disconnects a replica from its primary, and gives it a login that the primary rejects. Its agent keeps reporting. */
+    /** Disconnects a replica from its primary, and gives it a login that the primary rejects. */
     void dropLink(String replica) {
         command(replica, "CONFIG", "SET", "masterauth", "not-the-password");
         command(replica, "CLIENT", "KILL", "TYPE", "master");
