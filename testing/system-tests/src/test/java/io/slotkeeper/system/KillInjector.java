@@ -31,7 +31,7 @@ final class KillInjector {
      * Creates the injector for one round.
      *
      * @param victim the replica that is slow or cut off
-     * @param awaitWrite waits until a replica has acknowledged another write
+     * @param awaitWrite waits for further writes, with and without {@code WAIT}
      */
     KillInjector(ShardFixture shard, String victim, Random random, Runnable awaitWrite) {
         this.shard = shard;

@@ -105,7 +105,10 @@ final class KillRounds {
         writers.forEach(LedgerWriter::awaitWrite);
         long since = cluster.historyEnd();
         long epoch = shard.entry().path("epoch").asLong();
-        KillInjector injector = new KillInjector(shard, victim, random, waiting::awaitWrite);
+        KillInjector injector = new KillInjector(shard, victim, random, () -> {
+            unconfirmed.awaitWrite();
+            waiting.awaitWrite();
+        });
         long killed = injector.inject(fault);
         long injected = System.nanoTime();
 
