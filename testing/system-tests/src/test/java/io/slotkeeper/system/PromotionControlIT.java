@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import java.time.Duration;
 import java.util.List;
@@ -116,7 +117,14 @@ class PromotionControlIT implements PrintLogs.Source {
                 .isEqualTo(10);
         // A PING would advance the offset, and might reach only one replica before the kill.
         shard.command(HOME, "CONFIG", "SET", "repl-ping-replica-period", "3600");
-        cluster.awaitReplicated(GROUP);
+        // The leader waits only briefly for fresh offsets, so its last ones must be equal too.
+        Await.asserted(SOON, () -> {
+            try (RedisProbe primary = cluster.probe(HOME)) {
+                assertThat(cluster.rest().get("/v1/nodes").path("nodes"))
+                        .extracting(node -> node.path("offset").asLong())
+                        .containsOnly(primary.role().offset());
+            }
+        });
         cluster.server(HOME).close();
 
         cluster.awaitHistory(since, GROUP, "PRIMARY_ACTIVATED", "PRIMARY_CRASHED");
