@@ -76,7 +76,7 @@ final class ConfirmedScenarios {
         int replica = random.nextInt(SPREAD);
         long at = random.nextInt(2000);
         for (int i = 1 + random.nextInt(2); i > 0; i--) {
-            long millis = 1000 + random.nextInt(2500);
+            long millis = 1000L + random.nextInt(2500);
             faults.add(new Fault(at, pick(OF_REPLICA, random), shard, replica++, millis));
             at += i > 1 ? millis + random.nextInt(3000) : random.nextInt(1500);
         }

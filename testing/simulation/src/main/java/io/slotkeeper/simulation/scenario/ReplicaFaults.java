@@ -28,7 +28,7 @@ final class ReplicaFaults {
 
     static String slowDown(Storm storm, Fault fault) {
         FakeAgent agent = replica(storm, fault);
-        long millis = 1 + fault.second() % MAX_LAG_MILLIS;
+        long millis = 1L + fault.second() % MAX_LAG_MILLIS;
         agent.node().link.extraLagMicros = millis * 1000;
         storm.scheduleEnd(fault.durationMillis(), "the node of " + agent.name() + " is fast again", () -> agent.node().link.extraLagMicros = 0);
         return "the node of " + agent.name() + " lags by " + millis + " ms";
