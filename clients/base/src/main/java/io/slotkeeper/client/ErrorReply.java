@@ -28,6 +28,20 @@ public final class ErrorReply {
     }
 
     /**
+     * Returns whether an error proves that the command has not run: a transient error, a redirection, or an aborted
+     * transaction. After any other error a command may have written, as a script that fails halfway does.
+     *
+     * @param message the error reply without the leading {@code -}; may be null
+     */
+    public static boolean didNotRun(String message) {
+        return message != null
+                && (isPassing(message)
+                        || message.startsWith("MOVED ")
+                        || message.startsWith("ASK ")
+                        || message.startsWith("EXECABORT "));
+    }
+
+    /**
      * Returns whether an error is transient: the node did not run the command, and a retry may succeed shortly.
      *
      * <p>The transient errors are {@code NOREPLICAS}, {@code CLUSTERDOWN}, {@code TRYAGAIN}, {@code MASTERDOWN},

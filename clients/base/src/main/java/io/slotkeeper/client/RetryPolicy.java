@@ -2,10 +2,11 @@ package io.slotkeeper.client;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
- * Controls how long an adapter retries a command, and which commands it may run twice, before the application sees a
- * failure. Immutable.
+ * Controls how long an adapter retries a command, which commands it may run twice, and whether it confirms writes.
+ * Immutable.
  *
  * <pre>{@code
  * RetryPolicy policy = RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(10)).withResend(Resend.REPEATABLE);
@@ -17,8 +18,12 @@ import java.util.Objects;
  * @param patience the retry timeout: the total time that a command waits for a node that can serve it, for example
  *     during a failover; must not be negative
  * @param resend the commands that are retried although they may already have run
+ * @param confirmTimeout how long a write waits for its replicas; empty if writes are not confirmed
  */
-public record RetryPolicy(Duration patience, Resend resend) {
+public record RetryPolicy(Duration patience, Resend resend, Optional<Duration> confirmTimeout) {
+    /** The default of {@link #confirmTimeout}. It outlasts the removal of a dead replica from the in-sync set. */
+    public static final Duration DEFAULT_CONFIRM_TIMEOUT = Duration.ofSeconds(5);
+
     /**
      * The default policy. It retries for five seconds, and repeats only read-only commands when the outcome is unknown.
      */
@@ -29,6 +34,16 @@ public record RetryPolicy(Duration patience, Resend resend) {
         if (patience.isNegative()) {
             throw new IllegalArgumentException("patience must not be negative, but is " + patience);
         }
+        confirmTimeout.ifPresent(timeout -> {
+            if (timeout.toMillis() < 1) {
+                throw new IllegalArgumentException("the confirm timeout must be at least 1 ms, but is " + timeout);
+            }
+        });
+    }
+
+    /** Creates a policy that does not confirm writes. */
+    public RetryPolicy(Duration patience, Resend resend) {
+        this(patience, resend, Optional.empty());
     }
 
     /**
@@ -38,11 +53,37 @@ public record RetryPolicy(Duration patience, Resend resend) {
      * @throws IllegalArgumentException if the duration is negative
      */
     public RetryPolicy withPatience(Duration longest) {
-        return new RetryPolicy(longest, resend);
+        return new RetryPolicy(longest, resend, confirmTimeout);
     }
 
     /** Returns a copy that retries the given commands when their outcome is unknown. */
     public RetryPolicy withResend(Resend commands) {
-        return new RetryPolicy(patience, commands);
+        return new RetryPolicy(patience, commands, confirmTimeout);
+    }
+
+    /**
+     * Returns a copy that confirms writes: the reply to a write reaches the application only when enough replicas have
+     * the write for it to survive every automatic failover. Otherwise the write fails with the adapter's
+     * {@code OutcomeUnknownException}. The coordinators must run with {@code --write-safety confirmed}.
+     *
+     * <p>A write that may have run is then never retried, whatever {@link #resend} allows.
+     */
+    public RetryPolicy withConfirmedWrites() {
+        return withConfirmedWrites(DEFAULT_CONFIRM_TIMEOUT);
+    }
+
+    /**
+     * Returns a copy that confirms writes as {@link #withConfirmedWrites()} describes, with another timeout.
+     *
+     * @param timeout how long a write waits for its replicas after it has run
+     * @throws IllegalArgumentException if the timeout is less than a millisecond
+     */
+    public RetryPolicy withConfirmedWrites(Duration timeout) {
+        return new RetryPolicy(patience, resend, Optional.of(timeout));
+    }
+
+    /** Returns whether this policy confirms writes, and the command with this name may be one. */
+    public boolean mustConfirm(String command) {
+        return confirmTimeout.isPresent() && CommandNames.isWrite(command);
     }
 }

@@ -189,6 +189,12 @@ public final class SlotMapSubscription implements AutoCloseable {
         stream.doubt();
     }
 
+    /** Starts tracking when the map was last known to be current. That matters only while a shard has {@code acks}. */
+    MapCurrency trackCurrency() {
+        return stream.trackCurrency(
+                () -> map().shards().stream().anyMatch(shard -> shard.acks().isPresent()));
+    }
+
     /** Closes the connection to the coordinators. The last map remains available, but {@link #live} returns false. */
     @Override
     public void close() {

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,7 @@ public final class SlotStream implements AutoCloseable {
     private final CoordinatorLink link;
     private final Listener listener;
     private final StreamProgress progress;
+    private final MapCurrency currency = new MapCurrency(System::nanoTime);
     private final Thread thread;
     private volatile StreamConnection current;
     private volatile boolean closed;
@@ -132,6 +134,16 @@ public final class SlotStream implements AutoCloseable {
         }
     }
 
+    /** Starts asking the coordinators whether the map is current, and returns their answers. */
+    MapCurrency trackCurrency(BooleanSupplier needed) {
+        currency.track(needed);
+        StreamConnection open = current;
+        if (open != null) {
+            open.wakeUp();
+        }
+        return currency;
+    }
+
     private void run() {
         int next = 0;
         int failures = 0;
@@ -168,7 +180,7 @@ public final class SlotStream implements AutoCloseable {
 
     /** Reads the stream from one coordinator until it ends, and returns the reason. */
     private Trouble follow(URI coordinator) throws InterruptedException {
-        StreamConnection connection = new StreamConnection(coordinator, this::onMessage);
+        StreamConnection connection = new StreamConnection(coordinator, currency, this::onMessage);
         try {
             if (progress.knowsNodes() && !progress.isSameCluster(link.snapshot(coordinator))) {
                 return otherCluster(coordinator);
@@ -205,6 +217,7 @@ public final class SlotStream implements AutoCloseable {
             }
             try {
                 SlotFrame frame = FrameReader.read(text, outside);
+                FrameReader.pingOf(frame).ifPresent(ping -> currency.onAnswer(frame.version(), ping));
                 switch (progress.advance(frame)) {
                     case DELIVER -> deliver(frame);
                     case GAP -> {

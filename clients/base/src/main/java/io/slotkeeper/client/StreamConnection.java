@@ -3,6 +3,7 @@ package io.slotkeeper.client;
 import java.net.URI;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +27,7 @@ final class StreamConnection implements WebSocket.Listener {
     private static final long LIVENESS_CHECK_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final URI coordinator;
+    private final MapCurrency currency;
     private final BiConsumer<StreamConnection, String> messages;
     private final StringBuilder fragments = new StringBuilder();
     private final BlockingQueue<Optional<Trouble>> signals = new LinkedBlockingQueue<>();
@@ -38,7 +40,8 @@ final class StreamConnection implements WebSocket.Listener {
     /**
      * Creates a connection that passes complete messages to the callback, one at a time, on threads of the HTTP client.
      */
-    StreamConnection(URI coordinator, BiConsumer<StreamConnection, String> messages) {
+    StreamConnection(URI coordinator, MapCurrency currency, BiConsumer<StreamConnection, String> messages) {
+        this.currency = currency;
         this.coordinator = coordinator;
         this.messages = messages;
     }
@@ -49,7 +52,9 @@ final class StreamConnection implements WebSocket.Listener {
      * @return the reason
      */
     Trouble awaitEnd() throws InterruptedException {
+        currency.onConnected();
         while (true) {
+            currency.nextQuestion().ifPresent(this::ping);
             Optional<Trouble> signal = signals.poll(pollNanos(), TimeUnit.NANOSECONDS);
             if (signal != null && signal.isPresent()) {
                 return signal.get();
@@ -60,6 +65,8 @@ final class StreamConnection implements WebSocket.Listener {
             } else if (now - lastReceivedNanos > IDLE_TIMEOUT_NANOS
                     || (livenessCheckNanos != 0 && now - livenessCheckNanos > LIVENESS_CHECK_TIMEOUT_NANOS)) {
                 return ended("the coordinator stopped responding");
+            } else if (currency.isUnanswered()) {
+                return ended("the coordinator cannot confirm that its slot map is current");
             } else if (now - lastReceivedNanos > PING_AFTER_NANOS) {
                 ping();
             }
@@ -67,7 +74,9 @@ final class StreamConnection implements WebSocket.Listener {
     }
 
     private long pollNanos() {
-        return livenessCheckNanos == 0 ? PING_AFTER_NANOS / 2 : LIVENESS_CHECK_TIMEOUT_NANOS / 4;
+        return livenessCheckNanos == 0 && !currency.isTracked()
+                ? PING_AFTER_NANOS / 2
+                : LIVENESS_CHECK_TIMEOUT_NANOS / 4;
     }
 
     /** Pings the coordinator with a short timeout, because an update seems to be missing. */
@@ -88,11 +97,20 @@ final class StreamConnection implements WebSocket.Listener {
         }
     }
 
+    /** Makes {@link #awaitEnd} check at once whether a ping is due. */
+    void wakeUp() {
+        signals.add(Optional.empty());
+    }
+
     private void ping() {
+        ping("");
+    }
+
+    private void ping(String payload) {
         WebSocket open = socket;
         if (open != null && !open.isOutputClosed()) {
             // Ignore the failure here, because onError reports it too.
-            open.sendPing(ByteBuffer.allocate(0)).exceptionally(failure -> null);
+            open.sendPing(StandardCharsets.US_ASCII.encode(payload)).exceptionally(failure -> null);
         }
     }
 

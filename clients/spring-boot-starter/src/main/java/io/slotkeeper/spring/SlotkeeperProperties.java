@@ -28,6 +28,9 @@ import org.springframework.util.StringUtils;
  *     {@link Resend#REPEATABLE}, because Spring's stream listeners stop at their first exception
  * @param zone the zone of this application; reads go to nodes in this zone first, including replicas
  * @param startupTimeout the time to wait for the first slot map if no seed nodes are configured
+ * @param confirmedWrites whether a write succeeds only once it would survive every automatic failover; the coordinators
+ *     must run with {@code --write-safety confirmed}
+ * @param confirmTimeout how long a confirmed write waits for its replicas
  */
 @ConfigurationProperties("slotkeeper")
 public record SlotkeeperProperties(
@@ -40,7 +43,9 @@ public record SlotkeeperProperties(
         @DefaultValue("5s") Duration retryTimeout,
         @DefaultValue("repeatable") Resend resend,
         String zone,
-        @DefaultValue("30s") Duration startupTimeout) {
+        @DefaultValue("30s") Duration startupTimeout,
+        boolean confirmedWrites,
+        @DefaultValue("5s") Duration confirmTimeout) {
 
     public SlotkeeperProperties {
         coordinators = List.copyOf(coordinators);
@@ -54,10 +59,14 @@ public record SlotkeeperProperties(
             throw new IllegalArgumentException(
                     "slotkeeper.retry-timeout and slotkeeper.startup-timeout must not be negative.");
         }
+        if (confirmTimeout.toMillis() < 1) {
+            throw new IllegalArgumentException("slotkeeper.confirm-timeout must be at least 1 ms.");
+        }
     }
 
     RetryPolicy retryPolicy() {
-        return new RetryPolicy(retryTimeout, resend);
+        RetryPolicy policy = new RetryPolicy(retryTimeout, resend);
+        return confirmedWrites ? policy.withConfirmedWrites(confirmTimeout) : policy;
     }
 
     Coordinators toCoordinators(Supplier<SslBundles> bundles) throws IOException {

@@ -91,6 +91,14 @@ final class JedisInternals {
         }
     }
 
+    /** Registers a connection for the renewal of its token, as Jedis's own factory does. Needs Jedis 6. */
+    static void renewToken(Connection connection, JedisClientConfig config) {
+        AuthXManager manager = config.getAuthXManager();
+        if (manager != null) {
+            manager.addConnection(connection);
+        }
+    }
+
     /** Makes a cluster client discover the nodes again. Has no effect while a map is pushed. */
     static void refreshTopology(UnifiedJedis client) {
         if (hasPublicMethod(client.getClass(), "refreshClusterTopology")) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.client.jedis;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -38,6 +39,8 @@ final class NodeConnectionFactory extends ConnectionFactory {
     private static final long CLOSING_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final HostAndPort address;
+    private final JedisClientConfig config;
+    private final Optional<ConfirmingConnection.Settings> confirming;
     private final Executor background;
     /**
      * Null while the node is not suspect. Each replacement sets a new object, so that a connection attempt that began
@@ -48,9 +51,15 @@ final class NodeConnectionFactory extends ConnectionFactory {
     /** A connection is trusted without a check if it was known to be open at this time or later. */
     private volatile long trustedFromNanos = System.nanoTime();
 
-    NodeConnectionFactory(HostAndPort address, JedisClientConfig config, Executor background) {
+    NodeConnectionFactory(
+            HostAndPort address,
+            JedisClientConfig config,
+            Optional<ConfirmingConnection.Settings> confirming,
+            Executor background) {
         super(address, config);
         this.address = address;
+        this.config = config;
+        this.confirming = confirming;
         this.background = background;
     }
 
@@ -98,8 +107,10 @@ final class NodeConnectionFactory extends ConnectionFactory {
         Object before = suspicion.get();
         try {
             long startNanos = System.nanoTime();
-            PooledObject<Connection> connection =
-                    new CheckedConnection(super.makeObject().getObject(), startNanos);
+            Connection opened = confirming.isPresent()
+                    ? confirming.get().connect(address, config)
+                    : super.makeObject().getObject();
+            PooledObject<Connection> connection = new CheckedConnection(opened, startNanos);
             suspicion.compareAndSet(before, null);
             return connection;
         } catch (JedisException e) {

@@ -2,6 +2,7 @@ package io.slotkeeper.client.jedis;
 
 import java.time.Duration;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
@@ -36,8 +37,12 @@ final class NodePool extends ConnectionPool {
         this.connectionFactory = connectionFactory;
     }
 
-    static NodePool of(HostAndPort address, JedisClientConfig config, GenericObjectPoolConfig<Connection> settings) {
-        NodePool pool = new NodePool(new NodeConnectionFactory(address, config, BACKGROUND), settings);
+    static NodePool of(
+            HostAndPort address,
+            JedisClientConfig config,
+            GenericObjectPoolConfig<Connection> settings,
+            Optional<ConfirmingConnection.Settings> confirming) {
+        NodePool pool = new NodePool(new NodeConnectionFactory(address, config, confirming, BACKGROUND), settings);
         if (JedisVersion.HAS_TOKEN_AUTHENTICATION) {
             JedisInternals.attachTokenAuthentication(pool, config);
         }

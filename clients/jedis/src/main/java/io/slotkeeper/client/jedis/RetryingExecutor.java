@@ -1,7 +1,6 @@
 package io.slotkeeper.client.jedis;
 
 import io.slotkeeper.client.ErrorReply;
-import io.slotkeeper.client.Resend;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import java.nio.charset.StandardCharsets;
@@ -38,14 +37,14 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     private static final int MAX_REDIRECTIONS = 3;
 
     private final SlotMapConnectionProvider nodes;
-    private final Resend resend;
+    private final RetryPolicy policy;
     private final InFlightCommands inFlight;
 
     @SuppressWarnings("deprecation") // This is the only constructor before Jedis 7.1.
     RetryingExecutor(SlotMapConnectionProvider nodes, RetryPolicy policy) {
         super(nodes, ATTEMPTS, policy.patience());
         this.nodes = nodes;
-        this.resend = policy.resend();
+        this.policy = policy;
         this.inFlight = new InFlightCommands(nodes.slots(), MapChange::abandoned);
     }
 
@@ -117,6 +116,11 @@ final class RetryingExecutor extends ClusterCommandExecutor {
         } catch (JedisConnectionException e) {
             nodes.dropIdle(JedisInternals.addressOf(connection));
             throw e;
+        } catch (OutcomeUnknownException e) {
+            if (connection.isBroken()) {
+                nodes.dropIdle(JedisInternals.addressOf(connection));
+            }
+            throw e;
         } catch (JedisMovedDataException e) {
             nodes.renewSlotCache(connection);
             throw e;
@@ -168,7 +172,8 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     }
 
     private static boolean isTransient(JedisException failure) {
-        return failure instanceof JedisDataException && ErrorReply.isPassing(failure.getMessage());
+        return failure instanceof ConfirmingConnection.MisdirectedWriteException
+                || (failure instanceof JedisDataException && ErrorReply.isPassing(failure.getMessage()));
     }
 
     private void requireRepeatable(CommandArguments arguments, JedisException broken) {
@@ -181,10 +186,10 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     }
 
     private boolean mayRunTwice(CommandArguments arguments) {
-        return resend.allows(
-                ReadOnlyCommands.nameOf(arguments),
-                ReadOnlyCommands.contains(arguments),
-                word -> hasArgument(arguments, word));
+        String name = ReadOnlyCommands.nameOf(arguments);
+        return !policy.mustConfirm(name)
+                && policy.resend()
+                        .allows(name, ReadOnlyCommands.contains(arguments), word -> hasArgument(arguments, word));
     }
 
     private static boolean hasArgument(CommandArguments arguments, String word) {

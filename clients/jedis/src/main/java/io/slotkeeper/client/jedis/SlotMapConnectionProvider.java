@@ -6,6 +6,7 @@ import io.slotkeeper.client.Node;
 import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.WriteConfirmer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +39,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     private final Duration retryTimeout;
     private final String zone;
     private final JedisAdapter adapter;
+    private final Optional<ConfirmingConnection.Settings> confirming;
     /**
      * The pools for all commands that have a key. They are also used while no map is pushed, so that the next map can
      * unblock the waiting threads.
@@ -59,6 +61,8 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
         this.retryTimeout = adapter.policy().patience();
         this.zone = adapter.zone();
         this.adapter = adapter;
+        this.confirming = WriteConfirmer.of(slots, adapter.policy())
+                .map(confirmer -> new ConfirmingConnection.Settings(confirmer, slots, retryTimeout));
         slots.expect(fetchNodeIds());
         slots.addListener(mapListener);
         onMap(slots.map());
@@ -97,7 +101,27 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     }
 
     private NodePool poolOf(HostAndPort address) {
-        return pools.computeIfAbsent(address, node -> NodePool.of(node, adapter.config(), adapter.pool()));
+        return pools.computeIfAbsent(address, node -> NodePool.of(node, adapter.config(), adapter.pool(), confirming));
+    }
+
+    /** If writes are confirmed, exchanges a connection from Jedis's own pools for one that confirms them. */
+    private Connection own(Connection connection) {
+        if (confirming.isEmpty() || connection instanceof ConfirmingConnection) {
+            return connection;
+        }
+        HostAndPort node = JedisInternals.addressOf(connection);
+        connection.close();
+        return poolOf(node).getResource();
+    }
+
+    /** Does the same for Jedis's own pools, which are named by their addresses. */
+    private Map<String, ConnectionPool> own(Map<String, ConnectionPool> named) {
+        if (confirming.isEmpty()) {
+            return named;
+        }
+        Map<String, ConnectionPool> own = new LinkedHashMap<>();
+        named.keySet().forEach(address -> own.put(address, poolOf(HostAndPort.from(address))));
+        return own;
     }
 
     private Optional<NodePool> existingPool(HostAndPort address) {
@@ -106,7 +130,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
 
     @Override
     public Connection getConnection(HostAndPort node) {
-        return node != null ? poolOf(node).getResource() : super.getConnection(node);
+        return node != null ? poolOf(node).getResource() : own(super.getConnection(node));
     }
 
     /**
@@ -129,7 +153,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
             retryWait.expectFailover();
             retryWait.awaitNextMap(map, "no primary can be reached", failure);
         }
-        return super.getConnection();
+        return own(super.getConnection());
     }
 
     /** Returns the primaries in random order. Those that are down come last, and those in a failover are left out. */
@@ -179,7 +203,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
                     HostAndPort primary = shard.flatMap(Shard::primary)
                             .map(MapChange::addressOf)
                             .orElseGet(() -> cachedOwnerOf(slot));
-                    return primary == null ? super.getConnectionFromSlot(slot) : getConnection(primary);
+                    return primary == null ? own(super.getConnectionFromSlot(slot)) : getConnection(primary);
                 } catch (JedisConnectionException e) {
                     failure = e;
                     renewSlotCache();
@@ -194,7 +218,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     public Connection getReplicaConnectionFromSlot(int slot) {
         Optional<Shard> shard = usePushedMap() ? slots.map().shardOf(slot) : Optional.empty();
         if (shard.isEmpty()) {
-            return super.getReplicaConnectionFromSlot(slot);
+            return own(super.getReplicaConnectionFromSlot(slot));
         }
         List<Node> replicas = new ArrayList<>(shard.get().liveReplicas());
         Collections.shuffle(replicas);
@@ -232,7 +256,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     public Map<String, ConnectionPool> getPrimaryNodes() {
         return usePushedMap()
                 ? pools(slots.map().shards().stream().map(Shard::primary).flatMap(Optional::stream))
-                : super.getPrimaryNodes();
+                : own(super.getPrimaryNodes());
     }
 
     /**
@@ -243,7 +267,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     public Map<String, ConnectionPool> getNodes() {
         return usePushedMap()
                 ? pools(slots.map().shards().stream().flatMap(MapChange::servingNodes))
-                : super.getNodes();
+                : own(super.getNodes());
     }
 
     private Map<String, ConnectionPool> pools(Stream<Node> nodes) {

@@ -8,18 +8,25 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.WriteConfirmer;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Installs the adapter's handlers on every connection, after the application's own customizer has run. */
 final class ChannelHandlers implements NettyCustomizer {
     private final NettyCustomizer delegate;
+    private final SlotMapSubscription slots;
+    private final Optional<WriteConfirmer> confirmer;
     private final UnsubscribedChannels unsubscribed = new UnsubscribedChannels();
     private volatile Consumer<InetSocketAddress> connectFailureListener = address -> {};
 
-    ChannelHandlers(NettyCustomizer delegate) {
+    ChannelHandlers(NettyCustomizer delegate, SlotMapSubscription slots, Optional<WriteConfirmer> confirmer) {
         this.delegate = delegate;
+        this.slots = slots;
+        this.confirmer = confirmer;
     }
 
     UnsubscribedChannels unsubscribed() {
@@ -44,6 +51,9 @@ final class ChannelHandlers implements NettyCustomizer {
         delegate.afterChannelInitialized(channel);
         ChannelHandlerContext commands = channel.pipeline().context(CommandHandler.class);
         if (commands != null) {
+            // Added first, so that commands pass the other handlers only when they are really sent.
+            confirmer.ifPresent(writes -> channel.pipeline()
+                    .addAfter(commands.name(), "slotkeeper-confirm", new ConfirmingHandler(writes, slots)));
             channel.pipeline().addAfter(commands.name(), "slotkeeper-connect", new ConnectObserver());
             channel.pipeline().addAfter(commands.name(), "slotkeeper-ended", new CompletedCommandFilter());
             // Closer to the socket, so that this handler sees the disconnect before Lettuce requeues its commands.

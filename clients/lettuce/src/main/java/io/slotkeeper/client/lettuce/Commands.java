@@ -59,7 +59,7 @@ final class Commands {
         return arguments;
     }
 
-    private static String name(RedisCommand<?, ?, ?> command) {
+    static String name(RedisCommand<?, ?, ?> command) {
         return new String(command.getType().getBytes(), StandardCharsets.US_ASCII);
     }
 

@@ -19,6 +19,7 @@ import io.slotkeeper.client.Node;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.WriteConfirmer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -150,7 +151,8 @@ public final class FollowingClusterClient extends RedisClusterClient {
             Optional<ClientResources> owned,
             List<RedisURI> nodes,
             RetryPolicy policy) {
-        ChannelHandlers handlers = new ChannelHandlers(resources.nettyCustomizer());
+        ChannelHandlers handlers =
+                new ChannelHandlers(resources.nettyCustomizer(), slots, WriteConfirmer.of(slots, policy));
         // Components that are passed explicitly still belong to the given resources, and keep running when the derived
         // resources are shut down.
         ClientResources derived = resources

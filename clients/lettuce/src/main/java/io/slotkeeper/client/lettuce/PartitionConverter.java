@@ -103,7 +103,7 @@ final class PartitionConverter {
     }
 
     /** Compares IP addresses as bytes, because an IPv6 address has several spellings. */
-    private static boolean hasAddress(Node node, InetSocketAddress address) {
+    static boolean hasAddress(Node node, InetSocketAddress address) {
         byte[] ip = NetUtil.createByteArrayFromIpAddressString(node.host());
         boolean sameHost = (ip == null || address.isUnresolved())
                 ? node.host().equals(address.getHostString())

@@ -11,6 +11,7 @@ import io.lettuce.core.protocol.RedisCommand;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import io.slotkeeper.client.ErrorReply;
+import io.slotkeeper.client.RetryPolicy;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
 
@@ -94,11 +95,12 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     void onConnectionLost() {
         Channel channel = replyChannel;
         boolean mayHaveRun = channel != null && !channel.hasAttr(CLOSING);
+        RetryPolicy policy = connection.client().policy();
         if (mayHaveRun
                 && !isDone()
                 && (partialReply
-                        || !Commands.mayRunTwice(
-                                this, connection.client().policy().resend()))) {
+                        || policy.mustConfirm(Commands.name(this))
+                        || !Commands.mayRunTwice(this, policy.resend()))) {
             connection.client().onUnknownOutcome();
             super.completeExceptionally(new OutcomeUnknownException("the connection broke before the reply to "
                     + getType() + " arrived: the command may or may not have run"));
@@ -127,6 +129,13 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     /** Called when the command has failed without a reply. */
     @Override
     public boolean completeExceptionally(Throwable failure) {
+        if (failure instanceof OutcomeUnknownException) {
+            if (!isDone()) {
+                connection.client().onUnknownOutcome();
+            }
+            replyChannel = null;
+            return super.completeExceptionally(failure);
+        }
         // A connection failure arrives wrapped in a CompletionException.
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause instanceof PartitionException) {

@@ -1,8 +1,12 @@
 package io.slotkeeper.client.vertx;
 
 import io.slotkeeper.client.ClusterModeCheck;
+import io.slotkeeper.client.CommandNames;
 import io.slotkeeper.client.RetryPolicy;
+import io.slotkeeper.client.Shard;
+import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.WriteConfirmer;
 import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -10,11 +14,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
+import io.vertx.redis.client.RedisClusterTransactions;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -49,6 +55,8 @@ import java.util.function.Supplier;
  *   <li>everything that is sent on a connection from {@link #connect}, such as subscriptions.
  * </ul>
  *
+ * <p>If the policy confirms writes, the adapter sends those batches and the data commands of those connections itself.
+ *
  * <p>Each command is retried on its own, so it may run after a command that was issued later. If the order of two
  * writes matters, wait for the first reply. The client sets no timeout for replies: use {@link Future#timeout} for
  * that.
@@ -63,6 +71,11 @@ public final class FollowingRedis implements Redis {
     private final VertxClusterClient cluster;
     private final NodeClients nodes;
     private final ReplicaReads replicaReads;
+    private final boolean allowsTransactions;
+
+    /** The connections that all confirmed writes share; empty if writes are not confirmed. */
+    private final Optional<SharedConnections> confirming;
+
     private final AtomicReference<Future<Void>> identified = new AtomicReference<>();
     private final Set<ShardedSubscription> subscriptions = ConcurrentHashMap.newKeySet();
 
@@ -75,6 +88,11 @@ public final class FollowingRedis implements Redis {
         this.cluster = new VertxClusterClient(vertx, slots, options);
         this.nodes = new NodeClients(vertx, slots, options);
         this.replicaReads = new ReplicaReads(options.getUseReplicas(), zone);
+        this.allowsTransactions = options.getClusterTransactions() != RedisClusterTransactions.DISABLED;
+        this.confirming = WriteConfirmer.of(slots, policy)
+                .map(confirmer -> new ConfirmingConnection.Settings(
+                        confirmer, this.vertx.createEventLoopContext(), options.getMaxWaitingHandlers()))
+                .map(settings -> new SharedConnections(Optional.of(settings)));
     }
 
     /**
@@ -108,26 +126,61 @@ public final class FollowingRedis implements Redis {
 
     @Override
     public Future<RedisConnection> connect() {
-        return afterIdentification(() -> cluster.withPushedMap().connect());
+        return afterIdentification(() -> cluster.withPushedMap().connect())
+                .map(connection -> confirming.isEmpty()
+                        ? connection
+                        : new DedicatedConnection(
+                                connection, this, confirming.get().separate(), allowsTransactions));
     }
 
     @Override
     public Future<Response> send(Request request) {
-        return afterIdentification(() -> SplitRequest.of(request, slots.map())
-                .filter(split -> slots.live() && !split.parts().isEmpty())
-                .map(this::sendParts)
-                .orElseGet(() ->
-                        route(List.of(request), connection -> connection.send(request), redis -> redis.send(request))));
+        boolean shared = mustConfirm(request) && !CommandNames.mayBlock(Requests.nameOf(request));
+        return send(request, shared ? confirming.orElseThrow() : ownConnections(List.of(request)));
+    }
+
+    Future<Response> send(Request request, SharedConnections connections) {
+        return afterIdentification(() -> {
+            Optional<SplitRequest> split = SplitRequest.of(request, slots.map());
+            if (mustConfirm(request) && split.isPresent()) {
+                return split.get().parts().isEmpty()
+                        ? Future.failedFuture("the write was not sent, because no coordinator has sent a slot map")
+                        : sendParts(split.get(), connections);
+            }
+            return split.filter(parts -> slots.live() && !parts.parts().isEmpty())
+                    .map(parts -> sendParts(parts, connections))
+                    .orElseGet(() -> route(
+                            List.of(request),
+                            connections,
+                            connection -> connection.send(request),
+                            redis -> redis.send(request)));
+        });
     }
 
     @Override
     public Future<List<Response>> batch(List<Request> requests) {
-        return afterIdentification(
-                () -> route(requests, connection -> connection.batch(requests), redis -> redis.batch(requests)));
+        return batch(requests, ownConnections(requests));
     }
 
-    private Future<Response> sendParts(SplitRequest split) {
-        SharedConnections connections = new SharedConnections();
+    Future<List<Response>> batch(List<Request> requests, SharedConnections connections) {
+        return afterIdentification(() ->
+                route(requests, connections, connection -> connection.batch(requests), redis -> redis.batch(requests)));
+    }
+
+    private SharedConnections ownConnections(List<Request> requests) {
+        return requests.stream().anyMatch(this::mustConfirm)
+                ? confirming.orElseThrow().separate()
+                : new SharedConnections(Optional.empty());
+    }
+
+    /** Returns whether a request is a write that must be confirmed. {@code EXEC} alone writes nothing. */
+    boolean mustConfirm(Request request) {
+        return confirming.isPresent()
+                && !Requests.needsAConnection(request)
+                && policy.mustConfirm(Requests.nameOf(request));
+    }
+
+    private Future<Response> sendParts(SplitRequest split, SharedConnections connections) {
         List<Future<Response>> replies = new ArrayList<>();
         split.parts().forEach((slot, part) -> {
             RetryingRequest<Response> request = new RetryingRequest<>(
@@ -141,10 +194,12 @@ public final class FollowingRedis implements Redis {
 
     /**
      * Sends requests with retries if one node can serve them all. Leaves them to Vert.x's own client if they have keys
-     * in several slots, if one needs its own connection, or if the pushed map has no owner for their slot.
+     * in several slots, if one needs its own connection, or if the pushed map has no owner for their slot. Writes
+     * that must be confirmed never go there, and must have all their keys in one shard.
      */
     private <T> Future<T> route(
             List<Request> requests,
+            SharedConnections connections,
             Function<RedisConnection, Future<T>> onOneNode,
             Function<Redis, Future<T>> onVertxClient) {
         int[] keySlots = requests.stream()
@@ -152,7 +207,12 @@ public final class FollowingRedis implements Redis {
                 .mapToInt(KeySlot::of)
                 .distinct()
                 .toArray();
-        OptionalInt slot = keySlots.length == 1 ? OptionalInt.of(keySlots[0]) : OptionalInt.empty();
+        OptionalInt slot = keySlots.length > 0 ? OptionalInt.of(keySlots[0]) : OptionalInt.empty();
+        if (requests.stream().anyMatch(this::mustConfirm)) {
+            return spansShards(keySlots)
+                    ? Future.failedFuture("CROSSSLOT the keys of the command or batch belong to several shards")
+                    : new RetryingRequest<>(this, connections, slot, requests, onOneNode).start();
+        }
         boolean unowned = slot.isPresent()
                 && slots.live()
                 && slots.map().shardOf(slot.getAsInt()).isEmpty();
@@ -162,7 +222,13 @@ public final class FollowingRedis implements Redis {
                 || requests.stream().anyMatch(Requests::needsAConnection)) {
             return onVertxClient.apply(cluster.withPushedMap());
         }
-        return new RetryingRequest<>(this, new SharedConnections(), slot, requests, onOneNode).start();
+        return new RetryingRequest<>(this, connections, slot, requests, onOneNode).start();
+    }
+
+    private boolean spansShards(int[] keySlots) {
+        SlotMap map = slots.map();
+        return Arrays.stream(keySlots)
+                .anyMatch(slot -> !map.shardOf(slot).map(Shard::id).equals(map.shardOf(keySlots[0]).map(Shard::id)));
     }
 
     /** Runs an operation once the map can be trusted: until then, it may be that of another cluster. */

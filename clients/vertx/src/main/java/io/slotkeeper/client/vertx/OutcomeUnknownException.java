@@ -9,6 +9,9 @@ import io.vertx.core.VertxException;
  *
  * <p>The adapter did not retry, because the {@link io.slotkeeper.client.Resend} setting does not allow the command to
  * run twice. The application can check whether the command took effect, or retry it if a second execution is harmless.
+ *
+ * <p>If the {@link io.slotkeeper.client.RetryPolicy} confirms writes, every write that may have run but was not confirmed
+ * fails in this way too. A failover may keep or lose such a write, so reading its result proves nothing.
  */
 public class OutcomeUnknownException extends VertxException {
     private static final long serialVersionUID = 1L;

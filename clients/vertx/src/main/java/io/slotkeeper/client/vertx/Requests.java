@@ -6,6 +6,7 @@ import io.vertx.redis.client.impl.CommandImpl;
 import io.vertx.redis.client.impl.RequestImpl;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /** Classifies requests, using Vert.x's internal request and command classes. */
@@ -45,6 +46,11 @@ final class Requests {
             Set.of("dbsize", "echo", "info", "keys", "ping", "randomkey", "scan", "sort_ro", "time", "xread");
 
     private Requests() {}
+
+    /** Returns the command's name in lower case. */
+    static String nameOf(Request request) {
+        return request.command().toString().toLowerCase(Locale.ROOT);
+    }
 
     /** Returns whether a request needs Vert.x's own cluster client: subscriptions and transactions. */
     static boolean needsAConnection(Request request) {

@@ -97,25 +97,31 @@ final class RetryingRequest<T> {
 
     private void attempt() {
         SlotMap map = client.slots().map();
-        if (!client.slots().live() && !forOneShard) {
+        if (!client.slots().live() && !forOneShard && !needsKnownNode(map)) {
             // No map is being pushed, so let Vert.x discover the slot's owner. It would send a part that is meant for
             // one shard to all of them.
-            send(map, client.nodes()::discoveryClient, Optional.empty());
+            send(map, "", client.nodes()::discoveryClient, Optional.empty());
             return;
         }
         if (!replicas.isEmpty()) {
-            send(map, () -> client.nodes().clientFor(replicas.remove().address()), Optional.of(Command.READONLY));
+            send(map, replicas.remove().address(), Optional.of(Command.READONLY));
             return;
         }
         Optional<Shard> shard = slot.isPresent() ? map.shardOf(slot.getAsInt()) : anyShard(map);
         Optional<Node> primary = shard.filter(owner -> !owner.failingOver()).flatMap(Shard::primary);
         if (primary.isPresent()) {
-            send(map, () -> client.nodes().clientFor(primary.get().address()), Optional.empty());
+            send(map, primary.get().address(), Optional.empty());
         } else {
             expectFailover();
             String owner = slot.isPresent() ? "slot " + slot.getAsInt() : "the cluster";
-            retryLater(map, new IllegalStateException(owner + " has no primary"));
+            String missing = map.version() == 0 ? ", because no coordinator has sent a slot map" : "";
+            retryLater(map, new IllegalStateException(owner + " has no primary" + missing));
         }
+    }
+
+    /** A write can be confirmed only on the map's primary. Reads on the same connections must keep their order. */
+    private boolean needsKnownNode(SlotMap map) {
+        return connections.confirmsWrites() && (map.version() > 0 || requests.stream().anyMatch(client::mustConfirm));
     }
 
     /** Returns a random shard. A shard whose primary is unavailable is chosen only if there is no other. */
@@ -130,19 +136,25 @@ final class RetryingRequest<T> {
                 .or(() -> shards.stream().findFirst());
     }
 
+    private void send(SlotMap map, String address, Optional<Command> prefix) {
+        send(map, address, () -> client.nodes().clientFor(address), prefix);
+    }
+
     /**
      * Connects to a node and sends the requests.
      *
      * @param prefix a command to send before the requests, such as {@code ASKING} or {@code READONLY}
      */
-    private void send(SlotMap map, Supplier<Redis> node, Optional<Command> prefix) {
+    private void send(SlotMap map, String address, Supplier<Redis> node, Optional<Command> prefix) {
         try {
-            Redis redis = node.get();
-            connections
-                    .acquire(redis)
-                    .onSuccess(connection -> send(map, redis, connection, prefix))
+            // On a connection that all threads share, another command could get between ASKING and this one.
+            SharedConnections usable =
+                    prefix.isPresent() && connections.confirmsWrites() ? connections.separate() : connections;
+            SharedConnections.Lease lease = usable.acquire(node.get(), address);
+            lease.connection()
+                    .onSuccess(connection -> send(map, lease, connection, prefix))
                     .onFailure(cause -> {
-                        connections.release(redis);
+                        lease.release();
                         expectFailover();
                         retryLater(map, cause);
                     });
@@ -151,7 +163,8 @@ final class RetryingRequest<T> {
         }
     }
 
-    private void send(SlotMap map, Redis node, RedisConnection connection, Optional<Command> prefix) {
+    private void send(
+            SlotMap map, SharedConnections.Lease lease, RedisConnection connection, Optional<Command> prefix) {
         // Do not wait for this reply: if the node rejects the command, it rejects the following ones too.
         prefix.map(Request::cmd).ifPresent(connection::send);
 
@@ -159,7 +172,7 @@ final class RetryingRequest<T> {
                 .apply(connection)
                 .recover(cause -> awaitClose(connection, cause))
                 .onComplete(done -> {
-                    connections.release(node);
+                    lease.release();
                     if (done.succeeded()) {
                         result.tryComplete(done.result());
                     } else {
@@ -179,6 +192,13 @@ final class RetryingRequest<T> {
     }
 
     private void onFailure(SlotMap map, Throwable cause) {
+        if (cause instanceof ConfirmingConnection.NotSentException) {
+            retryLater(map, cause);
+            return;
+        } else if (cause instanceof OutcomeUnknownException) {
+            result.tryFail(cause);
+            return;
+        }
         FailedAttempt failure = FailedAttempt.of(cause);
         if (failure.endsConnection()) {
             // The command was blocked on that node until now, so earlier failures no longer count.
@@ -211,10 +231,7 @@ final class RetryingRequest<T> {
             slot = FailedAttempt.slotOf(redirection);
         }
         String address = client.slots().map().targetOf(redirection.substring(redirection.lastIndexOf(' ') + 1));
-        send(
-                map,
-                () -> client.nodes().clientFor(address),
-                redirection.startsWith("ASK ") ? Optional.of(Command.ASKING) : Optional.empty());
+        send(map, address, redirection.startsWith("ASK ") ? Optional.of(Command.ASKING) : Optional.empty());
     }
 
     /**
@@ -226,6 +243,7 @@ final class RetryingRequest<T> {
                 .filter(i -> !failure.wasRejected(i))
                 .mapToObj(requests::get)
                 .allMatch(request -> (failure.broken() || Requests.isReadOnly(request))
+                        && !client.mustConfirm(request)
                         && Requests.mayRunTwice(request, client.policy().resend()));
     }
 

@@ -1,0 +1,186 @@
+package io.slotkeeper.client.lettuce;
+
+import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisException;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.output.ObjectOutput;
+import io.lettuce.core.protocol.AsyncCommand;
+import io.lettuce.core.protocol.Command;
+import io.lettuce.core.protocol.CommandArgs;
+import io.lettuce.core.protocol.CommandType;
+import io.lettuce.core.protocol.RedisCommand;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.util.concurrent.PromiseCombiner;
+import io.slotkeeper.client.ConfirmingQueue;
+import io.slotkeeper.client.Node;
+import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.WriteConfirmer;
+import java.net.InetSocketAddress;
+import java.nio.channels.ClosedChannelException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Confirms the writes on one channel. It sits between Lettuce's endpoint and its command handler, so it sees every kind
+ * of connection, and its {@code WAIT} can neither be redirected nor outlive the channel. Confined to the event loop.
+ */
+final class ConfirmingHandler extends ChannelOutboundHandlerAdapter {
+    private final SlotMapSubscription slots;
+    private final ConfirmingQueue queue;
+    private final List<RedisCommand<?, ?, ?>> ownCommands = new ArrayList<>();
+    private ChannelHandlerContext context;
+    private Optional<String> nodeAddress = Optional.empty();
+
+    ConfirmingHandler(WriteConfirmer confirmer, SlotMapSubscription slots) {
+        this.slots = slots;
+        this.queue = new ConfirmingQueue(confirmer, new ChannelLink(), Integer.MAX_VALUE);
+    }
+
+    /** Listens to the close future, which completes before Lettuce collects the unanswered commands to resend them. */
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        context = ctx;
+        ChannelFuture unused = ctx.channel().closeFuture().addListener(closed -> close("the connection broke"));
+    }
+
+    private void close(String reason) {
+        queue.close(reason);
+        List.copyOf(ownCommands).forEach(RedisCommand::cancel);
+        ChannelFuture unused = context.close();
+    }
+
+    @Override
+    public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) throws Exception {
+        if (message instanceof RedisCommand<?, ?, ?> command) {
+            queue.add(new QueuedCommand(command, promise));
+        } else if (message instanceof Collection<?> commands) {
+            PromiseCombiner all = new PromiseCombiner(ctx.executor());
+            for (Object command : commands) {
+                ChannelPromise written = ctx.newPromise();
+                all.add((ChannelFuture) written);
+                write(ctx, command, written);
+            }
+            all.finish(promise);
+        } else {
+            super.write(ctx, message, promise);
+        }
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext ctx) {
+        queue.flush();
+    }
+
+    private final class QueuedCommand implements ConfirmingQueue.Entry {
+        private final RedisCommand<?, ?, ?> command;
+        private final ChannelPromise promise;
+        private final List<String> names;
+        private Optional<HeldCommand<?, ?, ?>> attempt = Optional.empty();
+
+        QueuedCommand(RedisCommand<?, ?, ?> command, ChannelPromise promise) {
+            this.command = command;
+            this.promise = promise;
+            this.names = List.of(Commands.name(command));
+        }
+
+        @Override
+        public List<String> names() {
+            return names;
+        }
+
+        @Override
+        public void send(boolean hold) {
+            // A command without an output is one whose reply the application ignores.
+            if (hold && command.getOutput() != null) {
+                attempt = Optional.of(new HeldCommand<>(command, ConfirmingHandler.this::close));
+            }
+            ChannelFuture unused = context.write(attempt.isPresent() ? attempt.get() : command, promise);
+        }
+
+        @Override
+        public boolean isHeld() {
+            return attempt.isPresent() && attempt.get().isHeld();
+        }
+
+        @Override
+        public void release() {
+            attempt.ifPresent(HeldCommand::release);
+        }
+
+        @Override
+        public void fail(String message) {
+            if (attempt.isEmpty()) {
+                command.completeExceptionally(new OutcomeUnknownException(message));
+            } else if (isHeld()) {
+                attempt.get().completeExceptionally(new OutcomeUnknownException(message));
+            }
+        }
+
+        /** Lettuce keeps a command for the next connection if its write fails. {@link RetryingCommand} retries a refusal. */
+        @Override
+        public void reject(String message) {
+            if (queue.isClosed()) {
+                promise.tryFailure(new ClosedChannelException());
+            } else {
+                command.completeExceptionally(new RedisException(message));
+                promise.trySuccess();
+            }
+        }
+    }
+
+    private final class ChannelLink implements ConfirmingQueue.Link {
+        @Override
+        public String address() {
+            if (nodeAddress.isEmpty() && context.channel().remoteAddress() instanceof InetSocketAddress remote) {
+                nodeAddress = slots.map()
+                        .nodes()
+                        .filter(node -> PartitionConverter.hasAddress(node, remote))
+                        .map(Node::address)
+                        .findFirst();
+                return nodeAddress.orElse(remote.getHostString() + ":" + remote.getPort());
+            }
+            return nodeAddress.orElseGet(() -> String.valueOf(context.channel().remoteAddress()));
+        }
+
+        @Override
+        public void send(List<List<String>> commands, Consumer<List<?>> callback) {
+            List<Object> replies = new ArrayList<>();
+            ownCommands.clear();
+            for (List<String> words : commands) {
+                CommandArgs<String, String> arguments = new CommandArgs<>(StringCodec.UTF8);
+                words.stream().skip(1).forEach(arguments::add);
+                AsyncCommand<String, String, Object> command = new AsyncCommand<>(new Command<>(
+                        CommandType.valueOf(words.get(0)), new ObjectOutput<>(StringCodec.UTF8), arguments));
+                ownCommands.add(command);
+                CompletableFuture<?> unused = command.whenComplete((reply, failure) -> {
+                    replies.add(failure == null ? reply : failure);
+                    if (failure != null && !(failure instanceof RedisCommandExecutionException)) {
+                        close("WAIT got no reply (" + failure.getMessage() + ")");
+                    } else if (replies.size() == commands.size()) {
+                        callback.accept(replies);
+                        closeIfEnded();
+                    }
+                });
+                ChannelFuture unusedWrite = context.write(command);
+            }
+        }
+
+        private void closeIfEnded() {
+            if (queue.isClosed()) {
+                ChannelFuture unused = context.close();
+            }
+        }
+
+        @Override
+        public void flush() {
+            context.flush();
+        }
+    }
+}
