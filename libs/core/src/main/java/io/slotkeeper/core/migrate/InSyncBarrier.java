@@ -5,12 +5,13 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Waits until every member of a shard's in-sync set has all that the primary has executed so far. No automatic failover
- * can undo those changes afterwards. A member that falls behind leaves the set, so the wait is short.
+ * Waits until every member of a shard's in-sync set has all that the primary has executed so far. Unless the set is
+ * empty, those changes are then as safe as a confirmed write. A member that falls behind leaves the set, which ends the wait.
  */
 final class InSyncBarrier {
     /** A member that takes longer to report is asked again. */
@@ -31,7 +32,7 @@ final class InSyncBarrier {
         this.port = engine.port;
     }
 
-    /** Makes the barrier also cover what the primary has executed since the first call of {@link #advance}. */
+    /** Makes the barrier also cover what the primary has executed since it read the offset. */
     void reset() {
         runId = Optional.empty();
         asked.clear();
@@ -50,16 +51,36 @@ final class InSyncBarrier {
             engine.retrySoon(ConfirmedMoves.outdatedText(shard));
             return false;
         }
-        if (!runId.equals(Optional.of(checkpoint.get().primaryRunId()))) {
+        return advance(
+                shard,
+                shard.replicas().stream()
+                        .filter(replica -> checkpoint.get().members().contains(replica.id()))
+                        .toList());
+    }
+
+    /** Like {@link #advance(Shard)}, but waits for the given replicas instead of the in-sync set. */
+    boolean advance(Shard shard, List<Node> members) {
+        if (!runId.equals(Optional.of(port.runId(shard.primary())))) {
             readOffset(shard);
             return false;
         }
-        Optional<Node> behind = shard.replicas().stream()
-                .filter(replica -> checkpoint.get().members().contains(replica.id()))
+        Optional<Node> behind = members.stream()
                 .filter(member -> !port.hasReached(member, shard.primary(), offset))
                 .findFirst();
         behind.ifPresent(member -> await(shard, member));
         return behind.isEmpty();
+    }
+
+    /** Like {@link #advance(Shard)}, but also waits while the in-sync set is empty. */
+    boolean confirm(Shard shard) {
+        if (port.state()
+                .checkpoint(shard.id())
+                .filter(checkpoint -> checkpoint.members().isEmpty())
+                .isPresent()) {
+            engine.retrySoon("no replica of shard " + shard.id() + " is in sync, so the source keeps its keys for now");
+            return false;
+        }
+        return advance(shard);
     }
 
     private void readOffset(Shard shard) {
@@ -77,8 +98,7 @@ final class InSyncBarrier {
             engine.sendCommand(member, shard.id(), new AgentCommand.Report(), REPORT_TIMEOUT_MILLIS, result -> {});
         } else {
             asked.clear();
-            engine.retrySoon("replica " + member.address() + " of shard " + shard.id()
-                    + " must first catch up, or leave the in-sync set");
+            engine.retrySoon("replica " + member.address() + " of shard " + shard.id() + " must first catch up");
         }
     }
 }
