@@ -75,6 +75,16 @@ class SlotkeeperAutoConfigurationTest {
     }
 
     @Test
+    void onePropertyConfirmsWrites() {
+        properties.put("slotkeeper.confirmed-writes", "true");
+
+        start();
+
+        assertThat(context.getBean(SlotkeeperProperties.class).retryPolicy().confirmTimeout())
+                .contains(Duration.ofSeconds(5));
+    }
+
+    @Test
     void aCoordinatorOutageIsReportedButTheApplicationStaysUp() {
         start();
         SimpleMeterRegistry registry = new SimpleMeterRegistry();

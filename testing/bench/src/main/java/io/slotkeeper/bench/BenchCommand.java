@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
             ImportBenchCommand.class,
             StreamBenchCommand.class,
             ClientsCommand.class,
+            ConfirmedBenchCommand.class,
             ScaleCommand.class
         })
 final class BenchCommand implements Runnable {

@@ -27,6 +27,7 @@ class BenchSubcommandsTest {
                         "backup",
                         "import",
                         "stream",
-                        "clients");
+                        "clients",
+                        "confirmed");
     }
 }

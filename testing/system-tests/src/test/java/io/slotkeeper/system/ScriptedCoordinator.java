@@ -16,6 +16,7 @@ final class ScriptedCoordinator implements AutoCloseable {
     private final List<ServerWebSocket> streams = new ArrayList<>();
     private final HttpServer server;
     private long version = 9;
+    private String acksField = "";
     private String map;
 
     /** Starts the server. Create the node arguments with {@link #node}. */
@@ -42,10 +43,15 @@ final class ScriptedCoordinator implements AutoCloseable {
                 {"id":"%s","host":"%s","port":%3$d,"zone":"","outside":{"host":"localhost","port":%3$d}}""".formatted(id, address.getHost(), address.getPort());
     }
 
-    private static String snapshot(long version, String primary, String... replicas) {
+    private String snapshot(long version, String primary, String... replicas) {
         return """
                 {"type":"snapshot","version":%d,"shards":[{"id":"s1","epoch":1,"slots":[[0,16383]],"state":"active",
-                 "primary":%s,"replicas":[%s]}],"migrations":[]}""".formatted(version, primary, String.join(",", replicas));
+                 %s"primary":%s,"replicas":[%s]}],"migrations":[]}""".formatted(version, acksField, primary, String.join(",", replicas));
+    }
+
+    /** Makes the shard protect confirmed writes in all later maps. */
+    synchronized void requireOneAck() {
+        acksField = "\"acks\":1,";
     }
 
     /** Sends a snapshot that skips several versions, as a slow or disconnected subscriber would receive it. */

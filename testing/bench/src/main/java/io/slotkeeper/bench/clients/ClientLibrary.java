@@ -35,9 +35,9 @@ public enum ClientLibrary implements MeasuredClient {
         }
 
         @Override
-        Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes) {
+        Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes, RetryPolicy policy) {
             return connected(JedisAdapter.following(slots, Set.copyOf(nodes))
-                    .withPolicy(POLICY)
+                    .withPolicy(policy)
                     .builder()
                     .build());
         }
@@ -54,8 +54,8 @@ public enum ClientLibrary implements MeasuredClient {
         }
 
         @Override
-        Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes) {
-            return connected(FollowingClusterClient.create(slots, List.of(address(nodes)), POLICY));
+        Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes, RetryPolicy policy) {
+            return connected(FollowingClusterClient.create(slots, List.of(address(nodes)), policy));
         }
 
         private static RedisURI address(List<HostAndPort> nodes) {
@@ -77,9 +77,9 @@ public enum ClientLibrary implements MeasuredClient {
         }
 
         @Override
-        Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes) {
+        Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes, RetryPolicy policy) {
             Vertx vertx = Vertx.vertx();
-            return connected(vertx, FollowingRedis.create(vertx, slots, options(nodes), POLICY));
+            return connected(vertx, FollowingRedis.create(vertx, slots, options(nodes), policy));
         }
 
         private static RedisOptions options(List<HostAndPort> nodes) {
@@ -133,7 +133,7 @@ public enum ClientLibrary implements MeasuredClient {
     @Override
     public void start(ApplicationContext context, boolean plain, Consumer<Application> started) {
         started.accept(
-                new ThreadsApplication(label + ClientsReport.ADAPTER, withAdapter(context.slots(), context.nodes())));
+                new ThreadsApplication(label + ClientsReport.ADAPTER, withAdapter(context.slots(), context.nodes(), POLICY)));
         if (plain) {
             started.accept(new ThreadsApplication(label, plain(context.nodes())));
         }
@@ -143,5 +143,5 @@ public enum ClientLibrary implements MeasuredClient {
     abstract Connected plain(List<HostAndPort> nodes);
 
     /** Connects a client that uses the adapter. */
-    abstract Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes);
+    abstract Connected withAdapter(SlotMapSubscription slots, List<HostAndPort> nodes, RetryPolicy policy);
 }

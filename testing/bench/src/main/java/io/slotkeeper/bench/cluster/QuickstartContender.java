@@ -4,6 +4,7 @@ import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.Signals;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
 /**
@@ -32,6 +33,15 @@ public final class QuickstartContender extends SlotkeeperContender {
 
     /** Starts the cluster with a custom delay before killed nodes are restarted. */
     public static QuickstartContender start(BenchSetup layout, Duration restartDelay) {
+        return start(layout, restartDelay, List.of());
+    }
+
+    /** Starts a cluster that protects confirmed writes. */
+    public static QuickstartContender startConfirming(BenchSetup layout) {
+        return start(layout, RESTART_DELAY, List.of("--write-safety=confirmed"));
+    }
+
+    private static QuickstartContender start(BenchSetup layout, Duration restartDelay, List<String> flags) {
         BenchPorts ports = BenchPorts.find(layout.nodes());
         BenchDirectory directory = BenchDirectory.create();
         ChildJvm process = ChildJvm.start(
@@ -39,7 +49,8 @@ public final class QuickstartContender extends SlotkeeperContender {
                 "quickstart",
                 directory.path(),
                 LauncherOptions.unlimited(LauncherOptions.QUICKSTART),
-                arguments(layout, ports, restartDelay));
+                Stream.concat(arguments(layout, ports, restartDelay).stream(), flags.stream())
+                        .toList());
         QuickstartContender started = new QuickstartContender(ports, layout, directory, process);
         try {
             process.awaitLine("READY ", START_TIMEOUT);

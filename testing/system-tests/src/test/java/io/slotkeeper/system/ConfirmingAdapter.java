@@ -1,0 +1,258 @@
+package io.slotkeeper.system;
+
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.api.async.RedisAsyncCommands;
+import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import io.slotkeeper.client.Node;
+import io.slotkeeper.client.RetryPolicy;
+import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.jedis.JedisAdapter;
+import io.slotkeeper.client.jedis.PipelinedOutcomeUnknownException;
+import io.slotkeeper.client.lettuce.FollowingClusterClient;
+import io.slotkeeper.client.vertx.FollowingRedis;
+import io.slotkeeper.core.slot.KeySlot;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.RedisClusterTransactions;
+import io.vertx.redis.client.RedisConnection;
+import io.vertx.redis.client.RedisOptions;
+import io.vertx.redis.client.Request;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import redis.clients.jedis.ClusterPipeline;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.Response;
+import redis.clients.jedis.Transaction;
+
+/** The three adapters behind one blocking interface, for the tests of confirmed writes. */
+enum ConfirmingAdapter {
+    JEDIS {
+        @Override
+        Client connect(SlotMapSubscription slots, HostAndPort seed, RetryPolicy policy) {
+            return new JedisClient(JedisAdapter.following(slots, Set.of(seed))
+                    .withPolicy(policy)
+                    .builder()
+                    .build());
+        }
+    },
+    LETTUCE {
+        @Override
+        Client connect(SlotMapSubscription slots, HostAndPort seed, RetryPolicy policy) {
+            FollowingClusterClient client = FollowingClusterClient.create(
+                    slots, List.of(RedisURI.create(seed.getHost(), seed.getPort())), policy);
+            return new LettuceClient(slots, client, client.connect());
+        }
+    },
+    VERTX {
+        @Override
+        Client connect(SlotMapSubscription slots, HostAndPort seed, RetryPolicy policy) {
+            Vertx vertx = Vertx.vertx();
+            RedisOptions options = new RedisOptions()
+                    .setConnectionString("redis://" + seed)
+                    .setClusterTransactions(RedisClusterTransactions.SINGLE_NODE);
+            return new VertxClient(vertx, FollowingRedis.create(vertx, slots, options, policy));
+        }
+    };
+
+    abstract Client connect(SlotMapSubscription slots, HostAndPort seed, RetryPolicy policy);
+
+    /** Returns whether a failure is one of the adapters' exceptions for an unknown outcome. */
+    static boolean isUnknownOutcome(Throwable failure) {
+        return failure instanceof io.slotkeeper.client.jedis.OutcomeUnknownException
+                || failure instanceof PipelinedOutcomeUnknownException
+                || failure instanceof io.slotkeeper.client.lettuce.OutcomeUnknownException
+                || failure instanceof io.slotkeeper.client.vertx.OutcomeUnknownException;
+    }
+
+    /** A connected adapter. Its methods throw the library's own exceptions. */
+    interface Client extends AutoCloseable {
+        String get(String key);
+
+        long incr(String key);
+
+        boolean setIfAbsent(String key);
+
+        String blpop(String key);
+
+        /** Increments a key in one pipeline, and returns the last reply. */
+        long pipeline(String key, int times);
+
+        /** Increments a key twice in a transaction, and returns the last reply. */
+        long transaction(String key);
+
+        @Override
+        void close();
+    }
+
+    private static <T> T join(CompletionStage<T> stage) {
+        try {
+            return stage.toCompletableFuture().orTimeout(1, TimeUnit.MINUTES).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private static <T> T await(Future<T> future) {
+        return join(future.toCompletionStage());
+    }
+
+    private record JedisClient(RedisClusterClient redis) implements Client {
+        @Override
+        public String get(String key) {
+            return redis.get(key);
+        }
+
+        @Override
+        public long incr(String key) {
+            return redis.incr(key);
+        }
+
+        @Override
+        public boolean setIfAbsent(String key) {
+            return redis.hsetnx(key, "field", "value") == 1;
+        }
+
+        @Override
+        public String blpop(String key) {
+            return redis.blpop(0, key).get(1);
+        }
+
+        @Override
+        public long pipeline(String key, int times) {
+            try (ClusterPipeline pipeline = redis.pipelined()) {
+                List<Response<Long>> replies =
+                        Stream.generate(() -> pipeline.incr(key)).limit(times).toList();
+                pipeline.sync();
+                return replies.get(times - 1).get();
+            }
+        }
+
+        @Override
+        public long transaction(String key) {
+            try (Connection connection = redis.getConnectionFromSlot(KeySlot.of(key));
+                    Transaction transaction = new Transaction(connection)) {
+                transaction.incr(key);
+                transaction.incr(key);
+                return (Long) transaction.exec().get(1);
+            }
+        }
+
+        @Override
+        public void close() {
+            redis.close();
+        }
+    }
+
+    private record LettuceClient(
+            SlotMapSubscription slots,
+            FollowingClusterClient client,
+            StatefulRedisClusterConnection<String, String> connection)
+            implements Client {
+        @Override
+        public String get(String key) {
+            return connection.sync().get(key);
+        }
+
+        @Override
+        public long incr(String key) {
+            return join(connection.async().incr(key));
+        }
+
+        @Override
+        public boolean setIfAbsent(String key) {
+            return connection.sync().hsetnx(key, "field", "value");
+        }
+
+        @Override
+        public String blpop(String key) {
+            return join(connection.reactive().blpop(0, key).toFuture()).getValue();
+        }
+
+        @Override
+        public long pipeline(String key, int times) {
+            connection.setAutoFlushCommands(false);
+            var replies = Stream.generate(() -> connection.async().incr(key))
+                    .limit(times)
+                    .toList();
+            connection.flushCommands();
+            connection.setAutoFlushCommands(true);
+            return join(replies.get(times - 1));
+        }
+
+        /** Reads the reply from the command's own future, which Lettuce completes while it decodes that of EXEC. */
+        @Override
+        public long transaction(String key) {
+            Node primary = slots.primaryOf(key).orElseThrow();
+            StatefulRedisConnection<String, String> node = connection.getConnection(primary.host(), primary.port());
+            RedisAsyncCommands<String, String> commands = node.async();
+            List<CompletionStage<?>> replies =
+                    List.of(commands.multi(), commands.incr(key), commands.incr(key), commands.exec());
+            return (Long) join(replies.get(2));
+        }
+
+        @Override
+        public void close() {
+            client.shutdown(Duration.ZERO, Duration.ofSeconds(10));
+        }
+    }
+
+    private record VertxClient(Vertx vertx, FollowingRedis redis) implements Client {
+        @Override
+        public String get(String key) {
+            return await(redis.send(Request.cmd(Command.GET, key)).map(value -> value == null ? null : value.toString()));
+        }
+
+        @Override
+        public long incr(String key) {
+            return await(redis.send(Request.cmd(Command.INCR, key))).toLong();
+        }
+
+        @Override
+        public boolean setIfAbsent(String key) {
+            return await(redis.send(Request.cmd(Command.HSETNX, key, "field", "value")))
+                            .toLong()
+                    == 1;
+        }
+
+        @Override
+        public String blpop(String key) {
+            return await(redis.send(Request.cmd(Command.BLPOP, key, 0))).get(1).toString();
+        }
+
+        @Override
+        public long pipeline(String key, int times) {
+            return await(redis.batch(Collections.nCopies(times, Request.cmd(Command.INCR, key))))
+                    .get(times - 1)
+                    .toLong();
+        }
+
+        @Override
+        public long transaction(String key) {
+            RedisConnection connection = await(redis.connect());
+            try {
+                await(connection.send(Request.cmd(Command.MULTI)));
+                await(connection.send(Request.cmd(Command.INCR, key)));
+                await(connection.send(Request.cmd(Command.INCR, key)));
+                return await(connection.send(Request.cmd(Command.EXEC))).get(1).toLong();
+            } finally {
+                await(connection.close());
+            }
+        }
+
+        @Override
+        public void close() {
+            await(redis.close());
+            await(vertx.close());
+        }
+    }
+}
