@@ -60,7 +60,8 @@ enum ConfirmingAdapter {
             RedisOptions options = new RedisOptions()
                     .setConnectionString("redis://" + seed)
                     .setClusterTransactions(RedisClusterTransactions.SINGLE_NODE);
-            return new VertxClient(vertx, FollowingRedis.create(vertx, slots, options, policy));
+            FollowingRedis redis = FollowingRedis.create(vertx, slots, options, policy);
+            return new VertxClient(vertx, redis, await(redis.connect()));
         }
     };
 
@@ -96,7 +97,7 @@ enum ConfirmingAdapter {
 
     private static <T> T join(CompletionStage<T> stage) {
         try {
-            return stage.toCompletableFuture().orTimeout(1, TimeUnit.MINUTES).join();
+            return stage.toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
@@ -206,7 +207,7 @@ enum ConfirmingAdapter {
         }
     }
 
-    private record VertxClient(Vertx vertx, FollowingRedis redis) implements Client {
+    private record VertxClient(Vertx vertx, FollowingRedis redis, RedisConnection connection) implements Client {
         @Override
         public String get(String key) {
             return await(redis.send(Request.cmd(Command.GET, key)).map(value -> value == null ? null : value.toString()));
@@ -238,19 +239,15 @@ enum ConfirmingAdapter {
 
         @Override
         public long transaction(String key) {
-            RedisConnection connection = await(redis.connect());
-            try {
-                await(connection.send(Request.cmd(Command.MULTI)));
-                await(connection.send(Request.cmd(Command.INCR, key)));
-                await(connection.send(Request.cmd(Command.INCR, key)));
-                return await(connection.send(Request.cmd(Command.EXEC))).get(1).toLong();
-            } finally {
-                await(connection.close());
-            }
+            await(connection.send(Request.cmd(Command.MULTI)));
+            await(connection.send(Request.cmd(Command.INCR, key)));
+            await(connection.send(Request.cmd(Command.INCR, key)));
+            return await(connection.send(Request.cmd(Command.EXEC))).get(1).toLong();
         }
 
         @Override
         public void close() {
+            await(connection.close());
             await(redis.close());
             await(vertx.close());
         }

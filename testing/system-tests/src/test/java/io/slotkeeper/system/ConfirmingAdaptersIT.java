@@ -7,10 +7,15 @@ import io.slotkeeper.client.Resend;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.system.ConfirmingAdapter.Client;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +44,29 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
             assertWaits(1, () -> assertThat(redis.transaction("pairs") % 2).isZero());
 
             assertThatThrownBy(() -> redis.setIfAbsent("count")).hasMessageContaining("WRONGTYPE");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void concurrentWritesShareWaitsAndGetTheirOwnReplies(ConfirmingAdapter adapter) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(20);
+        try (Client redis = connect(adapter, PATIENT)) {
+            List<Callable<Boolean>> writers = IntStream.range(0, 20)
+                    .<Callable<Boolean>>mapToObj(writer -> () -> {
+                        run(primary, "SET", "count" + writer, writer + "000");
+                        return IntStream.rangeClosed(1, 50)
+                                .allMatch(i -> redis.incr("count" + writer) == writer * 1000L + i);
+                    })
+                    .toList();
+
+            for (Future<Boolean> writer : threads.invokeAll(writers)) {
+                assertThat(writer.get()).isTrue();
+            }
+
+            assertThat(calls("wait")).isLessThan(calls("incr"));
+        } finally {
+            threads.shutdownNow();
         }
     }
 

@@ -56,15 +56,6 @@ final class ConfirmingConnection extends Connection {
         }
     }
 
-    /** Reports a write that was not sent, because the slot map names another primary. */
-    static final class MisdirectedWriteException extends JedisDataException {
-        private static final long serialVersionUID = 1L;
-
-        MisdirectedWriteException(String message) {
-            super(message);
-        }
-    }
-
     /** A reply, which may be null, or the exception that takes its place. */
     private record Reply(Object value, boolean mayHaveWritten) {}
 
@@ -99,7 +90,14 @@ final class ConfirmingConnection extends Connection {
             transaction = transaction.after(name);
             unread.add(writes);
         }
-        super.sendCommand(arguments);
+        try {
+            super.sendCommand(arguments);
+        } catch (JedisConnectionException e) {
+            if (settings != null) {
+                confirmation.ifPresent(open -> open.abandon(brokeBecause(e)));
+            }
+            throw e;
+        }
     }
 
     /** Waits for a map with which a write can be confirmed. {@code EXEC} is always sent, to end the transaction. */
@@ -112,7 +110,7 @@ final class ConfirmingConnection extends Connection {
             if (refusal.isEmpty() || transaction != TransactionState.NONE) {
                 return next;
             } else if (next.isMisdirected()) {
-                throw new MisdirectedWriteException(refusal.get());
+                throw new NotSentException(refusal.get(), null);
             }
             retryWait.awaitNextMap(known, refusal.get(), null);
         }

@@ -6,9 +6,11 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.net.Socket;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.HostAndPort;
@@ -19,8 +21,8 @@ import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.ClusterConnectionProvider;
 
 /**
- * Operations that only newer Jedis releases offer to other packages. Private members are accessed only in the older
- * releases, whose internals no longer change.
+ * Operations that only newer Jedis releases offer to other packages. With one exception, private members are accessed
+ * only in the older releases, whose internals no longer change.
  */
 final class JedisInternals {
     /** The result of {@link #slotOf} for a command that has no key, or keys in several slots. */
@@ -42,7 +44,17 @@ final class JedisInternals {
             ? Optional.empty()
             : Optional.of(find(() -> Connection.class.getDeclaredField("socket")));
 
+    /** Present since Jedis 8, where a command can prepare its connection. */
+    private static final Optional<Method> HOOKS = hasPublicMethod(CommandObject.class, "withPreProcessHook")
+            ? Optional.of(find(() -> CommandObject.class.getDeclaredMethod("getPreProcessHooks")))
+            : Optional.empty();
+
     private JedisInternals() {}
+
+    /** Returns whether a command prepares its connection, as {@code HIMPORT} does. */
+    static boolean preparesConnection(CommandObject<?> command) {
+        return HOOKS.isPresent() && !((List<?>) call(() -> HOOKS.get().invoke(command))).isEmpty();
+    }
 
     static HostAndPort addressOf(Connection connection) {
         return HIDDEN_ADDRESS.isEmpty()

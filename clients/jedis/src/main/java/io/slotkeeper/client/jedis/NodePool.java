@@ -30,11 +30,14 @@ final class NodePool extends ConnectionPool {
     });
 
     private final NodeConnectionFactory connectionFactory;
+    private final WriteBatcher batcher;
     private volatile boolean departed;
 
-    private NodePool(NodeConnectionFactory connectionFactory, GenericObjectPoolConfig<Connection> settings) {
+    private NodePool(
+            HostAndPort address, NodeConnectionFactory connectionFactory, GenericObjectPoolConfig<Connection> settings) {
         super(connectionFactory, settings);
         this.connectionFactory = connectionFactory;
+        this.batcher = new WriteBatcher(address, this::getResource);
     }
 
     static NodePool of(
@@ -42,7 +45,8 @@ final class NodePool extends ConnectionPool {
             JedisClientConfig config,
             GenericObjectPoolConfig<Connection> settings,
             Optional<ConfirmingConnection.Settings> confirming) {
-        NodePool pool = new NodePool(new NodeConnectionFactory(address, config, confirming, BACKGROUND), settings);
+        NodePool pool =
+                new NodePool(address, new NodeConnectionFactory(address, config, confirming, BACKGROUND), settings);
         if (JedisVersion.HAS_TOKEN_AUTHENTICATION) {
             JedisInternals.attachTokenAuthentication(pool, config);
         }
@@ -66,6 +70,10 @@ final class NodePool extends ConnectionPool {
     /** Records that the node has become a primary, or is no longer down. */
     void onAvailable() {
         connectionFactory.clearSuspicion();
+    }
+
+    WriteBatcher batcher() {
+        return batcher;
     }
 
     boolean isUnused() {

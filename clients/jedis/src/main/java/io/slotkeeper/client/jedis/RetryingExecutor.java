@@ -4,6 +4,7 @@ import io.slotkeeper.client.ErrorReply;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -67,9 +68,11 @@ final class RetryingExecutor extends ClusterCommandExecutor {
         }
         SlotMap known = nodes.slots().map();
         try {
-            return run(connection, command);
+            return connection instanceof WriteBatcher batcher
+                    ? runInBatch(batcher, command)
+                    : run(connection, command);
         } catch (JedisException e) {
-            if (!isFinal(e)) {
+            if (!isFinal(e) && !(connection instanceof WriteBatcher)) {
                 releaseIfPoolExhausted(connection);
             }
             return retry(slot, command, known, e);
@@ -134,6 +137,28 @@ final class RetryingExecutor extends ClusterCommandExecutor {
         }
     }
 
+    private <T> T runInBatch(WriteBatcher batcher, CommandObject<T> command) {
+        if (JedisInternals.preparesConnection(command)) {
+            try (Connection own = nodes.getConnectionFromSlot(JedisInternals.slotOf(command.getArguments()))) {
+                return run(own, command);
+            }
+        }
+        return command.getBuilder().build(batcher.run(command.getArguments(), this::runPipeline));
+    }
+
+    private List<Object> runPipeline(Connection connection, List<CommandArguments> commands) {
+        inFlight.begin(connection);
+        try {
+            commands.forEach(connection::sendCommand);
+            return connection.getMany(commands.size());
+        } finally {
+            inFlight.end(connection);
+            if (connection.isBroken()) {
+                nodes.dropIdle(JedisInternals.addressOf(connection));
+            }
+        }
+    }
+
     private <T> T retry(int slot, CommandObject<T> command, SlotMap failedMap, JedisException first) {
         RetryWait retryWait = nodes.retryWait();
         JedisException failure = first;
@@ -172,7 +197,7 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     }
 
     private static boolean isTransient(JedisException failure) {
-        return failure instanceof ConfirmingConnection.MisdirectedWriteException
+        return failure instanceof NotSentException
                 || (failure instanceof JedisDataException && ErrorReply.isPassing(failure.getMessage()));
     }
 

@@ -187,6 +187,18 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
 
     // ---- One slot ----
 
+    /** Only Jedis's executor calls this method. It gets the primary's batcher for a write that must be confirmed. */
+    @Override
+    public Connection getConnection(CommandArguments command) {
+        int slot = confirming.isPresent() && WriteBatcher.accepts(command)
+                ? JedisInternals.slotOf(command)
+                : JedisInternals.NO_SLOT;
+        Optional<Node> primary = slot == JedisInternals.NO_SLOT
+                ? Optional.empty()
+                : slots.map().shardOf(slot).filter(shard -> !shard.failingOver()).flatMap(Shard::primary);
+        return primary.isPresent() ? poolOf(addressOf(primary.get())).batcher() : super.getConnection(command);
+    }
+
     @Override
     public Connection getConnectionFromSlot(int slot) {
         return connect(slot, retryWait());
