@@ -11,8 +11,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class ConfirmationTest {
-    private static final RuntimeException NOPERM = new IllegalStateException("NOPERM no access");
-
+    private final RuntimeException denied = new IllegalStateException("NOPERM no access");
     private final FakeShard shard = new FakeShard();
 
     @Test
@@ -86,7 +85,7 @@ class ConfirmationTest {
     void anErrorOfWaitLeavesTheOutcomeUnknown() {
         Confirmation write = begin("SET");
 
-        answer(write, NOPERM);
+        answer(write, denied);
 
         assertThat(write.failure().orElseThrow()).contains("WAIT failed (NOPERM no access)");
     }
@@ -124,7 +123,7 @@ class ConfirmationTest {
     void aBlockingWriteIsNotConfirmedWithoutItsMarker() {
         Confirmation pop = begin("BLPOP");
         while (pop.isPending()) {
-            answer(pop, NOPERM, NOPERM, 2L);
+            answer(pop, denied, denied, 2L);
         }
 
         assertThat(pop.failure().orElseThrow()).contains("slotkeeper:confirm:*", "NOPERM");
@@ -149,7 +148,7 @@ class ConfirmationTest {
 
         Confirmation next = begin("SET");
         while (next.isPending()) {
-            answer(next, NOPERM, NOPERM, 2L);
+            answer(next, denied, denied, 2L);
         }
 
         assertConfirmed(next);

@@ -175,6 +175,7 @@ enum ConfirmingAdapter {
         }
 
         @Override
+        @SuppressWarnings("deprecation") // Spring's reactive API uses this method with every Lettuce release.
         public String blpop(String key) {
             return join(connection.reactive().blpop(0, key).toFuture()).getValue();
         }

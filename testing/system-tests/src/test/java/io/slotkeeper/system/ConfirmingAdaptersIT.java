@@ -54,7 +54,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
         try (Client redis = connect(adapter, PATIENT)) {
             List<Callable<Boolean>> writers = IntStream.range(0, 20)
                     .<Callable<Boolean>>mapToObj(writer -> () -> {
-                        run(primary, "SET", "count" + writer, writer + "000");
+                        run(primary, "SET", "count" + writer, Integer.toString(writer * 1000));
                         return IntStream.rangeClosed(1, 50)
                                 .allMatch(i -> redis.incr("count" + writer) == writer * 1000L + i);
                     })

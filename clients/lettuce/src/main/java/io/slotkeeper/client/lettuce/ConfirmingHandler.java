@@ -3,7 +3,9 @@ package io.slotkeeper.client.lettuce;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.codec.StringCodec;
-import io.lettuce.core.output.ObjectOutput;
+import io.lettuce.core.output.CommandOutput;
+import io.lettuce.core.output.IntegerOutput;
+import io.lettuce.core.output.StatusOutput;
 import io.lettuce.core.protocol.AsyncCommand;
 import io.lettuce.core.protocol.Command;
 import io.lettuce.core.protocol.CommandArgs;
@@ -156,8 +158,11 @@ final class ConfirmingHandler extends ChannelOutboundHandlerAdapter {
             for (List<String> words : commands) {
                 CommandArgs<String, String> arguments = new CommandArgs<>(StringCodec.UTF8);
                 words.stream().skip(1).forEach(arguments::add);
-                AsyncCommand<String, String, Object> command = new AsyncCommand<>(new Command<>(
-                        CommandType.valueOf(words.get(0)), new ObjectOutput<>(StringCodec.UTF8), arguments));
+                CommandType type = CommandType.valueOf(words.get(0));
+                CommandOutput<String, String, ?> output = type == CommandType.PSETEX
+                        ? new StatusOutput<>(StringCodec.UTF8)
+                        : new IntegerOutput<>(StringCodec.UTF8);
+                AsyncCommand<String, String, ?> command = new AsyncCommand<>(new Command<>(type, output, arguments));
                 ownCommands.add(command);
                 CompletableFuture<?> unused = command.whenComplete((reply, failure) -> {
                     replies.add(failure == null ? reply : failure);
