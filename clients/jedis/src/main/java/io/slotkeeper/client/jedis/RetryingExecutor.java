@@ -1,10 +1,10 @@
 package io.slotkeeper.client.jedis;
 
 import io.slotkeeper.client.ErrorReply;
-import io.slotkeeper.client.Resend;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -38,14 +38,14 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     private static final int MAX_REDIRECTIONS = 3;
 
     private final SlotMapConnectionProvider nodes;
-    private final Resend resend;
+    private final RetryPolicy policy;
     private final InFlightCommands inFlight;
 
     @SuppressWarnings("deprecation") // This is the only constructor before Jedis 7.1.
     RetryingExecutor(SlotMapConnectionProvider nodes, RetryPolicy policy) {
         super(nodes, ATTEMPTS, policy.patience());
         this.nodes = nodes;
-        this.resend = policy.resend();
+        this.policy = policy;
         this.inFlight = new InFlightCommands(nodes.slots(), MapChange::abandoned);
     }
 
@@ -68,9 +68,11 @@ final class RetryingExecutor extends ClusterCommandExecutor {
         }
         SlotMap known = nodes.slots().map();
         try {
-            return run(connection, command);
+            return connection instanceof WriteBatcher batcher
+                    ? runInBatch(batcher, command)
+                    : run(connection, command);
         } catch (JedisException e) {
-            if (!isFinal(e)) {
+            if (!isFinal(e) && !(connection instanceof WriteBatcher)) {
                 releaseIfPoolExhausted(connection);
             }
             return retry(slot, command, known, e);
@@ -117,6 +119,11 @@ final class RetryingExecutor extends ClusterCommandExecutor {
         } catch (JedisConnectionException e) {
             nodes.dropIdle(JedisInternals.addressOf(connection));
             throw e;
+        } catch (OutcomeUnknownException e) {
+            if (connection.isBroken()) {
+                nodes.dropIdle(JedisInternals.addressOf(connection));
+            }
+            throw e;
         } catch (JedisMovedDataException e) {
             nodes.renewSlotCache(connection);
             throw e;
@@ -127,6 +134,28 @@ final class RetryingExecutor extends ClusterCommandExecutor {
             throw e;
         } finally {
             inFlight.end(connection);
+        }
+    }
+
+    private <T> T runInBatch(WriteBatcher batcher, CommandObject<T> command) {
+        if (JedisInternals.preparesConnection(command)) {
+            try (Connection own = nodes.getConnectionFromSlot(JedisInternals.slotOf(command.getArguments()))) {
+                return run(own, command);
+            }
+        }
+        return command.getBuilder().build(batcher.run(command.getArguments(), this::runPipeline));
+    }
+
+    private List<Object> runPipeline(Connection connection, List<CommandArguments> commands) {
+        inFlight.begin(connection);
+        try {
+            commands.forEach(connection::sendCommand);
+            return connection.getMany(commands.size());
+        } finally {
+            inFlight.end(connection);
+            if (connection.isBroken()) {
+                nodes.dropIdle(JedisInternals.addressOf(connection));
+            }
         }
     }
 
@@ -168,7 +197,8 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     }
 
     private static boolean isTransient(JedisException failure) {
-        return failure instanceof JedisDataException && ErrorReply.isPassing(failure.getMessage());
+        return failure instanceof NotSentException
+                || (failure instanceof JedisDataException && ErrorReply.isPassing(failure.getMessage()));
     }
 
     private void requireRepeatable(CommandArguments arguments, JedisException broken) {
@@ -181,10 +211,10 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     }
 
     private boolean mayRunTwice(CommandArguments arguments) {
-        return resend.allows(
-                ReadOnlyCommands.nameOf(arguments),
-                ReadOnlyCommands.contains(arguments),
-                word -> hasArgument(arguments, word));
+        String name = ReadOnlyCommands.nameOf(arguments);
+        return !policy.mustConfirm(name)
+                && policy.resend()
+                        .allows(name, ReadOnlyCommands.contains(arguments), word -> hasArgument(arguments, word));
     }
 
     private static boolean hasArgument(CommandArguments arguments, String word) {
