@@ -200,13 +200,37 @@ public record AgentOptions(
     /** Returns a copy with the given intervals and timeouts. */
     public AgentOptions withTiming(AgentTiming other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, credentials, tls, other, endpoints, drills, group, roleHook, priority);
+                name,
+                redis,
+                announce,
+                outside,
+                zone,
+                credentials,
+                tls,
+                other,
+                endpoints,
+                drills,
+                group,
+                roleHook,
+                priority);
     }
 
     /** Returns a copy with the given drill permission. */
     public AgentOptions withDrills(DrillPermission other) {
         return new AgentOptions(
-                name, redis, announce, outside, zone, credentials, tls, timing, endpoints, other, group, roleHook, priority);
+                name,
+                redis,
+                announce,
+                outside,
+                zone,
+                credentials,
+                tls,
+                timing,
+                endpoints,
+                other,
+                group,
+                roleHook,
+                priority);
     }
 
     /** Returns a copy for a server without cluster mode in the given group. */

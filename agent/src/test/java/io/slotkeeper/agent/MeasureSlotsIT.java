@@ -40,8 +40,8 @@ class MeasureSlotsIT {
 
     @Test
     void theServersOwnStatisticsAgreeWithAScan() {
-        RedisBinary binary = AgentHarness.serverOrSkip(
-                "Redis 8.4", server -> !server.isValkey() && server.hasAtomicMigration());
+        RedisBinary binary =
+                AgentHarness.serverOrSkip("Redis 8.4", server -> !server.isValkey() && server.hasAtomicMigration());
         try (AgentHarness harness =
                 AgentHarness.of(binary, 2, options -> options.withLine("cluster-slot-stats-enabled yes"))) {
             fill(harness);

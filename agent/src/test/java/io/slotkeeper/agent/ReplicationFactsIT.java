@@ -45,7 +45,8 @@ class ReplicationFactsIT {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 1);
                 RedisProbe server = new RedisProbe(harness.redis.server(0).address());
                 Socket client = new Socket(
-                        InetAddress.getLoopbackAddress(), harness.redis.server(0).port())) {
+                        InetAddress.getLoopbackAddress(),
+                        harness.redis.server(0).port())) {
             harness.awaitCondition(0, condition -> condition.priority().isPresent());
             server.command("CONFIG", "SET", "repl-diskless-sync", "no");
             client.getOutputStream().write("PSYNC ? -1\r\n".getBytes(US_ASCII));

@@ -68,6 +68,7 @@ public final class NodeProbe {
     private boolean holdsStartupData;
     /** Whether the process has reported its identity on this connection. */
     private boolean identified;
+
     private int priority = NodeCondition.DEFAULT_PRIORITY;
 
     NodeProbe(NodeSettings settings, TopologyProbe topology) {

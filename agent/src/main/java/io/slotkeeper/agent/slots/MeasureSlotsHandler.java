@@ -56,7 +56,9 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
         return run(List.of(
                         Request.of("READONLY"), NodeRequests.of("CLUSTER", "NODES"), NodeRequests.of("INFO", "memory")))
                 .compose(replies -> servedSlots(replies.get(1)).containsAll(command.slots())
-                        ? new Measurement(command, InfoReply.parse(replies.get(2).text())).start()
+                        ? new Measurement(
+                                        command, InfoReply.parse(replies.get(2).text()))
+                                .start()
                         : Future.succeededFuture(Outcome.failed("the node does not serve all slots of its shard")))
                 .recover(Outcome::fromFailure);
     }
@@ -164,9 +166,8 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
                 List<NodeReply> names = replies.get(0).element(1).elements();
                 long nameBytes =
                         names.stream().mapToLong(name -> name.bytes().length).sum();
-                stepKeys = nameBytes > STEP_NAME_BYTES / 2
-                        ? Math.max(1, stepKeys / 2)
-                        : Math.min(STEP_KEYS, stepKeys * 2);
+                stepKeys =
+                        nameBytes > STEP_NAME_BYTES / 2 ? Math.max(1, stepKeys / 2) : Math.min(STEP_KEYS, stepKeys * 2);
                 return measure(names);
             });
         }

@@ -26,7 +26,8 @@ final class MemoryBalanceView {
                 .filter(shard -> shard.path("limitedByMaxmemory").asBoolean())
                 .forEach(shard -> warn(
                         terminal,
-                        "Shard " + Json.text(shard.path("shard")) + " stays below its share because of its maxmemory."));
+                        "Shard " + Json.text(shard.path("shard"))
+                                + " stays below its share because of its maxmemory."));
     }
 
     private static Table shards(JsonNode memory) {

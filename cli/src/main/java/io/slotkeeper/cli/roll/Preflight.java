@@ -32,9 +32,11 @@ record Preflight(RollStatus status, Progress progress, boolean allowDowntime) {
 
     private void checkCluster() {
         if (status.nodes().stream().anyMatch(node -> !node.json().has("runId"))) {
-            throw refused("The coordinator does not report run IDs. A roll needs coordinators of release 0.3 or later.");
+            throw refused(
+                    "The coordinator does not report run IDs. A roll needs coordinators of release 0.3 or later.");
         }
-        if (!status.hasGroups() && !MANAGED_PHASES.contains(Json.text(status.json().path("phase")))) {
+        if (!status.hasGroups()
+                && !MANAGED_PHASES.contains(Json.text(status.json().path("phase")))) {
             throw refused("A roll needs a formed cluster that Slotkeeper manages. "
                     + Json.text(status.json().path("text")));
         }
@@ -69,7 +71,10 @@ record Preflight(RollStatus status, Progress progress, boolean allowDowntime) {
         List<Placeholder> used = command.used();
         boolean ambiguous = used.contains(Placeholder.HOST)
                 && used.stream().allMatch(Placeholder::describesHost)
-                && status.nodes().stream().filter(other -> other.host().equals(node.host())).count() > 1;
+                && status.nodes().stream()
+                                .filter(other -> other.host().equals(node.host()))
+                                .count()
+                        > 1;
         if (ambiguous) {
             String text = "Several nodes run on " + node.host() + ", and the command names only the host. Add {port}"
                     + " or {name} to it, or add --per-host if it restarts all nodes of a host.";

@@ -90,8 +90,8 @@ record ShellCommand(String text, Map<String, String> environment, Path outputFil
         if (!process.isAlive()) {
             return;
         }
-        List<ProcessHandle> all =
-                Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
         all.forEach(ProcessHandle::destroy);
         long start = System.nanoTime();
         while (all.stream().anyMatch(ShellCommand::isRunning) && !Poller.hasElapsed(start, TERMINATION_TIMEOUT)) {

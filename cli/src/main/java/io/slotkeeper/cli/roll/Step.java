@@ -26,7 +26,8 @@ record Step(List<RollNode> nodes) {
                 .filter(nodes -> nodes.stream().anyMatch(node -> selection.includes(node) && !progress.isDone(node)))
                 .map(Step::new)
                 .sorted(Comparator.comparing((Step step) -> !step.isBegun(progress))
-                        .thenComparingLong(step -> step.nodes.stream().filter(RollNode::isPrimary).count())
+                        .thenComparingLong(step ->
+                                step.nodes.stream().filter(RollNode::isPrimary).count())
                         .thenComparing(step -> step.nodes.stream().anyMatch(RollNode::isReplica)))
                 .toList();
     }

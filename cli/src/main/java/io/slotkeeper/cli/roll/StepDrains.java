@@ -38,11 +38,14 @@ final class StepDrains {
         Optional<String> problem = roll.cluster()
                 .await(roll.poller(), roll.settings().timeouts().settle(), status -> request(status, node.id()))
                 .or(() -> roll.cluster()
-                        .await(roll.poller(), roll.settings().timeouts().settle(), status -> status.node(node.id())
-                                        .filter(current -> current.isDrained() && !current.isPrimary())
-                                        .isPresent()
-                                ? Optional.empty()
-                                : Optional.of("the status does not show it as a drained replica")));
+                        .await(
+                                roll.poller(),
+                                roll.settings().timeouts().settle(),
+                                status -> status.node(node.id())
+                                                .filter(current -> current.isDrained() && !current.isPrimary())
+                                                .isPresent()
+                                        ? Optional.empty()
+                                        : Optional.of("the status does not show it as a drained replica")));
         if (problem.isPresent()) {
             throw notDrained(ExitCode.FAILED, node, problem.get());
         }
@@ -65,7 +68,8 @@ final class StepDrains {
         progress.claimDrain(node);
         roll.save();
         try {
-            String answer = roll.cluster().drain(node, roll.settings().timeouts().switchover());
+            String answer =
+                    roll.cluster().drain(node, roll.settings().timeouts().switchover());
             if (node.isPrimary()) {
                 roll.terminal().message(answer);
             }

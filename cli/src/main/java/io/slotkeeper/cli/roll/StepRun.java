@@ -57,10 +57,13 @@ final class StepRun {
     private boolean isRestartedByEarlierRun() {
         return step.nodes().stream().allMatch(progress::wasCommandRunFor)
                 && roll.cluster()
-                        .await(roll.poller(), timeouts.steady().multipliedBy(2), status -> step.in(status).nodes().stream()
-                                .filter(node -> !progress.hasRestarted(node) && !node.isLoading())
-                                .map(RollNode::label)
-                                .findFirst())
+                        .await(
+                                roll.poller(),
+                                timeouts.steady().multipliedBy(2),
+                                status -> step.in(status).nodes().stream()
+                                        .filter(node -> !progress.hasRestarted(node) && !node.isLoading())
+                                        .map(RollNode::label)
+                                        .findFirst())
                         .isEmpty();
     }
 

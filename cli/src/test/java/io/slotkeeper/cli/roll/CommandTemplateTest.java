@@ -17,11 +17,7 @@ class CommandTemplateTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '~',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
                     ssh {host} restart redis@{port}    | ssh ::1 restart redis@6379
                     sh -c "a && b" _ '{name}' >> log   | sh -c "a && b" _ 'a1' >> log
                     up {zone} {shard}{name}            | up none s1a1

@@ -132,7 +132,9 @@ final class FakeCluster implements AutoCloseable {
                             "{\"history\":[{\"event\":\"PRIMARY_ELECTED\",\"shard\":\"s2\",\"code\":\"" + electionCause
                                     + "\"}]}";
                         default ->
-                            drain(path[3], new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+                            drain(
+                                    path[3],
+                                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
                     };
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Connection", "close");

@@ -174,7 +174,8 @@ class ConfirmationTest {
         assertThat(List.of("set", "EVAL", "FCALL", "BLPOP", "XREADGROUP", "GETEX", "SORT", "FUNCTION", "NEW.COMMAND"))
                 .allMatch(policy::mustConfirm)
                 .noneMatch(RetryPolicy.DEFAULT::mustConfirm);
-        assertThat(List.of("get", "EVAL_RO", "XREAD", "PING", "PUBLISH", "CLUSTER")).noneMatch(policy::mustConfirm);
+        assertThat(List.of("get", "EVAL_RO", "XREAD", "PING", "PUBLISH", "CLUSTER"))
+                .noneMatch(policy::mustConfirm);
     }
 
     private Confirmation begin(String command) {

@@ -30,7 +30,11 @@ final class MemoryJson {
         }
         ArrayNode oversized = json.putArray("oversizedSlots");
         for (MemoryBalance.OversizedSlot slot : balance.oversizedSlots()) {
-            oversized.addObject().put("slot", slot.slot()).put("shard", slot.shard()).put("bytes", slot.bytes());
+            oversized
+                    .addObject()
+                    .put("slot", slot.slot())
+                    .put("shard", slot.shard())
+                    .put("bytes", slot.bytes());
         }
         return json;
     }

@@ -20,10 +20,10 @@ final class InSyncMetrics {
         List<Shard> shards = map.shards().stream()
                 .filter(shard -> map.acksOf(shard).isPresent())
                 .toList();
-        replicas.set(shards, InSyncMetrics::labels, shard -> map.inSyncSets()
-                .get(shard.id())
-                .members()
-                .size());
+        replicas.set(
+                shards,
+                InSyncMetrics::labels,
+                shard -> map.inSyncSets().get(shard.id()).members().size());
         acks.set(shards, InSyncMetrics::labels, shard -> map.acksOf(shard).orElseThrow());
     }
 

@@ -25,8 +25,10 @@ public final class VoterLogs implements CurrencyCheck.Logs {
     /** Starts answering the other coordinators, and returns the check for this coordinator's map. */
     public static CurrencyCheck serve(
             Vertx vertx, String self, MessageTransport transport, ConsensusLog log, SlotMapPublisher publisher) {
-        transport.handleRequests(address(self), question -> Future.succeededFuture(
-                ByteBuffer.allocate(Long.BYTES).putLong(log.lastIndex()).array()));
+        transport.handleRequests(
+                address(self),
+                question -> Future.succeededFuture(
+                        ByteBuffer.allocate(Long.BYTES).putLong(log.lastIndex()).array()));
         return new CurrencyCheck(vertx, new VoterLogs(self, transport, log, publisher));
     }
 

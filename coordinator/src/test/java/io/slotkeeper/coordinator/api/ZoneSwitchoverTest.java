@@ -79,7 +79,9 @@ class ZoneSwitchoverTest {
             @SuppressWarnings("unchecked") // a refusal has the result type of every request
             public synchronized <A extends Result> Future<A> submit(Request<A> request) {
                 RefusalCode code = refusals.get(((PromotionRequest) request).shard());
-                return code == null ? super.submit(request) : Future.succeededFuture((A) new Result.Refused(code, "no"));
+                return code == null
+                        ? super.submit(request)
+                        : Future.succeededFuture((A) new Result.Refused(code, "no"));
             }
         };
         refusing.form(3);

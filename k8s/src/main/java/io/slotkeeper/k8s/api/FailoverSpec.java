@@ -45,8 +45,8 @@ public record FailoverSpec(
         @Default("Lease")
         WriteSafety writeSafety,
 
-        @JsonPropertyDescription("Zone whose replicas are preferred for promotion: a value of the label in"
-                + " placement.zoneLabel.")
+        @JsonPropertyDescription(
+                "Zone whose replicas are preferred for promotion: a value of the label in" + " placement.zoneLabel.")
         @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$")
         String preferredZone,
 

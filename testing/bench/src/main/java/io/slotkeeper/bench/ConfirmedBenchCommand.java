@@ -15,8 +15,9 @@ import picocli.CommandLine.Option;
         name = "confirmed",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Compare the throughput of plain and confirmed writes through each adapter, in alternating rounds on"
-                + " one cluster. Exits with 1 if a write fails.")
+        description =
+                "Compare the throughput of plain and confirmed writes through each adapter, in alternating rounds on"
+                        + " one cluster. Exits with 1 if a write fails.")
 final class ConfirmedBenchCommand implements Callable<Integer> {
     @Option(
             names = "--clients",

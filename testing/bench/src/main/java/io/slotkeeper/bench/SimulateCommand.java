@@ -79,7 +79,8 @@ final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--confirmed",
             fallbackValue = "true",
-            description = "Simulate write-safety confirmed, and check without exemptions that no confirmed write is lost.")
+            description =
+                    "Simulate write-safety confirmed, and check without exemptions that no confirmed write is lost.")
     boolean confirmed;
 
     @Mixin
@@ -91,7 +92,8 @@ final class SimulateCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--trace needs --seed: name the seed whose run to print.");
         }
         Terminal terminal = Terminal.of(spec);
-        SimulateBench bench = new SimulateBench(Optional.ofNullable(flaw), dataFaults, standalone, confirmed, terminal::message);
+        SimulateBench bench =
+                new SimulateBench(Optional.ofNullable(flaw), dataFaults, standalone, confirmed, terminal::message);
         if (trace) {
             terminal.line(bench.trace(seed));
         }

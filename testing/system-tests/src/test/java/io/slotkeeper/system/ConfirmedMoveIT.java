@@ -45,7 +45,8 @@ class ConfirmedMoveIT implements PrintLogs.Source {
             try (RedisProbe target = cluster.probe(primary)) {
                 Await.until(SystemCluster.SOON, () -> "the first copied key", () -> target.dbSize() > 0);
             }
-            cluster.replicas(pair.to()).forEach(replica -> cluster.server(replica).sigstop());
+            cluster.replicas(pair.to())
+                    .forEach(replica -> cluster.server(replica).sigstop());
 
             Await.asserted(SystemCluster.SOON, () -> assertThat(waitingFor(id))
                     .contains("no replica of shard " + pair.to() + " is in sync"));
@@ -53,7 +54,8 @@ class ConfirmedMoveIT implements PrintLogs.Source {
             Await.throughout(Duration.ofSeconds(1), () -> assertThat(cluster.owns(pair.from(), lastSlot))
                     .isTrue());
 
-            cluster.replicas(pair.to()).forEach(replica -> cluster.server(replica).sigcont());
+            cluster.replicas(pair.to())
+                    .forEach(replica -> cluster.server(replica).sigcont());
             Await.until(SystemCluster.SOON, () -> waitingFor(id), () -> cluster.owns(pair.to(), lastSlot));
             cluster.server(primary).kill9();
             Await.until(SystemCluster.SOON, () -> "the failover", () -> !cluster.primary(pair.to())
@@ -61,7 +63,8 @@ class ConfirmedMoveIT implements PrintLogs.Source {
             cluster.heal();
             MigrationIT.awaitDone(cluster, id);
 
-            // Without a throttle, the servers could migrate atomically. The second target has no slots, like a new shard.
+            // Without a throttle, the servers could migrate atomically. The second target has no slots, like a new
+            // shard.
             CommandResult drained = cluster.cli("drain-shard", pair.to());
             assertThat(drained.code()).as(drained.toString()).isZero();
             MigrationIT.awaitDone(cluster, MigrationIT.move(cluster, pair.to(), 0));

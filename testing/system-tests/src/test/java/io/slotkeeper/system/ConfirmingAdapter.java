@@ -211,7 +211,8 @@ enum ConfirmingAdapter {
     private record VertxClient(Vertx vertx, FollowingRedis redis, RedisConnection connection) implements Client {
         @Override
         public String get(String key) {
-            return await(redis.send(Request.cmd(Command.GET, key)).map(value -> value == null ? null : value.toString()));
+            return await(
+                    redis.send(Request.cmd(Command.GET, key)).map(value -> value == null ? null : value.toString()));
         }
 
         @Override

@@ -34,18 +34,21 @@ class ConfirmingAdaptersFailoverIT {
                 SlotMapSubscription slots = subscribe(cluster, "s1", 2)) {
             try {
                 for (ConfirmingAdapter adapter : ConfirmingAdapter.values()) {
-                    counters.add(new Counter(adapter, adapter.connect(slots, cluster.addresses().get(0), POLICY)));
+                    counters.add(new Counter(
+                            adapter, adapter.connect(slots, cluster.addresses().get(0), POLICY)));
                 }
                 counters.forEach(Counter::awaitProgress);
 
                 // The writes in flight are confirmed as soon as the replica has left the in-sync set.
                 cluster.server(cluster.replicas("s1").get(0)).kill9();
                 counters.forEach(Counter::awaitProgress);
-                assertThat(counters).allSatisfy(counter -> assertThat(counter.failures).isEmpty());
+                assertThat(counters)
+                        .allSatisfy(counter -> assertThat(counter.failures).isEmpty());
 
                 String former = cluster.primary("s1");
                 cluster.server(former).kill9();
-                Await.until(SOON, () -> "a failover", () -> !cluster.primary("s1").equals(former));
+                Await.until(
+                        SOON, () -> "a failover", () -> !cluster.primary("s1").equals(former));
                 cluster.heal();
                 counters.forEach(Counter::awaitProgress);
 
@@ -94,7 +97,8 @@ class ConfirmingAdaptersFailoverIT {
     }
 
     private static SlotMapSubscription subscribe(SystemCluster cluster, String shard, int acks) {
-        SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at(cluster.rest().base()));
+        SlotMapSubscription slots =
+                SlotMapSubscription.to(Coordinators.at(cluster.rest().base()));
         Await.until(SOON, () -> acks + " acks in " + slots.map(), () -> slots.map()
                 .shard(shard)
                 .filter(found -> found.acks().orElse(0) == acks)

@@ -40,7 +40,8 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
 
             assertWaits(0, () -> assertThat(redis.get("count")).isEqualTo("1"));
             assertWaits(1, () -> redis.incr("count"));
-            assertWaits(1, () -> assertThat(redis.pipeline("pipelined", 100) % 100).isZero());
+            assertWaits(
+                    1, () -> assertThat(redis.pipeline("pipelined", 100) % 100).isZero());
             assertWaits(1, () -> assertThat(redis.transaction("pairs") % 2).isZero());
 
             assertThatThrownBy(() -> redis.setIfAbsent("count")).hasMessageContaining("WRONGTYPE");
@@ -115,7 +116,8 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     @EnumSource
     void withoutAcksNoWriteIsSent(ConfirmingAdapter adapter) {
         try (Client redis = adapter.connect(slots, primary.address(), PATIENT.withPatience(Duration.ofMillis(200)))) {
-            assertThatThrownBy(() -> redis.incr("count")).hasMessageContainingAll("not sent", "--write-safety confirmed");
+            assertThatThrownBy(() -> redis.incr("count"))
+                    .hasMessageContainingAll("not sent", "--write-safety confirmed");
             assertThat(run(primary, "EXISTS", "count")).isEqualTo(0L);
         }
     }
@@ -139,7 +141,10 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     private Client connect(ConfirmingAdapter adapter, RetryPolicy policy) {
         coordinator.requireOneAck();
         coordinator.skipTo(nodeJson(primary), nodeJson(replica));
-        Await.until(TIMEOUT, () -> "a map with acks", () -> slots.map().shards().get(0).acks().isPresent());
+        Await.until(
+                TIMEOUT,
+                () -> "a map with acks",
+                () -> slots.map().shards().get(0).acks().isPresent());
         return adapter.connect(slots, primary.address(), policy);
     }
 

@@ -69,7 +69,8 @@ record KillReport(String mode, List<WriteRule> rules, List<Round> rounds) {
         }
         table.append(row("all", rounds));
         for (WriteRule rule : rules.subList(0, 2)) {
-            table.append("FIGURE " + mode + ", CRASH to the first write with " + rule + ": " + firstWrites(rule) + "\n");
+            table.append(
+                    "FIGURE " + mode + ", CRASH to the first write with " + rule + ": " + firstWrites(rule) + "\n");
         }
         System.out.print(table);
     }

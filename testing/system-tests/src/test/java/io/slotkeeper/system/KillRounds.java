@@ -71,7 +71,9 @@ final class KillRounds {
             if (Boolean.getBoolean("slotkeeper.storm.history")) {
                 System.out.println(shard.describeHistory(since));
             }
-            assertThat(round.breaksPromise()).as("%s lost confirmed writes", round).isFalse();
+            assertThat(round.breaksPromise())
+                    .as("%s lost confirmed writes", round)
+                    .isFalse();
             return round;
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
@@ -157,11 +159,14 @@ final class KillRounds {
         List<String> writable =
                 shard.agents().stream().filter(shard::acceptsWrites).toList();
         JsonNode entry = shard.entry();
-        if (entry.path("epoch").asLong() == epoch && entry.path("state").asText().equals("active")) {
+        if (entry.path("epoch").asLong() == epoch
+                && entry.path("state").asText().equals("active")) {
             assertThat(writable)
                     .as("nodes that accept writes after %s", shard.codes(since))
                     .isEmpty();
-            assertThat(entry.path("refusal").asText()).as("refusal of %s", entry).isNotEmpty();
+            assertThat(entry.path("refusal").asText())
+                    .as("refusal of %s", entry)
+                    .isNotEmpty();
         }
     }
 

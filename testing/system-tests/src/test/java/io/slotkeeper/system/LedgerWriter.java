@@ -181,8 +181,8 @@ final class LedgerWriter {
             }
         }
         // The age of the map counts when the reply arrives.
-        boolean isDone = rule == WriteRule.NO_WAIT
-                || (Long) replies.get(BATCH) >= rule.requiredAcks(route.entry(), route.age());
+        boolean isDone =
+                rule == WriteRule.NO_WAIT || (Long) replies.get(BATCH) >= rule.requiredAcks(route.entry(), route.age());
         if (isDone) {
             remember(from, new Batch(connected, sent, System.nanoTime()));
         }

@@ -107,7 +107,9 @@ class PromotionControlIT implements PrintLogs.Source {
         CommandResult forced = cluster.cli("failover", GROUP, "--force");
         assertThat(forced.code()).as(forced.toString()).isZero();
         assertThat(forced.out()).contains("confirmed writes after offset", "may be lost");
-        assertThat(shard.primary()).as("the standby has more data, but priority 0").isEqualTo(ORDINARY);
+        assertThat(shard.primary())
+                .as("the standby has more data, but priority 0")
+                .isEqualTo(ORDINARY);
         assertThat(shard.codes(since)).contains("FAILOVER_FORCED");
     }
 

@@ -66,7 +66,8 @@ class RollIT {
             load.awaitMore(200, SystemCluster.SOON);
             History history = load.stop();
             HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
-            System.out.println("Roll: " + report + ", errors " + history.errors() + "\n" + failed.err() + resumed.err());
+            System.out.println(
+                    "Roll: " + report + ", errors " + history.errors() + "\n" + failed.err() + resumed.err());
             assertThat(report.clean()).as(report.toString()).isTrue();
         }
     }

@@ -88,7 +88,9 @@ final class ShardFixture {
             startMissing();
             JsonNode entry = entry();
             assertThat(entry.path("state").asText()).as("state of %s", entry).isEqualTo("active");
-            assertThat(entry.path("refusal").asText()).as("refusal of %s", entry).isEmpty();
+            assertThat(entry.path("refusal").asText())
+                    .as("refusal of %s", entry)
+                    .isEmpty();
             assertThat(entry.findValues("down")).as("down nodes of %s", entry).isEmpty();
             String primary = primary();
             assertThat(acceptsWrites(primary)).as("%s accepts writes", primary).isTrue();
@@ -125,7 +127,8 @@ final class ShardFixture {
     /** Returns the history events after a sequence number, one on each line. */
     String describeHistory(long since) {
         return history(since).stream()
-                .map(event -> "  " + event.path("at").asText() + " " + event.path("code").asText() + ": "
+                .map(event -> "  " + event.path("at").asText() + " "
+                        + event.path("code").asText() + ": "
                         + event.path("text").asText())
                 .collect(Collectors.joining("\n"));
     }

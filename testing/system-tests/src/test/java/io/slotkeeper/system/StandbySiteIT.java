@@ -66,8 +66,8 @@ class StandbySiteIT implements PrintLogs.Source {
         killMainSite();
         shards.forEach(shard -> promoteByHand(shard, standalone));
         if (!standalone) {
-            STANDBY.forEach(agent ->
-                    lostNodes.forEach(node -> shards.get(0).command(agent, "CLUSTER", "FORGET", node)));
+            STANDBY.forEach(
+                    agent -> lostNodes.forEach(node -> shards.get(0).command(agent, "CLUSTER", "FORGET", node)));
         }
         adoptWithNewCoordinator(standalone);
         assertStandbyServes("second");
@@ -90,8 +90,8 @@ class StandbySiteIT implements PrintLogs.Source {
     }
 
     private void assertNothingIsPromoted(long since) {
-        Await.asserted(SOON, () -> assertThat(shards)
-                .allSatisfy(shard -> assertThat(shard.describeHistory(since)).contains("NO_ELIGIBLE_REPLICA", "priority")));
+        Await.asserted(SOON, () -> assertThat(shards).allSatisfy(shard -> assertThat(shard.describeHistory(since))
+                .contains("NO_ELIGIBLE_REPLICA", "priority")));
         Await.throughout(Duration.ofSeconds(1), () -> assertThat(shards)
                 .noneMatch(shard -> shard.acceptsWrites(standbyOf(shard))));
     }
@@ -131,8 +131,9 @@ class StandbySiteIT implements PrintLogs.Source {
         Await.asserted(SOON, () -> assertThat(cluster.shards())
                 .extracting(cluster::primary)
                 .containsExactlyInAnyOrderElementsOf(STANDBY));
-        Await.asserted(SOON, () -> assertThat(cluster.rest().exchange("/health/ready").status())
-                .isEqualTo(200));
+        Await.asserted(
+                SOON, () -> assertThat(cluster.rest().exchange("/health/ready").status())
+                        .isEqualTo(200));
     }
 
     private static void assertSucceeded(CommandResult result) {

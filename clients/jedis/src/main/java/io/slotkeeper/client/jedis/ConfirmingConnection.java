@@ -223,7 +223,10 @@ final class ConfirmingConnection extends Connection {
             return;
         }
         int socketTimeout = getSoTimeout();
-        setSoTimeout(socketTimeout == 0 ? 0 : (int) Math.min(Integer.MAX_VALUE, (long) socketTimeout + WAIT_ALLOWANCE_MILLIS));
+        setSoTimeout(
+                socketTimeout == 0
+                        ? 0
+                        : (int) Math.min(Integer.MAX_VALUE, (long) socketTimeout + WAIT_ALLOWANCE_MILLIS));
         while (open.isPending()) {
             sendWait(open);
             open.onReplies(readOwnReplies());

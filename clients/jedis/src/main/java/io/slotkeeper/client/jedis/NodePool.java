@@ -34,7 +34,9 @@ final class NodePool extends ConnectionPool {
     private volatile boolean departed;
 
     private NodePool(
-            HostAndPort address, NodeConnectionFactory connectionFactory, GenericObjectPoolConfig<Connection> settings) {
+            HostAndPort address,
+            NodeConnectionFactory connectionFactory,
+            GenericObjectPoolConfig<Connection> settings) {
         super(connectionFactory, settings);
         this.connectionFactory = connectionFactory;
         this.batcher = new WriteBatcher(address, this::getResource);

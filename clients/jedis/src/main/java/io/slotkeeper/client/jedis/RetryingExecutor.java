@@ -68,9 +68,7 @@ final class RetryingExecutor extends ClusterCommandExecutor {
         }
         SlotMap known = nodes.slots().map();
         try {
-            return connection instanceof WriteBatcher batcher
-                    ? runInBatch(batcher, command)
-                    : run(connection, command);
+            return connection instanceof WriteBatcher batcher ? runInBatch(batcher, command) : run(connection, command);
         } catch (JedisException e) {
             if (!isFinal(e) && !(connection instanceof WriteBatcher)) {
                 releaseIfPoolExhausted(connection);

@@ -195,7 +195,10 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
                 : JedisInternals.NO_SLOT;
         Optional<Node> primary = slot == JedisInternals.NO_SLOT
                 ? Optional.empty()
-                : slots.map().shardOf(slot).filter(shard -> !shard.failingOver()).flatMap(Shard::primary);
+                : slots.map()
+                        .shardOf(slot)
+                        .filter(shard -> !shard.failingOver())
+                        .flatMap(Shard::primary);
         return primary.isPresent() ? poolOf(addressOf(primary.get())).batcher() : super.getConnection(command);
     }
 

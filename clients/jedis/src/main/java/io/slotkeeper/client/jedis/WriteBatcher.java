@@ -50,7 +50,10 @@ final class WriteBatcher extends Connection {
     /** Returns whether a command is a write that cannot block the others. A module's command might. */
     static boolean accepts(CommandArguments command) {
         String name = ReadOnlyCommands.nameOf(command);
-        return CommandNames.isWrite(name) && !CommandNames.mayBlock(name) && !command.isBlocking() && !name.contains(".");
+        return CommandNames.isWrite(name)
+                && !CommandNames.mayBlock(name)
+                && !command.isBlocking()
+                && !name.contains(".");
     }
 
     @Override
@@ -65,7 +68,8 @@ final class WriteBatcher extends Connection {
             sendBatch(pipeline);
         }
         if (write.reply instanceof PipelinedOutcomeUnknownException unknown) {
-            throw new OutcomeUnknownException(unknown.getMessage(), unknown.getCause().getCause());
+            throw new OutcomeUnknownException(
+                    unknown.getMessage(), unknown.getCause().getCause());
         } else if (write.reply instanceof RuntimeException failure) {
             throw failure;
         }
@@ -104,7 +108,8 @@ final class WriteBatcher extends Connection {
         } catch (RuntimeException e) {
             batch.forEach(write -> write.reply = e);
         } catch (Error e) {
-            JedisException unknown = new OutcomeUnknownException("the batch failed: the write may or may not have run", e);
+            JedisException unknown =
+                    new OutcomeUnknownException("the batch failed: the write may or may not have run", e);
             batch.forEach(write -> write.reply = unknown);
             throw e;
         } finally {

@@ -189,7 +189,8 @@ final class ConfirmingConnection extends ForwardingConnection {
             wait.onComplete(answer -> {
                 if (wait.failed() && endsConnection(FailedAttempt.of(wait.cause()))) {
                     ended = true;
-                    queue.close("the connection to " + address + " broke (" + wait.cause().getMessage() + ")");
+                    queue.close("the connection to " + address + " broke ("
+                            + wait.cause().getMessage() + ")");
                 } else {
                     callback.accept(replies.stream().map(NodeLink::valueOf).toList());
                 }
@@ -204,9 +205,7 @@ final class ConfirmingConnection extends ForwardingConnection {
             if (reply.failed()) {
                 return reply.cause();
             }
-            return reply.result().type() == ResponseType.NUMBER
-                    ? reply.result().toLong()
-                    : reply.result();
+            return reply.result().type() == ResponseType.NUMBER ? reply.result().toLong() : reply.result();
         }
 
         @Override

@@ -121,7 +121,8 @@ final class RetryingRequest<T> {
 
     /** A write can be confirmed only on the map's primary. Reads on the same connections must keep their order. */
     private boolean needsKnownNode(SlotMap map) {
-        return connections.confirmsWrites() && (map.version() > 0 || requests.stream().anyMatch(client::mustConfirm));
+        return connections.confirmsWrites()
+                && (map.version() > 0 || requests.stream().anyMatch(client::mustConfirm));
     }
 
     /** Returns a random shard. A shard whose primary is unavailable is chosen only if there is no other. */

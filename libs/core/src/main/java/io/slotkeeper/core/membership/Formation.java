@@ -60,13 +60,17 @@ public final class Formation {
                     context.options().desiredSize(), context.now().epochMillis()));
             return;
         }
-        context.options().policies().grouping().plan(settings, usableNodes(), preferences(context)).ifPresent(shards -> {
-            if (context.isSuperseded()) {
-                context.beginGeneration();
-            } else {
-                context.propose(new ShardsPlanned(shards, context.now().epochMillis()));
-            }
-        });
+        context.options()
+                .policies()
+                .grouping()
+                .plan(settings, usableNodes(), preferences(context))
+                .ifPresent(shards -> {
+                    if (context.isSuperseded()) {
+                        context.beginGeneration();
+                    } else {
+                        context.propose(new ShardsPlanned(shards, context.now().epochMillis()));
+                    }
+                });
     }
 
     /**
@@ -86,7 +90,8 @@ public final class Formation {
 
     /** Returns the current priorities and the preferred zone, for the placement of nodes. */
     public static NodePreferences preferences(ClusterModel context) {
-        return NodePreferences.of(context::observed, context.options().failover().preferredZone());
+        return NodePreferences.of(
+                context::observed, context.options().failover().preferredZone());
     }
 
     /** Returns the registered nodes that can form a new cluster; see {@link #isFresh}. */

@@ -42,7 +42,8 @@ final class ConfirmedMoves {
 
     /** Returns why a protected source must keep its slots for now, as a clause; empty if the target can confirm them. */
     static Optional<String> obstacle(MigrationPort port, Shard from, Shard to) {
-        if (port.state().checkpoint(from.id()).isPresent() && currentCheckpoint(port, from).isEmpty()) {
+        if (port.state().checkpoint(from.id()).isPresent()
+                && currentCheckpoint(port, from).isEmpty()) {
             return Optional.of(outdatedText(from));
         }
         return currentCheckpoint(port, to)

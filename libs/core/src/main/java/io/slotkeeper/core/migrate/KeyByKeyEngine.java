@@ -1,12 +1,11 @@
 package io.slotkeeper.core.migrate;
 
-import java.util.Optional;
-import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.KeysLeft;
+import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
@@ -15,6 +14,7 @@ import io.slotkeeper.core.record.BatchCopyStarted;
 import io.slotkeeper.core.record.BatchDirectionChanged;
 import io.slotkeeper.core.record.BatchHandedOver;
 import io.slotkeeper.core.slot.SlotSet;
+import java.util.Optional;
 
 /**
  * Opens every slot batch, and migrates it key by key if the target already holds keys of its slots.
@@ -258,7 +258,8 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
                 }
             } else if (mustAskAboutStrayKeys(from)) {
                 MoveProblem problem = MoveProblem.MOVED_BY_HAND;
-                String text = "shard " + to.id() + " holds stray keys of slots " + batch().move().slots()
+                String text = "shard " + to.id() + " holds stray keys of slots "
+                        + batch().move().slots()
                         + ", and moving the others key by key would not protect confirmed writes; redis-cli finds such keys with"
                         + " --cluster-search-multiple-owners";
                 failure = Optional.of(new MigrationFailure(problem, problem.message(text)));

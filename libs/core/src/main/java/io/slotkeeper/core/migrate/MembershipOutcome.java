@@ -137,7 +137,14 @@ final class MembershipOutcome {
                                         .flatMap(id -> Stream.ofNullable(
                                                 cluster.state().nodes().get(id)))
                                 : removedShardNodes.stream();
-                    case MOVE, REBALANCE, REBALANCE_BY_MEMORY, ADD_SHARD, DRAIN_SHARD, ADD_REPLICA, FORGET_NODE, REVERT -> Stream.empty();
+                    case MOVE,
+                            REBALANCE,
+                            REBALANCE_BY_MEMORY,
+                            ADD_SHARD,
+                            DRAIN_SHARD,
+                            ADD_REPLICA,
+                            FORGET_NODE,
+                            REVERT -> Stream.empty();
                 };
         return nodes.filter(node -> cluster.state().map().shardOf(node.id()).isEmpty())
                 // Skip a node whose address another node has taken: nothing is left of it.

@@ -119,9 +119,11 @@ final class OperationLifecycle {
                 .filter(batch -> batch.state() == SlotBatch.State.COPYING)
                 .map(SlotBatch::move);
         Optional<String> refusal = Stream.concat(operation.journal().pending().stream(), copying)
-                .flatMap(move -> ConfirmedMoves.refusal(port, move)
-                        .filter(reason -> ManualMigrations.begun(port, move).isEmpty())
-                        .stream())
+                .flatMap(move ->
+                        ConfirmedMoves.refusal(port, move)
+                                .filter(reason ->
+                                        ManualMigrations.begun(port, move).isEmpty())
+                                .stream())
                 .findFirst();
         refusal.ifPresent(reason -> change(operation, OperationState.ABORTING, ConfirmedMoves.AT_RISK, reason + "."));
         return refusal.isPresent();
@@ -170,7 +172,8 @@ final class OperationLifecycle {
         return switch (operation.plan().kind()) {
             case REMOVE_SHARD -> shard.filter(s -> !aborting && s.slots().isEmpty());
             case ADD_SHARD -> shard.filter(s -> aborting && s.state() == ShardState.FORMING);
-            case MOVE, REBALANCE, REBALANCE_BY_MEMORY, DRAIN_SHARD, REVERT, ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE -> Optional.empty();
+            case MOVE, REBALANCE, REBALANCE_BY_MEMORY, DRAIN_SHARD, REVERT, ADD_REPLICA, REMOVE_REPLICA, FORGET_NODE ->
+                Optional.empty();
         };
     }
 

@@ -38,14 +38,16 @@ final class Preflight {
      * open batches.
      */
     boolean isPassed() {
-        return passed || isAborting(); }
+        return passed || isAborting();
+    }
 
-boolean isAborting() { return engine.port
-                        .state()
-                        .operations()
-                        .find(engine.operation())
-                        .filter(operation -> operation.state() == OperationState.ABORTING)
-                        .isPresent();
+    boolean isAborting() {
+        return engine.port
+                .state()
+                .operations()
+                .find(engine.operation())
+                .filter(operation -> operation.state() == OperationState.ABORTING)
+                .isPresent();
     }
 
     void restart() {

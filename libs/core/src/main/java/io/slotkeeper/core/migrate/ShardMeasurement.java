@@ -89,14 +89,15 @@ public final class ShardMeasurement {
             fail("it has no primary that responds");
             return;
         }
-        port.sendCommand(node, shard.id(), new SlotCommand.CountKeys(SlotSet.empty()), COMMAND_TIMEOUT_MILLIS, reply -> {
-            if (reply.done()) {
-                memoryLeft = PlanEstimator.memoryLeft(reply);
-                startOn(PlanEstimator.nodeToScan(port, shard).orElse(node));
-            } else {
-                fail(node.address() + ": " + reply.text());
-            }
-        });
+        port.sendCommand(
+                node, shard.id(), new SlotCommand.CountKeys(SlotSet.empty()), COMMAND_TIMEOUT_MILLIS, reply -> {
+                    if (reply.done()) {
+                        memoryLeft = PlanEstimator.memoryLeft(reply);
+                        startOn(PlanEstimator.nodeToScan(port, shard).orElse(node));
+                    } else {
+                        fail(node.address() + ": " + reply.text());
+                    }
+                });
     }
 
     private void startOn(Node chosen) {

@@ -45,6 +45,9 @@ public enum OperationKind {
 
     /** Returns the name used in the APIs, such as {@code remove-shard}. */
     public String label() {
-        return (this == REBALANCE_BY_MEMORY ? REBALANCE : this).name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return (this == REBALANCE_BY_MEMORY ? REBALANCE : this)
+                .name()
+                .toLowerCase(Locale.ROOT)
+                .replace('_', '-');
     }
 }

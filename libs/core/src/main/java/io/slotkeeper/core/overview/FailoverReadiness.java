@@ -43,9 +43,11 @@ record FailoverReadiness(ClusterModel cluster, ShardView view) {
 
     private Optional<String> reasonToWait(Checkpoint checkpoint) {
         if (!hasConnectedCandidate()) {
-            return Optional.of("no replica that may be promoted is in sync. Start or repair a replica, or end its drain.");
+            return Optional.of(
+                    "no replica that may be promoted is in sync. Start or repair a replica, or end its drain.");
         }
-        // The reports are of different ages, so any connected replica may seem to be ahead. A proof for the one that does
+        // The reports are of different ages, so any connected replica may seem to be ahead. A proof for the one that
+        // does
         // shows that the others can be ruled out, even if it is a standby.
         if (view.anyReplica(replica -> replica.isUpAs(NodeRole.REPLICA)
                 && ConfirmedWrites.doubt(view, replica).isEmpty())) {

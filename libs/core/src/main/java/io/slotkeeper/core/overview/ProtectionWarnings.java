@@ -76,7 +76,8 @@ final class ProtectionWarnings {
                     && (view.checkpoint().isEmpty()
                             || new FailoverReadiness(context, view).wouldWait().isPresent())) {
                 String id = view.shard().id();
-                since.put(id, unprotectedSinceNanos.getOrDefault(id, context.now().nanos()));
+                since.put(
+                        id, unprotectedSinceNanos.getOrDefault(id, context.now().nanos()));
                 if (context.now().millisSince(since.get(id)) >= MIN_DURATION_MILLIS) {
                     lasting.add(view);
                 }
@@ -125,12 +126,14 @@ final class ProtectionWarnings {
         return view.checkpoint()
                 .map(Checkpoint::foreignReplicas)
                 .filter(count -> count > 0)
-                .map(count -> new ShardStatus.Finding(
-                        "FOREIGN_REPLICA",
-                        "Primary " + view.primary().name() + " has " + count + (count == 1 ? " replica" : " replicas")
-                                + " outside " + ShardNames.of(view.shard())
-                                + ". Such a server answers WAIT in place of a slow replica, so a failover may have to wait."
-                                + " Find it with INFO replication on the primary. Then run REPLICAOF NO ONE on it, or stop it."));
+                .map(
+                        count -> new ShardStatus.Finding(
+                                "FOREIGN_REPLICA",
+                                "Primary " + view.primary().name() + " has " + count
+                                        + (count == 1 ? " replica" : " replicas")
+                                        + " outside " + ShardNames.of(view.shard())
+                                        + ". Such a server answers WAIT in place of a slow replica, so a failover may have to wait."
+                                        + " Find it with INFO replication on the primary. Then run REPLICAOF NO ONE on it, or stop it."));
     }
 
     private Optional<ShardStatus.Finding> emptyPreferredZone() {

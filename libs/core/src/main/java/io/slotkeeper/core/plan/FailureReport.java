@@ -109,7 +109,8 @@ public record FailureReport(List<Loss> losses) {
         return new FailureReport(losses);
     }
 
-    private static List<Loss> losses(SlotMap map, Set<NodeId> inSync, Set<NodeId> standbys, Domain domain, Function<Node, String> domainOf) {
+    private static List<Loss> losses(
+            SlotMap map, Set<NodeId> inSync, Set<NodeId> standbys, Domain domain, Function<Node, String> domainOf) {
         SortedSet<String> names = map.shards().stream()
                 .flatMap(Shard::nodes)
                 .map(domainOf)
@@ -126,7 +127,8 @@ public record FailureReport(List<Loss> losses) {
                 .toList();
     }
 
-    private static Impact impact(SlotMap map, Shard shard, Set<NodeId> inSync, Set<NodeId> standbys, Predicate<Node> lost) {
+    private static Impact impact(
+            SlotMap map, Shard shard, Set<NodeId> inSync, Set<NodeId> standbys, Predicate<Node> lost) {
         List<Node> elsewhere = shard.nodes().filter(lost.negate()).toList();
         Map<Boolean, List<Node>> byInSync =
                 elsewhere.stream().collect(Collectors.partitioningBy(node -> inSync.contains(node.id())));

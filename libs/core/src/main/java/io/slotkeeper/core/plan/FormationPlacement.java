@@ -46,7 +46,8 @@ public final class FormationPlacement {
         if (sorted.size() >= settings.nodes()) {
             List<Node> first = sorted.subList(0, settings.nodes());
             Optional<List<List<Node>>> named = NamedGroups.of(settings, first, preferences)
-                    .filter(groups -> totalCost(groups, preferences) <= totalCost(placed(settings, first, List.of(), preferences), preferences));
+                    .filter(groups -> totalCost(groups, preferences)
+                            <= totalCost(placed(settings, first, List.of(), preferences), preferences));
             if (named.isPresent()) {
                 return shards(named.get());
             }
@@ -61,7 +62,8 @@ public final class FormationPlacement {
      * @param existing the existing shards
      * @throws IllegalArgumentException if there are too few nodes
      */
-    public static List<Node> planAdditionalShard(int replicas, Collection<Node> spares, Collection<Shard> existing, NodePreferences preferences) {
+    public static List<Node> planAdditionalShard(
+            int replicas, Collection<Node> spares, Collection<Shard> existing, NodePreferences preferences) {
         List<Node> primaries = existing.stream().map(Shard::primary).toList();
         return placed(new ClusterSettings(1, replicas), byAgent(spares), primaries, preferences)
                 .get(0);
@@ -73,13 +75,15 @@ public final class FormationPlacement {
                 .toList();
     }
 
-    private static List<List<Node>> placed(ClusterSettings settings, List<Node> nodes, List<Node> otherPrimaries, NodePreferences preferences) {
+    private static List<List<Node>> placed(
+            ClusterSettings settings, List<Node> nodes, List<Node> otherPrimaries, NodePreferences preferences) {
         if (nodes.size() < settings.nodes()) {
             throw new IllegalArgumentException(
                     settings.nodes() + " nodes are needed, but only " + nodes.size() + " are available");
         }
         List<Node> unused = new ArrayList<>(nodes);
-        List<Node> primaries = new SpreadingPicker(otherPrimaries, Integer.MAX_VALUE).take(settings.shards(), unused, preferences.primariesFirst());
+        List<Node> primaries = new SpreadingPicker(otherPrimaries, Integer.MAX_VALUE)
+                .take(settings.shards(), unused, preferences.primariesFirst());
         SpreadingPicker picker = new SpreadingPicker(primaries, settings.shards());
         List<Node> replicas = new ArrayList<>();
         for (int round = 0; round < settings.replicas(); round++) {
@@ -97,8 +101,9 @@ public final class FormationPlacement {
 
     private static long totalCost(List<List<Node>> groups, NodePreferences preferences) {
         return groups.stream()
-                .mapToLong(group ->
-                        group.stream().mapToLong(n -> cost(n, group, preferences)).sum())
+                .mapToLong(group -> group.stream()
+                        .mapToLong(n -> cost(n, group, preferences))
+                        .sum())
                 .sum();
     }
 

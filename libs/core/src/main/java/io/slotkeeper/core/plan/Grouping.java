@@ -43,6 +43,7 @@ public enum Grouping {
         }
         return this == SPREAD
                 ? Optional.of(FormationPlacement.plan(settings, nodes, preferences))
-                : NamedGroups.of(settings, FormationPlacement.byAgent(nodes), preferences).map(FormationPlacement::shards);
+                : NamedGroups.of(settings, FormationPlacement.byAgent(nodes), preferences)
+                        .map(FormationPlacement::shards);
     }
 }

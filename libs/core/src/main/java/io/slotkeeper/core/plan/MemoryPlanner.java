@@ -52,7 +52,9 @@ public final class MemoryPlanner {
      */
     public static ShardWeights weights(SlotMap map, Map<String, Double> given) {
         Map<String, Double> all = new TreeMap<>(given);
-        map.shards().stream().filter(shard -> shard.slots().isEmpty()).forEach(shard -> all.putIfAbsent(shard.id(), 0.0));
+        map.shards().stream()
+                .filter(shard -> shard.slots().isEmpty())
+                .forEach(shard -> all.putIfAbsent(shard.id(), 0.0));
         return SlotPlanner.rebalanceWeights(map, all);
     }
 

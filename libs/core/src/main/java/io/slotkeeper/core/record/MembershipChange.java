@@ -89,7 +89,8 @@ final class MembershipChange {
                 }
                 yield retire(without, plan.nodes(), "NODE_FORGOTTEN");
             }
-            case MOVE, REBALANCE, REBALANCE_BY_MEMORY, ADD_SHARD, DRAIN_SHARD, REMOVE_SHARD, REVERT -> ApplyOutcome.unpublished(state);
+            case MOVE, REBALANCE, REBALANCE_BY_MEMORY, ADD_SHARD, DRAIN_SHARD, REMOVE_SHARD, REVERT ->
+                ApplyOutcome.unpublished(state);
         };
     }
 

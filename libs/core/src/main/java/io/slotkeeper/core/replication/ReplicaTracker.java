@@ -1,6 +1,5 @@
 package io.slotkeeper.core.replication;
 
-import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.analysis.Checkpoint;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ReplicaProcess;
@@ -9,6 +8,7 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -147,7 +147,9 @@ final class ReplicaTracker {
                 0,
                 Math.min(Math.max(1, members.size()), lowestAcksInUse(committed)),
                 members,
-                Stream.concat(view.replicas().stream().map(replica -> processOf(replica, committed)), recentlyRemoved(view, committed))
+                Stream.concat(
+                                view.replicas().stream().map(replica -> processOf(replica, committed)),
+                                recentlyRemoved(view, committed))
                         .toList(),
                 foreignReplicas(committed));
         boolean changesSet = committed.isEmpty() || !committed.get().members().equals(plan.members());
@@ -164,7 +166,9 @@ final class ReplicaTracker {
 
     /** The first set needs a member. After a promotion or a leader change, the replicas get a moment to connect and report. */
     private boolean isTooEarly(ShardView view, Optional<Checkpoint> committed, List<NodeId> members) {
-        if (committed.isEmpty()) { return members.isEmpty() || isMovingUnconfirmed(view.shard().id()); }
+        if (committed.isEmpty()) {
+            return members.isEmpty() || isMovingUnconfirmed(view.shard().id());
+        }
         return context.now().millisSince(beganNanos) < MAX_DELAY_MILLIS
                 && members.size() < acks.value()
                 && (committed.get().isPending() || view.anyReplica(ObservedNode::awaitsFirstHeartbeat));
@@ -172,9 +176,12 @@ final class ReplicaTracker {
 
     /** A server-side migration from before the setting may complete by itself, without the target's replicas. */
     private boolean isMovingUnconfirmed(String shard) {
-        return context.state().operations().batches()
+        return context.state()
+                .operations()
+                .batches()
                 .filter(batch -> batch.move().from().equals(shard))
-                .anyMatch(batch -> batch.state() == SlotBatch.State.ATOMIC || batch.state() == SlotBatch.State.HANDED_OVER);
+                .anyMatch(batch ->
+                        batch.state() == SlotBatch.State.ATOMIC || batch.state() == SlotBatch.State.HANDED_OVER);
     }
 
     /** Clients may still use the values of a set that has just ended, so a new one starts with 1. */
@@ -186,7 +193,8 @@ final class ReplicaTracker {
 
     /** A new leader has no report of a silent replica, but an older one serves as well. */
     private static ReplicaProcess processOf(ObservedNode replica, Optional<Checkpoint> committed) {
-        return committed.filter(checkpoint -> replica.report().isEmpty())
+        return committed
+                .filter(checkpoint -> replica.report().isEmpty())
                 .flatMap(checkpoint -> checkpoint.processOf(replica.id()))
                 .orElseGet(() -> ReplicaProcess.of(replica));
     }

@@ -157,7 +157,8 @@ final class OperationPlanner {
                     "a shard needs " + (1 + replicas) + " spare nodes that are empty and reachable; found "
                             + countText(spares) + remedy(replicas, spares));
         }
-        return FormationPlacement.planAdditionalShard(replicas, spares, existingAndPlannedShards(), Formation.preferences(context));
+        return FormationPlacement.planAdditionalShard(
+                replicas, spares, existingAndPlannedShards(), Formation.preferences(context));
     }
 
     /** Returns the existing shards, and those that unfinished operations will add. */
@@ -183,7 +184,8 @@ final class OperationPlanner {
         return all.size() < 1 + replicas
                 ? others + "; start more nodes with their agents"
                 : others + "; removed nodes are reused only when you name them: --nodes "
-                        + agents(FormationPlacement.planAdditionalShard(replicas, all, existingAndPlannedShards(), Formation.preferences(context)));
+                        + agents(FormationPlacement.planAdditionalShard(
+                                replicas, all, existingAndPlannedShards(), Formation.preferences(context)));
     }
 
     private static String countText(List<Node> nodes) {

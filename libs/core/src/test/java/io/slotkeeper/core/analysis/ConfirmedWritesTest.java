@@ -38,7 +38,11 @@ class ConfirmedWritesTest {
                 new Row("down since before the checkpoint", THIRD, absent(ProcessState.GONE, "i1", 10_000), false),
                 new Row("frozen since before the checkpoint", THIRD, absent(ProcessState.HUNG, "i1", 10_000), false),
                 new Row("down since after the checkpoint", THIRD, absent(ProcessState.GONE, "i1", 9000), true),
-                new Row("down according to another agent process", THIRD, absent(ProcessState.GONE, "i2", 10_000), true),
+                new Row(
+                        "down according to another agent process",
+                        THIRD,
+                        absent(ProcessState.GONE, "i2", 10_000),
+                        true),
                 new Row("never connected", ReplicaProcess.of(unconnected), unconnected, false),
                 new Row("connected to another primary since", THIRD, replica(3, "other", 500), true),
                 new Row("same offset", THIRD, replica(3, "history", 1000), false),
@@ -47,7 +51,11 @@ class ConfirmedWritesTest {
                 new Row("silent", THIRD, Views.silent(3, false), true),
                 new Row("restarted", THIRD_BEFORE_RESTART, Views.up(3), true),
                 new Row("unknown at the checkpoint", ReplicaProcess.unknown(id(3)), Views.up(3), true),
-                new Row("in a full sync", THIRD, Views.observed(3, ProcessState.UP, Views.following(3, 1, false, false)), true),
+                new Row(
+                        "in a full sync",
+                        THIRD,
+                        Views.observed(3, ProcessState.UP, Views.following(3, 1, false, false)),
+                        true),
                 new Row("at offset 1 after an aborted full sync", THIRD, replica(3, "history", 1), true));
     }
 
@@ -110,7 +118,8 @@ class ConfirmedWritesTest {
 
     @Test
     void aMemberThatHasLostItsOffsetHasNoProof() {
-        for (ObservedNode member : List.of(replica(2, "history", 1), replica(2, "history", 899), replica(2, "new", 1000))) {
+        for (ObservedNode member :
+                List.of(replica(2, "history", 1), replica(2, "history", 899), replica(2, "new", 1000))) {
             ShardView view = view(checkpoint(2, List.of(id(2), id(3)), THIRD, 0), Views.down(1), member, Views.up(3));
 
             assertThat(ConfirmedWrites.doubt(view, member))

@@ -49,18 +49,21 @@ class MemoryRebalanceRequestTest {
         Result.Refused refused = refusal(Samples.formed(), FeatureLevel.LATEST, FeatureLevel.V0_2);
 
         assertThat(refused.code()).isEqualTo(RefusalCode.WRONG_STATE);
-        assertThat(refused.text()).endsWith("upgrade these agents first: " + Samples.node(1).agent());
+        assertThat(refused.text())
+                .endsWith("upgrade these agents first: " + Samples.node(1).agent());
     }
 
     @Test
     void theRequestIsNotQueued() {
-        assertThat(refusal(Samples.migrating(), FeatureLevel.LATEST, FeatureLevel.LATEST).code())
+        assertThat(refusal(Samples.migrating(), FeatureLevel.LATEST, FeatureLevel.LATEST)
+                        .code())
                 .isEqualTo(RefusalCode.OPERATION_IN_PROGRESS);
     }
 
     @Test
     void aShardThatDoesNotRespondCausesARefusal() {
-        assertThat(refusal(Samples.formed(), FeatureLevel.LATEST, FeatureLevel.LATEST).code())
+        assertThat(refusal(Samples.formed(), FeatureLevel.LATEST, FeatureLevel.LATEST)
+                        .code())
                 .isEqualTo(RefusalCode.MEMORY_NOT_MEASURED);
     }
 

@@ -56,7 +56,9 @@ class RequestedCandidateTest {
             groups.server(agent).priority = priority--;
             groups.settle();
 
-            assertThat(((PromotionResult.Planned) groups.accept(dryRun)).primary().agent())
+            assertThat(((PromotionResult.Planned) groups.accept(dryRun))
+                            .primary()
+                            .agent())
                     .isEqualTo(agent);
         }
     }

@@ -67,7 +67,8 @@ class ProtectionWarningsTest {
         groups.server("a1").replicasWithoutAgent = 1;
         groups.advance(12_000);
 
-        assertThat(groups.warnings().get("FOREIGN_REPLICA")).contains("1 replica outside group jobs", "REPLICAOF NO ONE");
+        assertThat(groups.warnings().get("FOREIGN_REPLICA"))
+                .contains("1 replica outside group jobs", "REPLICAOF NO ONE");
         assertThat(groups.warnings().get("FAILOVER_WOULD_WAIT")).contains("foreign replica");
 
         groups.server("a1").replicasWithoutAgent = 0;

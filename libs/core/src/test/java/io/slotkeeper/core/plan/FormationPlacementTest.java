@@ -115,7 +115,8 @@ class FormationPlacementTest {
             assertThat(shard).hasSize(1 + replicas).doesNotHaveDuplicates();
             assertThat(distinct(shard, Node::host)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::host)));
             assertThat(distinct(shard, Node::zone)).isEqualTo(Math.min(1 + replicas, distinct(spares, Node::zone)));
-            assertThat(FormationPlacement.planAdditionalShard(replicas, shuffled(nodesOfHosts, seed + 1), existing, NONE))
+            assertThat(FormationPlacement.planAdditionalShard(
+                            replicas, shuffled(nodesOfHosts, seed + 1), existing, NONE))
                     .isEqualTo(shard);
         });
     }

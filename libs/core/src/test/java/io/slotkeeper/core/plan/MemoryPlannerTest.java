@@ -95,7 +95,9 @@ class MemoryPlannerTest {
                 .containsExactly(21L, 40L, 45L);
         assertThat(Ownerships.after(current, plan.moves()).slots("s1").contains(1))
                 .isTrue();
-        assertThat(plan.balance().oversizedSlots()).extracting(OversizedSlot::slot).containsExactly(1, 2);
+        assertThat(plan.balance().oversizedSlots())
+                .extracting(OversizedSlot::slot)
+                .containsExactly(1, 2);
     }
 
     @Test
@@ -149,10 +151,8 @@ class MemoryPlannerTest {
         weights.put("s3", 0.0);
         memoryLeft.putAll(Map.of("s1", 40 * MB, "s2", 40 * MB));
 
-        assertThatThrownBy(this::plan)
-                .isInstanceOfSatisfying(
-                        PlanRefusedException.class,
-                        e -> assertThat(e.refusal()).isEqualTo(PlanRefusal.NOT_ENOUGH_MEMORY));
+        assertThatThrownBy(this::plan).isInstanceOfSatisfying(PlanRefusedException.class, e -> assertThat(e.refusal())
+                .isEqualTo(PlanRefusal.NOT_ENOUGH_MEMORY));
     }
 
     @Test

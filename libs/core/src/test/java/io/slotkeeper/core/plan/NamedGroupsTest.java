@@ -71,7 +71,8 @@ class NamedGroupsTest {
             node("demo-shard-" + each.substring(0, 3), each.substring(3));
         }
 
-        List<Shard> plan = Grouping.NAMES.plan(new ClusterSettings(2, 1), nodes, NONE).orElse(List.of());
+        List<Shard> plan =
+                Grouping.NAMES.plan(new ClusterSettings(2, 1), nodes, NONE).orElse(List.of());
 
         assertThat(plan.stream()
                         .flatMap(shard -> agents(shard).stream())

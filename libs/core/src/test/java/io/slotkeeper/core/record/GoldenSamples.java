@@ -129,9 +129,10 @@ final class GoldenSamples {
     }
 
     static CheckpointTaken checkpointTaken() {
-        List<ReplicaProcess> replicas = List.of(
-                new ReplicaProcess(id(2), "run2", "history", "i1", 123_456_789), ReplicaProcess.unknown(id(3)));
-        return new CheckpointTaken("s1", 1, new Checkpoint("run1", "history", 4711, 1, List.of(id(2)), replicas, 2), AT);
+        List<ReplicaProcess> replicas =
+                List.of(new ReplicaProcess(id(2), "run2", "history", "i1", 123_456_789), ReplicaProcess.unknown(id(3)));
+        return new CheckpointTaken(
+                "s1", 1, new Checkpoint("run1", "history", 4711, 1, List.of(id(2)), replicas, 2), AT);
     }
 
     /** The golden files also fix the node IDs, which must not change between releases. */

@@ -78,7 +78,8 @@ class StandbysTest {
     void aDrillNeedsMoreThanAStandby() {
         formWithStandby("a1", "a2");
 
-        assertThat(groups.refuse(RefusalCode.CLUSTER_NOT_HEALTHY, new DrillRequest(DrillFault.CRASH, "a1", 5000, false)))
+        assertThat(groups.refuse(
+                        RefusalCode.CLUSTER_NOT_HEALTHY, new DrillRequest(DrillFault.CRASH, "a1", 5000, false)))
                 .contains("priority 0");
     }
 

@@ -132,8 +132,8 @@ public enum ClientLibrary implements MeasuredClient {
 
     @Override
     public void start(ApplicationContext context, boolean plain, Consumer<Application> started) {
-        started.accept(
-                new ThreadsApplication(label + ClientsReport.ADAPTER, withAdapter(context.slots(), context.nodes(), POLICY)));
+        started.accept(new ThreadsApplication(
+                label + ClientsReport.ADAPTER, withAdapter(context.slots(), context.nodes(), POLICY)));
         if (plain) {
             started.accept(new ThreadsApplication(label, plain(context.nodes())));
         }

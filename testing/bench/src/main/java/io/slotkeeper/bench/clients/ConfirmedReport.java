@@ -33,7 +33,8 @@ public record ConfirmedReport(int threads, List<Row> rows) implements Report {
     /** Prints the table. The last line is the ratio of the slowest adapter. */
     @Override
     public void print(Terminal terminal) {
-        terminal.line("SET with " + threads + " threads: writes per second, and confirmed / plain; medians of the rounds");
+        terminal.line(
+                "SET with " + threads + " threads: writes per second, and confirmed / plain; medians of the rounds");
         Table table = new Table("CLIENT", "PLAIN>", "CONFIRMED>", "RATIO>", "MIN>", "MAX>");
         for (Row row : rows) {
             List<Double> ratios = row.ratios();

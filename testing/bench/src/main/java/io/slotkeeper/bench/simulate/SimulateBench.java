@@ -64,7 +64,9 @@ public final class SimulateBench {
             terminal.block(exemptionTable().render(terminal.ansi()));
             if (!totals.waits().isEmpty()) {
                 Table waits = new Table("WAITED FOR --force", "SHARDS>", "MEANING");
-                totals.waits().forEach((cause, count) -> waits.row(Cell.of(cause.name()), Cell.of(count), Cell.of(cause.description())));
+                totals.waits()
+                        .forEach((cause, count) ->
+                                waits.row(Cell.of(cause.name()), Cell.of(count), Cell.of(cause.description())));
                 terminal.block(waits.render(terminal.ansi()));
             }
             if (violating.isPresent()) {
@@ -119,10 +121,13 @@ public final class SimulateBench {
      * @param confirmed whether to simulate {@code write-safety confirmed}
      * @param progress receives progress messages
      */
-    public SimulateBench(Optional<Flaw> flaw, boolean dataFaults, boolean standalone, boolean confirmed, Consumer<String> progress) {
-        this.flags = (confirmed ? "--confirmed " : "") + (standalone ? "--standalone " : "") + (dataFaults ? "--data-faults " : "");
-        this.simulator =
-                new Simulator(flaw.map(EnumSet::of).orElse(EnumSet.noneOf(Flaw.class)), dataFaults, standalone, confirmed);
+    public SimulateBench(
+            Optional<Flaw> flaw, boolean dataFaults, boolean standalone, boolean confirmed, Consumer<String> progress) {
+        this.flags = (confirmed ? "--confirmed " : "")
+                + (standalone ? "--standalone " : "")
+                + (dataFaults ? "--data-faults " : "");
+        this.simulator = new Simulator(
+                flaw.map(EnumSet::of).orElse(EnumSet.noneOf(Flaw.class)), dataFaults, standalone, confirmed);
         this.progress = progress;
     }
 

@@ -15,7 +15,14 @@ import java.util.stream.Collectors;
  * @param exemptions the number of runs in which each documented limit applied
  * @param waits the number of shards that waited for a forced failover, by cause
  */
-public record Totals(long seeds, long millis, long promotions, long acknowledged, long lost, Exemptions exemptions, Map<ShardWait, Long> waits) {
+public record Totals(
+        long seeds,
+        long millis,
+        long promotions,
+        long acknowledged,
+        long lost,
+        Exemptions exemptions,
+        Map<ShardWait, Long> waits) {
     static final Totals NONE = new Totals(0, 0, 0, 0, 0, Exemptions.NONE, Map.of());
 
     Totals plus(Simulator.Outcome outcome) {
@@ -26,7 +33,8 @@ public record Totals(long seeds, long millis, long promotions, long acknowledged
                 acknowledged + outcome.acknowledged(),
                 lost + outcome.lost(),
                 exemptions.plus(outcome.exemptions()),
-                waitsPlus(outcome.waits().stream().collect(Collectors.groupingBy(cause -> cause, Collectors.counting()))));
+                waitsPlus(outcome.waits().stream()
+                        .collect(Collectors.groupingBy(cause -> cause, Collectors.counting()))));
     }
 
     Totals plus(Totals other) {

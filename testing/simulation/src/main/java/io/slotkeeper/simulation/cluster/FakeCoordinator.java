@@ -185,7 +185,8 @@ public final class FakeCoordinator implements Effect.Handler {
                     elected.election().oldPrimary(), elected.election().shard());
         }
         cluster.dataInvariants().onProposed(this, effect.record());
-        cluster.consensus().propose(this, effect.record() instanceof CheckpointTaken taken ? withFlaws(taken) : effect.record());
+        cluster.consensus()
+                .propose(this, effect.record() instanceof CheckpointTaken taken ? withFlaws(taken) : effect.record());
     }
 
     /** Plants flaws in the promotion rule, by overstating how many replicas have each confirmed write. */
@@ -197,7 +198,14 @@ public final class FakeCoordinator implements Effect.Handler {
         } else if (cluster.has(Flaw.MIN_ACKS_RAISED_AT_ONCE)) {
             minAcks = Math.max(1, real.members().size());
         }
-        Checkpoint planted = new Checkpoint(real.primaryRunId(), real.replicationId(), real.offset(), minAcks, real.members(), real.replicas(), real.foreignReplicas());
+        Checkpoint planted = new Checkpoint(
+                real.primaryRunId(),
+                real.replicationId(),
+                real.offset(),
+                minAcks,
+                real.members(),
+                real.replicas(),
+                real.foreignReplicas());
         return new CheckpointTaken(taken.shard(), taken.epoch(), planted, taken.atMillis());
     }
 

@@ -53,7 +53,10 @@ final class FakeExecutor {
 
     /** Runs the part of a command that precedes its wait. */
     void begin(GuardedCommand command) {
-        if (copy.isModeledFinish(command.command()) && node().up && !node().hung && validate(command).isEmpty()) {
+        if (copy.isModeledFinish(command.command())
+                && node().up
+                && !node().hung
+                && validate(command).isEmpty()) {
             copy.beginFinish((SlotCommand.CopySlots) command.command());
         }
     }
@@ -109,7 +112,8 @@ final class FakeExecutor {
             case COPY_SLOTS -> copy.stats(command);
             case MOVE_KEYS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveStats(0, 0, 0, 0).toMap();
             case COUNT_KEYS -> Map.of(SlotCommand.CountKeys.KEYS, 0L, SlotCommand.CountKeys.ATOMIC, 1L);
-            case REPORT -> agent.reportsReplication() && node().hung ? Map.of(AgentCommand.Report.OUTDATED, 1L) : Map.of();
+            case REPORT ->
+                agent.reportsReplication() && node().hung ? Map.of(AgentCommand.Report.OUTDATED, 1L) : Map.of();
             case DISCLOSE -> node().localConfigStats;
             case LOOK ->
                 Map.of(Presence.STAT, probe((AgentCommand.ProbeNode) command).number());

@@ -53,7 +53,8 @@ final class FakeSlotCopy {
     void beginFinish(SlotCommand.CopySlots command) {
         FakeNode target = redis.node(command.target().id());
         sent = Optional.empty();
-        if (executeStep(command) == Result.DONE && new FakeKeyTransfers(cluster).copy(agent.node(), target, command.slots())) {
+        if (executeStep(command) == Result.DONE
+                && new FakeKeyTransfers(cluster).copy(agent.node(), target, command.slots())) {
             long untilNanos = time.nanos() + command.limits().maxMillis() * 1_000_000;
             sent = Optional.of(new SentCopy(command, target.data, target.replicationId, target.offset, untilNanos));
         }
@@ -61,11 +62,15 @@ final class FakeSlotCopy {
 
     /** Returns whether the command is a final step for which keys are modeled. */
     boolean isModeledFinish(AgentCommand command) {
-        return command instanceof SlotCommand.CopySlots copy && copy.step() == CopyStep.FINISH && new FakeKeyTransfers(cluster).areModeled();
+        return command instanceof SlotCommand.CopySlots copy
+                && copy.step() == CopyStep.FINISH
+                && new FakeKeyTransfers(cluster).areModeled();
     }
 
     boolean awaitsReplicas(AgentCommand command) {
-        return sentBy(command).filter(copy -> !isAcknowledged(copy) && time.nanos() < copy.untilNanos).isPresent();
+        return sentBy(command)
+                .filter(copy -> !isAcknowledged(copy) && time.nanos() < copy.untilNanos)
+                .isPresent();
     }
 
     private Optional<SentCopy> sentBy(AgentCommand command) {
@@ -75,7 +80,10 @@ final class FakeSlotCopy {
     private boolean isAcknowledged(SentCopy copy) {
         FakeNode target = redis.node(copy.command.target().id());
         return cluster.has(Flaw.MOVED_KEYS_ASSUMED)
-                || (target.up && !target.hung && target.isPrimary() && target.replicationId.equals(copy.history)
+                || (target.up
+                        && !target.hung
+                        && target.isPrimary()
+                        && target.replicationId.equals(copy.history)
                         && redis.acknowledgments().count(target, copy.write) >= copy.command.replicas());
     }
 
@@ -84,7 +92,8 @@ final class FakeSlotCopy {
         Optional<SentCopy> complete = sentBy(command).filter(this::isAcknowledged);
         long remaining = isModeledFinish(command) && complete.isEmpty() ? 1 : 0;
         Map<String, Long> stats = new HashMap<>(new MoveStats(0, 0, remaining, 0).toMap());
-        complete.ifPresent(copy -> stats.putAll(ReplicationPosition.of(copy.history, copy.offset).toMap()));
+        complete.ifPresent(copy ->
+                stats.putAll(ReplicationPosition.of(copy.history, copy.offset).toMap()));
         return stats;
     }
 

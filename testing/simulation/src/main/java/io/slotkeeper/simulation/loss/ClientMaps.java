@@ -31,7 +31,9 @@ final class ClientMaps {
                 add(shard, new Rule(acks, nanos + USABLE_NANOS));
                 add(shard, new Rule(Math.max(acks, shard.replicas().size()), Long.MAX_VALUE));
             });
-            if (map.shard(shard.id()).filter(next -> next.replicas().size() > shard.replicas().size()).isPresent()) {
+            if (map.shard(shard.id())
+                    .filter(next -> next.replicas().size() > shard.replicas().size())
+                    .isPresent()) {
                 shard.nodes().forEach(node -> rulesOf(node.id())
                         .replaceAll(rule -> new Rule(rule.acks, Math.min(rule.untilNanos, nanos + USABLE_NANOS))));
             }

@@ -92,7 +92,8 @@ public final class ConfirmedWriteCheck {
 
     private void confirm(ClientWrite write) {
         count++;
-        confirmed.removeIf(earlier -> earlier.history.equals(write.history) && earlier.slots.equals(write.slots)
+        confirmed.removeIf(earlier -> earlier.history.equals(write.history)
+                && earlier.slots.equals(write.slots)
                 && contents.missing(write.write, earlier.write, write.slots).isEmpty());
         confirmed.add(write);
         lastConfirmedNanos.put(write.node, write.nanos);

@@ -30,7 +30,9 @@ final class SlotContents {
         SlotSet open = slots;
         SlotSet missing = SlotSet.empty();
         for (Transfer transfer : transfers) {
-            if (transfer.slots.intersects(open) && Write.holds(data, transfer.write) && !Write.holds(write, transfer.write)) {
+            if (transfer.slots.intersects(open)
+                    && Write.holds(data, transfer.write)
+                    && !Write.holds(write, transfer.write)) {
                 SlotSet part = open.intersect(transfer.slots);
                 SlotSet absent = missing(transfer.source, write, part);
                 open = open.minus(transfer.replaces ? part : part.minus(absent));

@@ -39,7 +39,8 @@ public final class FakeAcknowledgments {
     /** Acknowledges the data of a running replica that can reach its primary. */
     void send(FakeNode replica, FakeNode primary) {
         Write data = replica.data;
-        if (listener.isEmpty() || (data == replica.link.acknowledged && replica.link.acknowledgedOn == replica.link.number)) {
+        if (listener.isEmpty()
+                || (data == replica.link.acknowledged && replica.link.acknowledgedOn == replica.link.number)) {
             return;
         }
         replica.link.acknowledged = data;
@@ -74,6 +75,8 @@ public final class FakeAcknowledgments {
 
     /** Returns the number of online replicas, without a foreign one. */
     public int countOwnReplicas(FakeNode primary) {
-        return (int) all.stream().filter(node -> node.up && FakeReplication.isLinked(node, primary)).count();
+        return (int) all.stream()
+                .filter(node -> node.up && FakeReplication.isLinked(node, primary))
+                .count();
     }
 }

@@ -223,7 +223,7 @@ final class FakeReplication {
         } else if (!replica.link.streaming) {
             replica.link.streaming = true;
             Stream stream = new Stream(primary, replica.link.number);
-            time.after(micros,  () -> arrive(replica, primary, stream));
+            time.after(micros, () -> arrive(replica, primary, stream));
         }
     }
 

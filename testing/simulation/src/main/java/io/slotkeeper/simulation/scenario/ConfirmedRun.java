@@ -70,10 +70,15 @@ final class ConfirmedRun {
         cluster.redis().nodes().stream().filter(FakeNode::isSynced).forEach(FakeNode::onLinkUp);
         cluster.agents().forEach(agent -> agent.priority(NodeCondition.DEFAULT_PRIORITY));
         if (setup.foreignReplica()) {
-            cluster.redis().acknowledgments().connectForeignReplica(cluster.agent("a1").node());
+            cluster.redis()
+                    .acknowledgments()
+                    .connectForeignReplica(cluster.agent("a1").node());
         }
         require(
-                await(() -> cluster.map().inSyncSets().size() == cluster.map().shards().size(), FAILOVER_MILLIS),
+                await(
+                        () -> cluster.map().inSyncSets().size()
+                                == cluster.map().shards().size(),
+                        FAILOVER_MILLIS),
                 () -> "a healthy shard gets no in-sync set: " + cluster.map().inSyncSets());
         cluster.run(setup.settled() ? SETTLED_MILLIS : 0);
     }
@@ -82,11 +87,14 @@ final class ConfirmedRun {
     void awaitFailover(String id) {
         FakeAgent before = cluster.primaryOf(id);
         require(
-                await(() -> !cluster.primaryOf(id).equals(before) && cluster.acceptsWrites(cluster.primaryOf(id)), FAILOVER_MILLIS),
+                await(
+                        () -> !cluster.primaryOf(id).equals(before) && cluster.acceptsWrites(cluster.primaryOf(id)),
+                        FAILOVER_MILLIS),
                 () -> "a shard does not fail over after a single fault: " + describe(cluster.shard(id)));
         long since = cluster.nanos();
         require(
-                cluster.shard(id).replicas().size() < 2 || await(() -> confirms(cluster.shard(id), since), FAILOVER_MILLIS),
+                cluster.shard(id).replicas().size() < 2
+                        || await(() -> confirms(cluster.shard(id), since), FAILOVER_MILLIS),
                 () -> "a shard confirms no writes after a single fault: " + describe(cluster.shard(id)));
     }
 
@@ -101,13 +109,16 @@ final class ConfirmedRun {
         long since = cluster.nanos();
         require(
                 await(() -> repairAndCheckHealthy(since), RecoveryPhase.READY_MILLIS),
-                () -> "writes are not confirmed again: " + cluster.map().shards().stream().map(this::describe).toList()
-                        + status().text() + cluster.consensus().state().operations());
+                () -> "writes are not confirmed again: "
+                        + cluster.map().shards().stream().map(this::describe).toList() + status().text()
+                        + cluster.consensus().state().operations());
         check.check();
     }
 
     private boolean restartAgentsAndCheckServing() {
-        cluster.agents().stream().filter(agent -> !agent.isRunning() && !agent.node().addressTaken).forEach(FakeAgent::restart);
+        cluster.agents().stream()
+                .filter(agent -> !agent.isRunning() && !agent.node().addressTaken)
+                .forEach(FakeAgent::restart);
         return cluster.map().shards().stream().allMatch(shard -> shard.slots().isEmpty() || serves(shard));
     }
 
@@ -134,7 +145,8 @@ final class ConfirmedRun {
         }
         waitingSinceNanos.clear();
         return cluster.allActive()
-                && cluster.map().shards().stream().allMatch(shard -> shard.slots().isEmpty() || confirms(shard, sinceNanos))
+                && cluster.map().shards().stream()
+                        .allMatch(shard -> shard.slots().isEmpty() || confirms(shard, sinceNanos))
                 && SlotFaults.isSettled(cluster);
     }
 
@@ -142,11 +154,13 @@ final class ConfirmedRun {
         boolean asked = status.contains("`slotkeeper failover " + shard.id());
         if (serves(shard) || !asked) {
             waitingSinceNanos.remove(shard.id());
-        } else if (cluster.nanos() - waitingSinceNanos.computeIfAbsent(shard.id(), id -> cluster.nanos()) >= WAIT_NANOS) {
+        } else if (cluster.nanos() - waitingSinceNanos.computeIfAbsent(shard.id(), id -> cluster.nanos())
+                >= WAIT_NANOS) {
             waitingSinceNanos.remove(shard.id());
             boolean again = waits.containsKey(shard.id());
             waits.computeIfAbsent(shard.id(), id -> ShardWait.of(cluster, shard)
-                    .orElseThrow(() -> new InvariantViolation("a shard waits without a reason: " + describe(shard) + status)));
+                    .orElseThrow(() ->
+                            new InvariantViolation("a shard waits without a reason: " + describe(shard) + status)));
             force(shard, again ? suggestedNode(shard, status) : Optional.empty());
         }
     }
@@ -155,7 +169,9 @@ final class ConfirmedRun {
     private static Optional<String> suggestedNode(Shard shard, String status) {
         return shard.nodes()
                 .map(Node::agent)
-                .filter(agent -> Stream.of("`", " ").anyMatch(end -> status.contains("`slotkeeper failover " + shard.id() + " --to " + agent + end)))
+                .filter(agent -> Stream.of("`", " ")
+                        .anyMatch(
+                                end -> status.contains("`slotkeeper failover " + shard.id() + " --to " + agent + end)))
                 .findFirst();
     }
 
@@ -163,8 +179,13 @@ final class ConfirmedRun {
         cluster.trace(() -> "the operator forces a failover of " + shard.id() + ": " + waits.get(shard.id()));
         check.onForced(shard);
         cluster.request(new PromotionRequest(
-                ElectionKind.FAILOVER, shard.id(), node,
-                PromotionRequest.DEFAULT_TIMEOUT_MILLIS, false, Optional.empty(), true));
+                ElectionKind.FAILOVER,
+                shard.id(),
+                node,
+                PromotionRequest.DEFAULT_TIMEOUT_MILLIS,
+                false,
+                Optional.empty(),
+                true));
     }
 
     private boolean serves(Shard shard) {
@@ -172,7 +193,8 @@ final class ConfirmedRun {
     }
 
     private boolean confirms(Shard shard, long sinceNanos) {
-        return cluster.map().acksOf(shard).isPresent() && check.hasConfirmedSince(cluster.primaryOf(shard.id()).node(), sinceNanos);
+        return cluster.map().acksOf(shard).isPresent()
+                && check.hasConfirmedSince(cluster.primaryOf(shard.id()).node(), sinceNanos);
     }
 
     private ClusterOverview status() {
@@ -180,7 +202,8 @@ final class ConfirmedRun {
     }
 
     private String describe(Shard shard) {
-        return new ShardDescriptions(cluster).describe(shard) + " " + cluster.consensus().state().checkpoint(shard.id());
+        return new ShardDescriptions(cluster).describe(shard) + " "
+                + cluster.consensus().state().checkpoint(shard.id());
     }
 
     private boolean await(BooleanSupplier condition, long millis) {

@@ -35,11 +35,14 @@ final class ConfirmedScenarios {
         Random random = new Random(new SplittableRandom(base.seed() ^ SALT).nextLong());
         ConfirmedSetup confirmed = ConfirmedSetup.draw(random);
         // These runs are long, so they have a second shard or more than one coordinator only as often as needed.
-        boolean moves = base.faults().stream().anyMatch(fault -> FaultKind.resharding().contains(fault.kind()));
-        Setup setup = base.setup().withStrict(false).withSize(
-                moves || random.nextInt(8) == 0 ? base.setup().shards() : 1,
-                List.of(1, 2, 2, 3).get(random.nextInt(4)),
-                base.setup().coordinators() == 3 ? 3 : 1 + 2 * random.nextInt(2));
+        boolean moves =
+                base.faults().stream().anyMatch(fault -> FaultKind.resharding().contains(fault.kind()));
+        Setup setup = base.setup()
+                .withStrict(false)
+                .withSize(
+                        moves || random.nextInt(8) == 0 ? base.setup().shards() : 1,
+                        List.of(1, 2, 2, 3).get(random.nextInt(4)),
+                        base.setup().coordinators() == 3 ? 3 : 1 + 2 * random.nextInt(2));
         List<Fault> faults = new ArrayList<>();
         if (confirmed.singleFault()) {
             setup = setup.with(setup.impairments().withoutLoss().withoutDelays());
@@ -49,13 +52,23 @@ final class ConfirmedScenarios {
             for (int i = List.of(0, 1, 1, 1, 2).get(random.nextInt(5)); i > 0; i--) {
                 addLagAndFailover(faults, random);
             }
-            int endMillis = (int) faults.stream().mapToLong(Fault::atMillis).max().orElse(0);
+            int endMillis =
+                    (int) faults.stream().mapToLong(Fault::atMillis).max().orElse(0);
             for (int i = random.nextInt(3); i > 0; i--) {
-                faults.add(fault(random.nextInt(endMillis + 1), pick(FaultKind.replicas(), random), random.nextInt(4000), random));
+                faults.add(fault(
+                        random.nextInt(endMillis + 1),
+                        pick(FaultKind.replicas(), random),
+                        random.nextInt(4000),
+                        random));
             }
         }
         faults.sort(Comparator.comparingLong(Fault::atMillis));
-        return new Scenario(base.seed(), setup, faults, base.groups().map(groups -> new GroupSetup(groups.configFiles(), false)), Optional.of(confirmed));
+        return new Scenario(
+                base.seed(),
+                setup,
+                faults,
+                base.groups().map(groups -> new GroupSetup(groups.configFiles(), false)),
+                Optional.of(confirmed));
     }
 
     /** Slows the faults down, because the in-sync set changes over seconds. Most runs keep only some of them, so that their shards can fail over. */
@@ -63,9 +76,15 @@ final class ConfirmedScenarios {
         int stretch = 1 + random.nextInt(3);
         boolean all = random.nextInt(4) == 0;
         for (Fault fault : base.faults()) {
-            boolean kept = all || random.nextInt(4) == 0 || FaultKind.resharding().contains(fault.kind());
+            boolean kept =
+                    all || random.nextInt(4) == 0 || FaultKind.resharding().contains(fault.kind());
             if (kept && !NOT_PROMISED.contains(fault.kind())) {
-                faults.add(new Fault(fault.atMillis() * stretch, fault.kind(), fault.first(), fault.second(), fault.durationMillis() * stretch));
+                faults.add(new Fault(
+                        fault.atMillis() * stretch,
+                        fault.kind(),
+                        fault.first(),
+                        fault.second(),
+                        fault.durationMillis() * stretch));
             }
         }
     }
@@ -83,7 +102,12 @@ final class ConfirmedScenarios {
         if (random.nextBoolean()) {
             faults.add(new Fault(at, pick(FaultKind.replicas(), random), shard, replica, random.nextInt(4000)));
         }
-        faults.add(new Fault(at + random.nextInt(50), pick(OF_PRIMARY, random), shard, random.nextInt(SPREAD), random.nextInt(8000)));
+        faults.add(new Fault(
+                at + random.nextInt(50),
+                pick(OF_PRIMARY, random),
+                shard,
+                random.nextInt(SPREAD),
+                random.nextInt(8000)));
     }
 
     private static Fault fault(long atMillis, FaultKind kind, long millis, Random random) {

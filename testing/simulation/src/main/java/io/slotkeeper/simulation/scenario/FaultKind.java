@@ -98,7 +98,9 @@ enum FaultKind {
     static List<FaultKind> general() {
         return Arrays.stream(values())
                 .filter(kind -> !maintenance().contains(kind) && !resharding().contains(kind) && !data().contains(kind))
-                .filter(kind -> !groups().contains(kind) && kind != PRIMARY_EMPTIED && !replicas().contains(kind))
+                .filter(kind -> !groups().contains(kind)
+                        && kind != PRIMARY_EMPTIED
+                        && !replicas().contains(kind))
                 .toList();
     }
 

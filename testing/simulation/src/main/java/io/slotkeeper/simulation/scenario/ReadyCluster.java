@@ -60,7 +60,13 @@ final class ReadyCluster {
     private final FakeCluster cluster;
     private final List<Shard> shards = new ArrayList<>();
 
-    private ReadyCluster(Setup setup, Optional<GroupSetup> groups, UnaryOperator<ControlOptions> change, Random random, Set<Flaw> flaws, boolean traced) {
+    private ReadyCluster(
+            Setup setup,
+            Optional<GroupSetup> groups,
+            UnaryOperator<ControlOptions> change,
+            Random random,
+            Set<Flaw> flaws,
+            boolean traced) {
         this.setup = setup;
         this.groups = groups;
         this.random = random;
@@ -77,7 +83,13 @@ final class ReadyCluster {
     }
 
     /** Builds a cluster whose coordinators have other options than those of the setup. */
-    static FakeCluster of(Setup setup, Optional<GroupSetup> groups, UnaryOperator<ControlOptions> change, Random random, Set<Flaw> flaws, boolean traced) {
+    static FakeCluster of(
+            Setup setup,
+            Optional<GroupSetup> groups,
+            UnaryOperator<ControlOptions> change,
+            Random random,
+            Set<Flaw> flaws,
+            boolean traced) {
         return new ReadyCluster(setup, groups, change, random, flaws, traced).build();
     }
 

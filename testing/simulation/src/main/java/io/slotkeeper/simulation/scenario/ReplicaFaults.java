@@ -23,14 +23,18 @@ final class ReplicaFaults {
 
     private static FakeAgent replica(Storm storm, Fault fault) {
         List<Node> replicas = storm.cluster().shard(storm.shard(fault.first())).replicas();
-        return storm.cluster().agent(replicas.get(fault.second() % replicas.size()).agent());
+        return storm.cluster()
+                .agent(replicas.get(fault.second() % replicas.size()).agent());
     }
 
     static String slowDown(Storm storm, Fault fault) {
         FakeAgent agent = replica(storm, fault);
         long millis = 1L + fault.second() % MAX_LAG_MILLIS;
         agent.node().link.extraLagMicros = millis * 1000;
-        storm.scheduleEnd(fault.durationMillis(), "the node of " + agent.name() + " is fast again", () -> agent.node().link.extraLagMicros = 0);
+        storm.scheduleEnd(
+                fault.durationMillis(),
+                "the node of " + agent.name() + " is fast again",
+                () -> agent.node().link.extraLagMicros = 0);
         return "the node of " + agent.name() + " lags by " + millis + " ms";
     }
 
@@ -41,11 +45,12 @@ final class ReplicaFaults {
     /** Cuts a replica off from its primary, from the coordinators, or from all hosts. */
     static String cutOff(Storm storm, Fault fault) {
         String host = replica(storm, fault).name();
-        List<String> others = switch ((int) (fault.durationMillis() % 3)) {
-            case 0 -> List.of(storm.primary(fault.first()).name());
-            case 1 -> storm.coordinatorHosts();
-            default -> storm.hosts();
-        };
+        List<String> others =
+                switch ((int) (fault.durationMillis() % 3)) {
+                    case 0 -> List.of(storm.primary(fault.first()).name());
+                    case 1 -> storm.coordinatorHosts();
+                    default -> storm.hosts();
+                };
         return NetworkFaults.cut(storm, List.of(host), others, true, fault);
     }
 
@@ -84,7 +89,8 @@ final class ReplicaFaults {
     private static boolean isOptional(Storm storm, FakeAgent agent) {
         int size = storm.scenario().setup().replicas() + 1;
         int index = List.copyOf(storm.cluster().agents()).indexOf(agent);
-        return index % size >= 2 || index >= size * storm.cluster().map().shards().size();
+        return index % size >= 2
+                || index >= size * storm.cluster().map().shards().size();
     }
 
     static String remove(Storm storm, Fault fault) {
@@ -101,18 +107,32 @@ final class ReplicaFaults {
         FakeCluster cluster = storm.cluster();
         String shard = storm.shard(fault.first());
         boolean standalone = storm.scenario().groups().isPresent();
-        FakeAgent agent = standalone ? FakeGroups.addAgent(cluster, shard, "z1", 1) : ReadyCluster.addClusterAgent(cluster, "z1", 1);
+        FakeAgent agent = standalone
+                ? FakeGroups.addAgent(cluster, shard, "z1", 1)
+                : ReadyCluster.addClusterAgent(cluster, "z1", 1);
         agent.priority(NodeCondition.DEFAULT_PRIORITY);
         storm.hosts().add(agent.name());
         if (standalone) {
             cluster.redis().start(agent.node(), true);
         } else {
-            storm.scheduleEnd(REGISTER_MILLIS, "the operator adds the node of " + agent.name(), () -> request(storm, OperationKind.ADD_REPLICA, shard, agent));
+            storm.scheduleEnd(
+                    REGISTER_MILLIS,
+                    "the operator adds the node of " + agent.name(),
+                    () -> request(storm, OperationKind.ADD_REPLICA, shard, agent));
         }
         return agent.name() + " starts with a new node for " + shard;
     }
 
     private static void request(Storm storm, OperationKind kind, String shard, FakeAgent agent) {
-        storm.cluster().request(new OperationRequest.Start(kind, SlotSet.empty(), shard, Placement.BALANCED, Map.of(), List.of(agent.name()), MoveSettings.DEFAULTS, false));
+        storm.cluster()
+                .request(new OperationRequest.Start(
+                        kind,
+                        SlotSet.empty(),
+                        shard,
+                        Placement.BALANCED,
+                        Map.of(),
+                        List.of(agent.name()),
+                        MoveSettings.DEFAULTS,
+                        false));
     }
 }

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
  * @param groups present if the servers run without cluster mode
  * @param confirmed present under {@code write-safety confirmed}
  */
-record Scenario(long seed, Setup setup, List<Fault> faults, Optional<GroupSetup> groups, Optional<ConfirmedSetup> confirmed) {
+record Scenario(
+        long seed, Setup setup, List<Fault> faults, Optional<GroupSetup> groups, Optional<ConfirmedSetup> confirmed) {
     private static final int SPREAD = 1 << 20;
     private static final int MAX_DURATION_MILLIS = 2500;
     private static final int STRICT_ONE_IN = 4;
@@ -151,7 +152,8 @@ record Scenario(long seed, Setup setup, List<Fault> faults, Optional<GroupSetup>
 
     @Override
     public String toString() {
-        return "seed " + seed + ": " + setup + groups.map(each -> "; " + each).orElse("") + confirmed.map(each -> "; overridden by " + each).orElse("") + "\n"
+        return "seed " + seed + ": " + setup + groups.map(each -> "; " + each).orElse("")
+                + confirmed.map(each -> "; overridden by " + each).orElse("") + "\n"
                 + faults.stream().map(f -> "  " + f).collect(Collectors.joining("\n"));
     }
 }

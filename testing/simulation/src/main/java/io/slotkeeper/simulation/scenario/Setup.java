@@ -57,7 +57,17 @@ record Setup(
     }
 
     Setup withSize(int otherShards, int otherReplicas, int otherCoordinators) {
-        return new Setup(otherShards, otherReplicas, otherCoordinators, zones, promotePartitioned, impairments, stepDownMicros, strict, atomic, release);
+        return new Setup(
+                otherShards,
+                otherReplicas,
+                otherCoordinators,
+                zones,
+                promotePartitioned,
+                impairments,
+                stepDownMicros,
+                strict,
+                atomic,
+                release);
     }
 
     Setup withAtomic(boolean other) {

@@ -38,22 +38,39 @@ public enum ShardWait {
     static Optional<ShardWait> of(FakeCluster cluster, Shard shard) {
         ClusterState state = cluster.consensus().state();
         Checkpoint checkpoint = state.checkpoint(shard.id()).orElse(null);
-        if (checkpoint == null || checkpoint.primaryRunId().equals(cluster.primaryOf(shard.id()).node().runId)) {
+        if (checkpoint == null
+                || checkpoint
+                        .primaryRunId()
+                        .equals(cluster.primaryOf(shard.id()).node().runId)) {
             return Optional.empty();
         }
         if (checkpoint.isPending()) {
             return Optional.of(NO_CHECKPOINT_YET);
         }
-        List<FakeNode> replicas = shard.replicas().stream().map(node -> cluster.redis().node(node.id())).toList();
-        Predicate<FakeNode> restarted = node -> checkpoint.processOf(node.id).filter(process -> process.runId().equals(node.runId)).isEmpty();
+        List<FakeNode> replicas = shard.replicas().stream()
+                .map(node -> cluster.redis().node(node.id()))
+                .toList();
+        Predicate<FakeNode> restarted = node -> checkpoint
+                .processOf(node.id)
+                .filter(process -> process.runId().equals(node.runId))
+                .isEmpty();
         long mostData = replicas.stream().mapToLong(FakeNode::offset).max().orElse(0);
         Map<ShardWait, Boolean> causes = new EnumMap<>(ShardWait.class);
         causes.put(ALL_REPLICAS_RESTARTED, replicas.stream().allMatch(restarted));
         causes.put(NO_REPLICA_IN_SYNC, checkpoint.members().isEmpty());
         causes.put(REPLICA_RESTARTED, replicas.stream().anyMatch(restarted));
-        causes.put(FOREIGN_OR_REMOVED_REPLICA, checkpoint.foreignReplicas() > 0 || checkpoint.replicas().size() > replicas.size());
-        causes.put(STANDBY_AHEAD, replicas.stream().anyMatch(node -> node.offset == mostData && state.maintenance().replicaRoles().standbys().contains(node.id)));
-        causes.put(REPLICA_RESYNCED, replicas.stream().anyMatch(node -> !node.isSynced() || !node.replicationId.equals(checkpoint.replicationId())));
+        causes.put(
+                FOREIGN_OR_REMOVED_REPLICA,
+                checkpoint.foreignReplicas() > 0 || checkpoint.replicas().size() > replicas.size());
+        causes.put(
+                STANDBY_AHEAD,
+                replicas.stream()
+                        .anyMatch(node -> node.offset == mostData
+                                && state.maintenance().replicaRoles().standbys().contains(node.id)));
+        causes.put(
+                REPLICA_RESYNCED,
+                replicas.stream()
+                        .anyMatch(node -> !node.isSynced() || !node.replicationId.equals(checkpoint.replicationId())));
         return causes.keySet().stream().filter(causes::get).findFirst();
     }
 }

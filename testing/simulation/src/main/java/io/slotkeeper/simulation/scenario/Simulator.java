@@ -106,7 +106,9 @@ public final class Simulator {
         return new Outcome(
                 scenario.seed(),
                 violation,
-                storm.confirmed().map(ConfirmedRun::confirmedWrites).orElseGet(cluster.dataInvariants().checker()::acknowledged),
+                storm.confirmed()
+                        .map(ConfirmedRun::confirmedWrites)
+                        .orElseGet(cluster.dataInvariants().checker()::acknowledged),
                 cluster.dataInvariants().checker().lost(),
                 cluster.map().shards().stream()
                         .mapToLong(shard -> shard.epoch() - 1)

@@ -65,7 +65,15 @@ public final class Storm {
     Storm(Scenario scenario, Set<Flaw> flaws, boolean traced) {
         this.scenario = scenario;
         this.random = new Random(scenario.seed());
-        this.cluster = ReadyCluster.of(scenario.setup(), scenario.groups(), options -> scenario.confirmed().map(setup -> setup.applyTo(options)).orElse(options), random, flaws, traced);
+        this.cluster = ReadyCluster.of(
+                scenario.setup(),
+                scenario.groups(),
+                options -> scenario.confirmed()
+                        .map(setup -> setup.applyTo(options))
+                        .orElse(options),
+                random,
+                flaws,
+                traced);
         this.raft = (FakeRaft) cluster.consensus();
         this.agents = cluster.agents().stream()
                 .filter(agent -> !agent.node().group().equals(GroupSetup.BYSTANDER))
@@ -244,7 +252,9 @@ public final class Storm {
 
     /** Confirmed writes must survive even a split-brain, so their runs skip no fault. */
     private boolean admitDespiteAbsentAgent() {
-        confirmed.ifPresentOrElse(run -> cluster.dataInvariants().allowSplitBrain(), () -> cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT));
+        confirmed.ifPresentOrElse(
+                run -> cluster.dataInvariants().allowSplitBrain(),
+                () -> cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT));
         return confirmed.isPresent();
     }
 

@@ -24,10 +24,13 @@ final class ConfirmedCluster {
 
     ConfirmedCluster(boolean standalone, int replicas, ConfirmedSetup confirmed, Set<Flaw> flaws) {
         Setup setup = new Setup(1, replicas, 1, 3, false, Impairments.NONE, 500_000, false, false, Release.REDIS_7_0);
-        Optional<GroupSetup> groups = Optional.of(new GroupSetup(GroupSetup.ConfigFiles.NO_REPLICAOF, false)).filter(group -> standalone);
+        Optional<GroupSetup> groups = Optional.of(new GroupSetup(GroupSetup.ConfigFiles.NO_REPLICAOF, false))
+                .filter(group -> standalone);
         cluster = ReadyCluster.of(setup, groups, confirmed::applyTo, new Random(0), flaws, true);
         shard = ReadyCluster.shardId(0, standalone);
-        cluster.time().every(WRITE_MICROS, WRITE_MICROS, () -> cluster.redis().nodes().forEach(cluster.redis()::clientWrites));
+        cluster.time().every(WRITE_MICROS, WRITE_MICROS, () -> cluster.redis()
+                .nodes()
+                .forEach(cluster.redis()::clientWrites));
         new ConfirmedRun(cluster, confirmed).begin();
     }
 
@@ -38,7 +41,8 @@ final class ConfirmedCluster {
 
     /** Returns a shard with two replicas and these coordinator settings. */
     static ConfirmedCluster preferring(boolean standalone, String zone, long failbackMillis) {
-        return new ConfirmedCluster(standalone, 2, new ConfirmedSetup(zone, failbackMillis, 200, true, false, false), Set.of());
+        return new ConfirmedCluster(
+                standalone, 2, new ConfirmedSetup(zone, failbackMillis, 200, true, false, false), Set.of());
     }
 
     FakeAgent agent(String name) {
@@ -63,11 +67,16 @@ final class ConfirmedCluster {
     }
 
     void awaitPrimary(String name) {
-        FlawFixture.await(cluster, name + " serves as the primary", () -> primary().equals(name) && cluster.acceptsWrites(agent(name)));
+        FlawFixture.await(
+                cluster,
+                name + " serves as the primary",
+                () -> primary().equals(name) && cluster.acceptsWrites(agent(name)));
     }
 
     void awaitAcks(int acks) {
-        FlawFixture.await(cluster, "acks is " + acks, () -> cluster.map().acksOf(cluster.shard(shard)).equals(OptionalInt.of(acks)));
+        FlawFixture.await(cluster, "acks is " + acks, () -> cluster.map()
+                .acksOf(cluster.shard(shard))
+                .equals(OptionalInt.of(acks)));
     }
 
     boolean isServing() {
@@ -75,11 +84,14 @@ final class ConfirmedCluster {
     }
 
     void request(ElectionKind kind, Optional<String> node, Optional<String> zone, boolean force) {
-        cluster.request(new PromotionRequest(kind, shard, node, PromotionRequest.DEFAULT_TIMEOUT_MILLIS, false, zone, force));
+        cluster.request(
+                new PromotionRequest(kind, shard, node, PromotionRequest.DEFAULT_TIMEOUT_MILLIS, false, zone, force));
     }
 
     /** Returns the reason codes in the history, oldest first. */
     List<String> codes() {
-        return cluster.consensus().state().history().stream().map(entry -> entry.code()).toList();
+        return cluster.consensus().state().history().stream()
+                .map(entry -> entry.code())
+                .toList();
     }
 }

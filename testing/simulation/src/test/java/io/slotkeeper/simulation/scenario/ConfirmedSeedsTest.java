@@ -68,6 +68,8 @@ class ConfirmedSeedsTest {
             failedOverWithoutWaiting += outcome.waits().isEmpty() && outcome.promotions() > 0 ? 1 : 0;
         }
         assertThat(confirmed).as("confirmed writes").isGreaterThan(50 * count);
-        assertThat(failedOverWithoutWaiting).as("runs that fail over without the operator").isGreaterThan(count / 3);
+        assertThat(failedOverWithoutWaiting)
+                .as("runs that fail over without the operator")
+                .isGreaterThan(count / 3);
     }
 }

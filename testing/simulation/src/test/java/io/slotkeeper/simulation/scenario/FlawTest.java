@@ -89,8 +89,10 @@ class FlawTest {
                 new Detection(
                         GroupScenarios::sentinelClientDuringSwitchover, "timed out waiting until the client can write");
             case ANY_MEMBER_PROMOTED -> new Detection(PromotionRuleScenarios::formerMemberStandsIn, CONFIRMED_LOST);
-            case MIN_ACKS_RAISED_AT_ONCE -> new Detection(PromotionRuleScenarios::clientUsesReplacedAcks, CONFIRMED_LOST);
-            case FOREIGN_REPLICA_IGNORED -> new Detection(PromotionRuleScenarios::foreignReplicaStandsIn, CONFIRMED_LOST);
+            case MIN_ACKS_RAISED_AT_ONCE ->
+                new Detection(PromotionRuleScenarios::clientUsesReplacedAcks, CONFIRMED_LOST);
+            case FOREIGN_REPLICA_IGNORED ->
+                new Detection(PromotionRuleScenarios::foreignReplicaStandsIn, CONFIRMED_LOST);
             case MEMORY_NOT_WATCHED ->
                 new Detection(DataSafetyScenarios::migrationTargetIsOutOfMemory, "a move evicts keys");
         };
