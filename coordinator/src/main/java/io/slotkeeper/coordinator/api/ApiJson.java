@@ -86,7 +86,7 @@ public final class ApiJson {
                 .put("drained", status.drained())
                 .put("priority", status.priority());
         status.shard()
-                .map(map.inSyncSets()::get)
+                .map(shard -> map.inSyncSets().get(shard))
                 .filter(set -> status.role().equals("replica"))
                 .flatMap(set -> status.node().map(node -> set.members().contains(node.id())))
                 .ifPresent(member -> json.put("inSync", member));

@@ -14,7 +14,7 @@ public final class StandbyNotice {
 
     /** Returns sentences about the standbys of the shards, each after a space; an empty string if there is none. */
     public static String of(ClusterModel cluster, List<Shard> shards) {
-        Predicate<Node> isStandby = node -> cluster.isStandby(cluster.observed(node));
+        Predicate<Node> isStandby = node -> cluster.eligibility().isStandby(cluster.observed(node));
         List<String> standbys = shards.stream()
                 .flatMap(Shard::nodes)
                 .filter(isStandby)

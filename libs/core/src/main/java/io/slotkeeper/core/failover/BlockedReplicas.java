@@ -45,7 +45,7 @@ final class BlockedReplicas {
                 view,
                 cluster.options().failover().maxLagBytes(),
                 Map.of(),
-                cluster.notPromotableAutomatically(view),
+                cluster.eligibility().notPromotableAutomatically(view),
                 false,
                 "");
         return !ranking.eligible().isEmpty();

@@ -71,11 +71,11 @@ public final class Failback {
     private Optional<ObservedNode> preferredReplica(ShardView view) {
         Comparator<ObservedNode> order =
                 PrimaryPreference.order(context.options().failover().preferredZone());
-        Map<NodeId, Exclusion> excluded = context.notPromotable();
+        Map<NodeId, Exclusion> excluded = context.eligibility().notPromotable();
         return view.replicas().stream()
                 .filter(replica ->
                         replica.isUpAs(NodeRole.REPLICA) && replica.condition().isPresent())
-                .filter(replica -> !context.isStandby(replica) && !excluded.containsKey(replica.id()))
+                .filter(replica -> !context.eligibility().isStandby(replica) && !excluded.containsKey(replica.id()))
                 .filter(replica -> order.compare(replica, view.primary()) > 0)
                 .max(order);
     }

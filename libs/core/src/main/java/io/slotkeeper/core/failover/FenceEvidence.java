@@ -127,7 +127,7 @@ final class FenceEvidence {
 
     /** The old primary may outlast a candidate that is no peer of its lease. Only the operator can rule that out. */
     boolean mayRelyOnLeaseExpiry() {
-        if (context.isOutsidePeerLease(election.candidate())) {
+        if (context.eligibility().isOutsidePeerLease(election.candidate())) {
             return election.cause().equals(Promotions.FAILOVER_FORCED);
         }
         return isRequested() || isCause(AnalysisCode.PRIMARY_UNREACHABLE) || isCause(AnalysisCode.PRIMARY_PARTITIONED);

@@ -76,13 +76,13 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
 
     /** A standby qualifies only if the request names it or its zone. */
     private ReplicaRanking ranking() {
-        Map<NodeId, Exclusion> excluded = context.notPromotable();
+        Map<NodeId, Exclusion> excluded = context.eligibility().notPromotable();
         if (request.force()) {
             excluded.values().removeIf(Exclusion.JOINING::equals);
         }
         if (request.to().isEmpty() && request.zone().isEmpty()) {
             view.replicas().stream()
-                    .filter(context::isStandby)
+                    .filter(context.eligibility()::isStandby)
                     .forEach(replica -> excluded.putIfAbsent(replica.id(), Exclusion.STANDBY));
         }
         boolean lastResort = !isSwitchover()
@@ -115,11 +115,11 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
             return List.of();
         }
         List<Risk> risks = new ArrayList<>();
-        if ((context.isStandby(candidate) || context.isOutsidePeerLease(candidate.id()))
+        if ((context.eligibility().isStandby(candidate) || context.eligibility().isOutsidePeerLease(candidate.id()))
                 && !view.primary().agentAlive()) {
             risks.add(new Risk(
                     RefusalCode.PRIMARY_NOT_FENCED,
-                    candidate.name() + (context.isStandby(candidate) ? " has priority 0 and" : " has")
+                    candidate.name() + (context.eligibility().isStandby(candidate) ? " has priority 0 and" : " has")
                             + " no part in the lease of "
                             + view.primary().name()
                             + ", which keeps accepting writes if it is only cut off; make sure that it has stopped"));

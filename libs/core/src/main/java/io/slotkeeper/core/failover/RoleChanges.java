@@ -122,7 +122,7 @@ final class RoleChanges {
         ObservedNode candidate = chooseByData(view);
         if (!drivers.of(view.shard()).canTakeOver(candidate)) {
             askOperator(view, candidate.name() + " cannot be promoted because it is a replica of no node", "");
-        } else if (!candidate.equals(view.primary()) && context.isStandby(candidate)) {
+        } else if (!candidate.equals(view.primary()) && context.eligibility().isStandby(candidate)) {
             askOperator(
                     view,
                     "only " + candidate.name() + ", which has priority 0, has its data",
@@ -142,7 +142,7 @@ final class RoleChanges {
 
     /** Elects a node that provably has all confirmed writes, after the primary has lost its role without an election. */
     private void electWithConfirmedWrites(ShardView view) {
-        Map<NodeId, Exclusion> excluded = context.notPromotableAutomatically(view);
+        Map<NodeId, Exclusion> excluded = context.eligibility().notPromotableAutomatically(view);
         Optional<ObservedNode> candidate = view.primary().isUpWithState()
                         && ConfirmedWrites.doubt(view, view.primary()).isEmpty()
                 ? Optional.of(view.primary())
@@ -190,7 +190,8 @@ final class RoleChanges {
                 .filter(replica -> keysOf(view.primary()) == 0
                         || (view.isPrimaryUnverified()
                                 && DataComparison.of(view.primary(), replica) == DataComparison.LESS))
-                .max(Comparator.comparing((ObservedNode replica) -> !context.isStandby(replica))
+                .max(Comparator.comparing(
+                                (ObservedNode replica) -> !context.eligibility().isStandby(replica))
                         .thenComparingLong(RoleChanges::keysOf))
                 .orElse(view.primary());
     }

@@ -104,8 +104,8 @@ public final class StrictWrites {
                 .isPresent();
         return counted
                 && !view.replicas().stream()
-                        .allMatch(replica ->
-                                context.isStandby(replica) || replica.isIn(ProcessState.GONE, ProcessState.HUNG));
+                        .allMatch(replica -> context.eligibility().isStandby(replica)
+                                || replica.isIn(ProcessState.GONE, ProcessState.HUNG));
     }
 
     private void relax(ShardView view, long current) {

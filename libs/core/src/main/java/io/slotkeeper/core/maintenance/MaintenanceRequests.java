@@ -263,7 +263,7 @@ public final class MaintenanceRequests {
         List<ObservedNode> others = view.replicas().stream()
                 .filter(other -> other.isUp() && !other.id().equals(replica.id()))
                 .toList();
-        if (!others.stream().allMatch(context::isStandby)) {
+        if (!others.stream().allMatch(context.eligibility()::isStandby)) {
             return "";
         }
         return " Until it is back, the " + noun() + " has no replica to fail over to"
@@ -316,7 +316,7 @@ public final class MaintenanceRequests {
 
     private String standbyAdvice(Shard shard) {
         return context.view(shard).replicas().stream()
-                .filter(replica -> replica.isUp() && context.isStandby(replica))
+                .filter(replica -> replica.isUp() && context.eligibility().isStandby(replica))
                 .findFirst()
                 .map(standby -> "; a drain never promotes a standby, so run `slotkeeper switchover " + shard.id()
                         + " --to " + standby.node().agent() + "` first if you want that")

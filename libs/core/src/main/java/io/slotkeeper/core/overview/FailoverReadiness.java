@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 record FailoverReadiness(ClusterModel cluster, ShardView view) {
     /** Returns a warning if the shard has replicas, but all of them have priority 0. */
     Optional<ShardStatus.Finding> onlyStandbys() {
-        if (view.replicas().isEmpty() || view.anyReplica(replica -> !cluster.isStandby(replica))) {
+        if (view.replicas().isEmpty()
+                || view.anyReplica(replica -> !cluster.eligibility().isStandby(replica))) {
             return Optional.empty();
         }
         return Optional.of(new ShardStatus.Finding(
@@ -68,8 +69,13 @@ record FailoverReadiness(ClusterModel cluster, ShardView view) {
 
     private boolean hasConnectedCandidate() {
         ReplicaRanking ranking = new ReplicaRanking(
-                view, cluster.options().failover().maxLagBytes(), Map.of(), cluster.notPromotable(), false, "");
-        return view.anyReplica(replica -> !cluster.isStandby(replica)
+                view,
+                cluster.options().failover().maxLagBytes(),
+                Map.of(),
+                cluster.eligibility().notPromotable(),
+                false,
+                "");
+        return view.anyReplica(replica -> !cluster.eligibility().isStandby(replica)
                 && replica.follows(view.primary().id())
                 && ranking.exclusion(replica).isEmpty());
     }

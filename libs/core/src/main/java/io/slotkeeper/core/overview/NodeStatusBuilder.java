@@ -76,7 +76,7 @@ final class NodeStatusBuilder {
                 context.state().maintenance().drained().containsKey(node.id()),
                 note(observed, process, problem),
                 context.groupOf(node),
-                context.isStandby(observed) ? 0 : observed.priority());
+                context.eligibility().isStandby(observed) ? 0 : observed.priority());
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  */
 public record NodePreferences(Comparator<Node> primariesFirst, Predicate<Node> standby) {
     /** All nodes are equally suitable. */
-    public static final NodePreferences NONE = new NodePreferences((one, other) -> 0, node -> false);
+    public static final NodePreferences NONE = new NodePreferences(Comparator.comparingInt(node -> 0), node -> false);
 
     /**
      * Returns the preferences according to the agents' reports.

@@ -186,7 +186,7 @@ class MemoryPlannerTest {
         for (int seed = 0; seed < 40; seed++) {
             Random random = new Random(seed);
             current = even(3);
-            long others = 1 + random.nextInt(100);
+            long others = 1L + random.nextInt(100);
             fill(others, others, others);
             for (int i = 1 + random.nextInt(12); i > 0; i--) {
                 bytes[random.nextInt(5000)] = (1 + random.nextInt(100)) * MB;
@@ -231,7 +231,7 @@ class MemoryPlannerTest {
         current.shards().forEach((shard, slots) -> {
             weights.put(shard, random.nextInt(4) == 0 ? 2.0 : 1.0);
             int most = 1000 + random.nextInt(100_000);
-            slots.stream().forEach(slot -> bytes[slot] = 1 + random.nextInt(most));
+            slots.stream().forEach(slot -> bytes[slot] = 1L + random.nextInt(most));
         });
         for (int i = 0; i < largeSlots; i++) {
             bytes[random.nextInt(KeySlot.SLOTS / (1 + random.nextInt(4)))] = MB << random.nextInt(9);

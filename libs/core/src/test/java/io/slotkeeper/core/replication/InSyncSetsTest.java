@@ -147,7 +147,7 @@ class InSyncSetsTest {
 
     private List<String> members() {
         return groups.state().map().inSyncSets().get("jobs").members().stream()
-                .map(groups.state().nodes()::get)
+                .map(id -> groups.state().nodes().get(id))
                 .map(Node::agent)
                 .sorted()
                 .toList();

@@ -1,0 +1,43 @@
+package io.slotkeeper.core.context;
+
+import io.slotkeeper.core.analysis.ConfirmedWrites;
+import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.decide.Exclusion;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.record.ClusterState;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Determines which nodes may be promoted, apart from their health. */
+public record Eligibility(ClusterState state) {
+    /** Returns the nodes that must not be promoted because they are drained for a restart or have just joined. */
+    public Map<NodeId, Exclusion> notPromotable() {
+        Map<NodeId, Exclusion> excluded = new HashMap<>();
+        state.maintenance().drained().keySet().forEach(node -> excluded.put(node, Exclusion.DRAINED));
+        state.maintenance().membership().joining().forEach(node -> excluded.put(node, Exclusion.JOINING));
+        return excluded;
+    }
+    /** Returns whether a node has priority 0, according to the log or to a report that the log does not reflect yet. */
+    public boolean isStandby(ObservedNode node) {
+        return node.priority() == 0
+                || state.maintenance().replicaRoles().standbys().contains(node.id());
+    }
+    /** Returns whether a primary can get a peer lease without this replica, and may therefore outlast its promotion. */
+    public boolean isOutsidePeerLease(NodeId replica) {
+        return state.maintenance().replicaRoles().standbys().contains(replica)
+                || state.maintenance().membership().joining().contains(replica);
+    }
+    /** Like {@link #notPromotable()}, but also excludes the shard's standbys and the replicas that may lack confirmed writes. */
+    public Map<NodeId, Exclusion> notPromotableAutomatically(ShardView view) {
+        Map<NodeId, Exclusion> excluded = notPromotable();
+        for (ObservedNode replica : view.replicas()) {
+            if (isStandby(replica)) {
+                excluded.putIfAbsent(replica.id(), Exclusion.STANDBY);
+            } else if (ConfirmedWrites.doubt(view, replica).isPresent()) {
+                excluded.putIfAbsent(replica.id(), Exclusion.MAY_LACK_CONFIRMED_WRITES);
+            }
+        }
+        return excluded;
+    }
+}

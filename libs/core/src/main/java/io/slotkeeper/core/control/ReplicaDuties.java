@@ -1,0 +1,34 @@
+package io.slotkeeper.core.control;
+
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.lease.StrictWrites;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.membership.ReplicaAdmission;
+import io.slotkeeper.core.replication.InSyncSets;
+import io.slotkeeper.core.replication.Standbys;
+
+/** Commits which replicas of a shard its writes, its lease and its failovers rely on. */
+final class ReplicaDuties {
+    private final LoopContext context;
+    private final InSyncSets inSyncSets;
+    private final StrictWrites strictWrites;
+    private final Standbys standbys;
+    private final ReplicaAdmission admission;
+
+    ReplicaDuties(LoopContext context) {
+        this.context = context;
+        this.inSyncSets = new InSyncSets(context);
+        this.strictWrites = new StrictWrites(context);
+        this.standbys = new Standbys(context);
+        this.admission = new ReplicaAdmission(context);
+    }
+
+    void reconcile(Shard shard) {
+        inSyncSets.reconcile(shard);
+        if (context.isManaging(shard)) {
+            strictWrites.reconcile(shard);
+            standbys.reconcile(shard);
+            admission.reconcile(shard);
+        }
+    }
+}
