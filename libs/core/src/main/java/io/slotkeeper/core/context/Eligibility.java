@@ -2,6 +2,7 @@ package io.slotkeeper.core.context;
 
 import io.slotkeeper.core.analysis.ConfirmedWrites;
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.map.NodeId;
@@ -18,6 +19,20 @@ public record Eligibility(ClusterState state) {
         state.maintenance().membership().joining().forEach(node -> excluded.put(node, Exclusion.JOINING));
         return excluded;
     }
+    /**
+     * Like {@link #notPromotable()}, but a joining replica may replace a primary that has restarted without its data. That primary
+     * gets no lease with which to admit the replica, and the election fences it by command.
+     */
+    public Map<NodeId, Exclusion> notPromotable(ShardView view) {
+        Map<NodeId, Exclusion> excluded = notPromotable();
+        if (excluded.containsValue(Exclusion.JOINING)
+                && view.primary().isUp()
+                && ShardConditions.restartedEmpty(view)) {
+            excluded.values().removeIf(Exclusion.JOINING::equals);
+        }
+        return excluded;
+    }
+
     /** Returns whether a node has priority 0, according to the log or to a report that the log does not reflect yet. */
     public boolean isStandby(ObservedNode node) {
         return node.priority() == 0
@@ -28,9 +43,9 @@ public record Eligibility(ClusterState state) {
         return state.maintenance().replicaRoles().standbys().contains(replica)
                 || state.maintenance().membership().joining().contains(replica);
     }
-    /** Like {@link #notPromotable()}, but also excludes the shard's standbys and the replicas that may lack confirmed writes. */
+    /** Like {@link #notPromotable(ShardView)}, but also excludes the shard's standbys and the replicas that may lack confirmed writes. */
     public Map<NodeId, Exclusion> notPromotableAutomatically(ShardView view) {
-        Map<NodeId, Exclusion> excluded = notPromotable();
+        Map<NodeId, Exclusion> excluded = notPromotable(view);
         for (ObservedNode replica : view.replicas()) {
             if (isStandby(replica)) {
                 excluded.putIfAbsent(replica.id(), Exclusion.STANDBY);

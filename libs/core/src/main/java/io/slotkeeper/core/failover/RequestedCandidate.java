@@ -76,7 +76,7 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
 
     /** A standby qualifies only if the request names it or its zone. */
     private ReplicaRanking ranking() {
-        Map<NodeId, Exclusion> excluded = context.eligibility().notPromotable();
+        Map<NodeId, Exclusion> excluded = context.eligibility().notPromotable(view);
         if (request.force()) {
             excluded.values().removeIf(Exclusion.JOINING::equals);
         }

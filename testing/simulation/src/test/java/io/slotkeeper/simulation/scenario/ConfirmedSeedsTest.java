@@ -30,6 +30,12 @@ class ConfirmedSeedsTest {
     }
 
     @Test
+    void aJoiningReplicaReplacesAPrimaryThatRestartedWithOldData() {
+        assertThat(new Simulator(Set.of(), true, false, true).run(17287).violation())
+                .isEmpty();
+    }
+
+    @Test
     void seedsDetectPromotionOfAnyMember() {
         assertDetected(Flaw.ANY_MEMBER_PROMOTED);
     }
