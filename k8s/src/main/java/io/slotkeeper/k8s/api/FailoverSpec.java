@@ -45,13 +45,13 @@ public record FailoverSpec(
         @Default("Lease")
         WriteSafety writeSafety,
 
-        @JsonPropertyDescription(
-                "Zone whose replicas are preferred for promotion: a value of the label in" + " placement.zoneLabel.")
+        @JsonPropertyDescription("Zone whose replicas are preferred for promotion: a value of the label in"
+                + " placement.zoneLabel. Default: none.")
         @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$")
         String preferredZone,
 
         @JsonPropertyDescription("How long a shard must be healthy before it switches over to a replica in the"
-                + " preferred zone, in seconds. If omitted, there is no failback.")
+                + " preferred zone, in seconds. Default: no failback.")
         @Min(1)
         @Max(86_400)
         Integer failbackAfterSeconds) {

@@ -430,8 +430,8 @@ spec:
                 properties:
                   failbackAfterSeconds:
                     description: "How long a shard must be healthy before it switches\
-                      \ over to a replica in the preferred zone, in seconds. If omitted,\
-                      \ there is no failback."
+                      \ over to a replica in the preferred zone, in seconds. Default:\
+                      \ no failback."
                     maximum: 86400.0
                     minimum: 1.0
                     type: "integer"
@@ -451,7 +451,7 @@ spec:
                     type: "integer"
                   preferredZone:
                     description: "Zone whose replicas are preferred for promotion:\
-                      \ a value of the label in placement.zoneLabel."
+                      \ a value of the label in placement.zoneLabel. Default: none."
                     pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$"
                     type: "string"
                   promotePartitioned:
