@@ -1,6 +1,7 @@
 package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.core.detect.ObservationSpan;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.GuardStatus;
@@ -11,6 +12,7 @@ public final class Reporter {
     private final Supplier<AgentIdentity> identity;
     private final Supplier<NodeState> node;
     private final Supplier<GuardStatus> guardStatus;
+    private final ObservationSpan observed = new ObservationSpan();
     private long sequence;
 
     Reporter(Supplier<AgentIdentity> identity, Supplier<NodeState> node, Supplier<GuardStatus> guardStatus) {
@@ -22,13 +24,15 @@ public final class Reporter {
     /** Returns a report of the current state. */
     public AgentReport report() {
         NodeState state = node.get();
+        long now = System.nanoTime();
+        long observedMicros = observed.onReport(now);
         return new AgentReport(
                 identity.get(),
                 ++sequence,
-                System.nanoTime(),
+                now,
                 state.process(),
-                state.downMicros(),
-                state.silentMicros(),
+                Math.min(state.downMicros(), observedMicros),
+                Math.min(state.silentMicros(), observedMicros),
                 state.problem(),
                 guardStatus.get(),
                 state.nodeState());

@@ -100,10 +100,12 @@ class AgentIT {
     void reportsAStoppedNodeAsHung(RedisBinary binary) {
         try (AgentHarness harness = AgentHarness.of(binary, 1)) {
             harness.awaitState(0, state -> true);
+            long stoppedNanos = System.nanoTime();
             harness.redis.server(0).sigstop();
             AgentReport silent = harness.await(0, report -> report.process() == ProcessState.HUNG)
                     .report();
-            assertThat(silent.silentMicros()).isGreaterThanOrEqualTo(1_000_000);
+            assertThat(silent.sentNanos() - stoppedNanos).isGreaterThanOrEqualTo(1_000_000_000L);
+            harness.await(0, report -> report.silentMicros() >= 1_000_000);
             harness.redis.server(0).sigcont();
             harness.await(0, report -> report.process() == ProcessState.UP && report.silentMicros() == 0);
         }

@@ -1,6 +1,7 @@
 package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.detect.HeartbeatPacer;
+import io.slotkeeper.core.detect.ObservationSpan;
 import io.slotkeeper.core.lease.DataTracker;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
@@ -45,6 +46,7 @@ public final class FakeAgent {
     private Optional<ReportedNodeState> lastState = Optional.empty();
     private Optional<DataReport> sentData = Optional.empty();
     private Optional<NodeCondition> condition = Optional.empty();
+    private final ObservationSpan observed = new ObservationSpan();
     private long sequence;
     private HeartbeatPacer pacer = new HeartbeatPacer(HEARTBEAT_MILLIS);
     private long dueNanos;
@@ -261,9 +263,10 @@ public final class FakeAgent {
         }
         guard.probeNode();
         long down = state == ProcessState.GONE ? DOWN_MICROS : 0;
+        long observedMicros = observed.onReport(clockNanos());
         if (reportsReplication()) {
             replication.onProbe();
-            down = replication.downMicros();
+            down = Math.min(replication.downMicros(), observedMicros);
         }
         return new AgentReport(
                 identity,
@@ -271,7 +274,7 @@ public final class FakeAgent {
                 clockNanos(),
                 state,
                 down,
-                replication.silentMicros(),
+                Math.min(replication.silentMicros(), observedMicros),
                 problem,
                 new GuardStatus(true, guard.guards(), name(), node.port, 0, guard.peerDigest()),
                 lastState);

@@ -36,6 +36,12 @@ class ConfirmedSeedsTest {
     }
 
     @Test
+    void aReplicaThatRanWhileItsAgentWasStalledIsNotRuledOut() {
+        assertThat(new Simulator(Set.of(), true, false, true).run(110484).violation())
+                .isEmpty();
+    }
+
+    @Test
     void seedsDetectPromotionOfAnyMember() {
         assertDetected(Flaw.ANY_MEMBER_PROMOTED);
     }
