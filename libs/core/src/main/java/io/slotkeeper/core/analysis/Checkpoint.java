@@ -2,6 +2,7 @@ package io.slotkeeper.core.analysis;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +54,13 @@ public record Checkpoint(
     public Checkpoint withoutMembers(int foreign) {
         return new Checkpoint(
                 primaryRunId, replicationId, offset, 1, List.of(), replicas, Math.max(foreignReplicas, foreign));
+    }
+
+    /** Returns this checkpoint with the given replicas listed, so that they still count after their removal. */
+    public Checkpoint withAdded(List<NodeId> added) {
+        List<ReplicaProcess> all = new ArrayList<>(replicas);
+        added.forEach(node -> all.add(ReplicaProcess.unknown(node)));
+        return new Checkpoint(primaryRunId, replicationId, offset, minAcks, members, all, foreignReplicas);
     }
 
     /** Returns whether this is about the primary's current process and replication stream. */

@@ -1,7 +1,10 @@
 package io.slotkeeper.core.replication;
 
+import io.slotkeeper.core.analysis.Checkpoint;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
@@ -13,6 +16,7 @@ import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.record.RecordType;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -80,6 +84,10 @@ public final class InSyncSets {
         String shard = view.shard().id();
         ReplicaTracker tracker = trackers.computeIfAbsent(shard, id -> new ReplicaTracker(context));
         tracker.update(view);
+        if (recordAddedReplicas(view.shard())) {
+            rounds.remove(shard);
+            return;
+        }
         CheckpointRound round = rounds.get(shard);
         if (round != null && !round.advance(view)) {
             rounds.remove(shard);
@@ -95,6 +103,29 @@ public final class InSyncSets {
                 started.start();
             });
         }
+    }
+
+    /**
+     * Proposes to list new replicas in the checkpoint, and returns whether there are any. That cannot wait for a round, because a
+     * replica may answer {@code WAIT} and be removed again while a member is stalled.
+     */
+    private boolean recordAddedReplicas(Shard shard) {
+        Optional<Checkpoint> committed =
+                context.state().checkpoint(shard.id()).filter(checkpoint -> !checkpoint.isPending());
+        List<NodeId> added = shard.replicas().stream()
+                .map(Node::id)
+                .filter(node -> committed
+                        .filter(checkpoint -> checkpoint.processOf(node).isEmpty())
+                        .isPresent())
+                .toList();
+        if (!added.isEmpty()) {
+            context.propose(new CheckpointTaken(
+                    shard.id(),
+                    shard.epoch(),
+                    committed.orElseThrow().withAdded(added),
+                    context.now().epochMillis()));
+        }
+        return !added.isEmpty();
     }
 
     private void reconcile(String shard) {

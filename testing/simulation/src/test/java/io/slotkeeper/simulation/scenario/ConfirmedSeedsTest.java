@@ -42,6 +42,12 @@ class ConfirmedSeedsTest {
     }
 
     @Test
+    void aReplicaThatWasAddedAndRemovedBetweenCheckpointsStillCounts() {
+        assertThat(new Simulator(Set.of(), true, false, true).run(119265).violation())
+                .isEmpty();
+    }
+
+    @Test
     void seedsDetectPromotionOfAnyMember() {
         assertDetected(Flaw.ANY_MEMBER_PROMOTED);
     }
