@@ -116,6 +116,7 @@ final class FakeSlotCopy {
             }
             return Result.FAILED;
         }
+        cluster.invariants().movedKeys().checkSending(command);
         if (command.step() == CopyStep.BEGIN) {
             copied = command.slots();
         } else if (command.step() != CopyStep.STOP && !copied.equals(command.slots())) {

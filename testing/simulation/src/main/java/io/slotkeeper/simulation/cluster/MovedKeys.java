@@ -28,13 +28,17 @@ final class MovedKeys {
         this.cluster = cluster;
     }
 
+    /** Checks a copy step when it sends its keys. A final step may reply much later, after waiting for replicas. */
+    void checkSending(SlotCommand.CopySlots copy) {
+        FakeNode target = cluster.redis().node(copy.target().id());
+        require(
+                copy.step() == CopyStep.STOP || !target.memoryFull,
+                () -> "a move evicts keys: " + cluster.nameOf(target) + " is out of memory");
+    }
+
     /** Records that an agent has executed a command. */
     void onExecuted(AgentCommand command) {
         boolean withoutFlaw = !cluster.has(Flaw.MOVED_KEYS_ASSUMED);
-        if (command instanceof SlotCommand.CopySlots copy && copy.step() != CopyStep.STOP) {
-            FakeNode target = cluster.redis().node(copy.target().id());
-            require(!target.memoryFull, () -> "a move evicts keys: " + cluster.nameOf(target) + " is out of memory");
-        }
         if (command instanceof SlotCommand.CopySlots copy && copy.step() == CopyStep.FINISH) {
             holders.put(copy.slots(), new HashSet<>());
             recordArrival(copy.slots(), copy.target().id(), withoutFlaw && copy.replicas() > 0);

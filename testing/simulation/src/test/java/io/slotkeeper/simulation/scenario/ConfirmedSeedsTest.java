@@ -48,6 +48,12 @@ class ConfirmedSeedsTest {
     }
 
     @Test
+    void aTargetThatFillsUpWhileItsReplicasAreAwaitedReceivesNoMoreKeys() {
+        assertThat(new Simulator(Set.of(), true, false, true).run(122210).violation())
+                .isEmpty();
+    }
+
+    @Test
     void seedsDetectPromotionOfAnyMember() {
         assertDetected(Flaw.ANY_MEMBER_PROMOTED);
     }
