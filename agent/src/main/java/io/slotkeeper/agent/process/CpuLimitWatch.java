@@ -52,7 +52,7 @@ public final class CpuLimitWatch {
         if (share.isUnsettled() || (delayed && millicores == 0)) {
             return MIN_INTERVAL_NANOS;
         }
-        return delayed ? LIMITED_INTERVAL_NANOS : NORMAL_INTERVAL_NANOS;
+        return delayed || share.isContended() ? LIMITED_INTERVAL_NANOS : NORMAL_INTERVAL_NANOS;
     }
 
     private void onReading(Reading reading) {

@@ -17,17 +17,19 @@ import java.util.Deque;
  * more than 16                 2.5 %    8 s
  * </pre>
  *
- * <p>A queue length takes effect when three consecutive samples show it, and then stays in effect for 30 s. This class
- * reads no clock.
+ * <p>A queue length takes effect when three consecutive samples show it, and then stays in effect for 10 s, or for 30 s
+ * if contention keeps returning. This class reads no clock.
  */
 public final class CpuShare {
     private static final int SAMPLES = 3;
     private static final int UNCONTENDED_THREADS = 4;
     private static final long MAX_MILLICORES = 100;
     private static final long MIN_MILLICORES = 25;
-    private static final long HOLD_NANOS = 30_000_000_000L;
+    private static final long HOLD_MILLIS = 10_000;
+    private static final long MAX_HOLD_MILLIS = 30_000;
 
     private final Deque<Double> recent = new ArrayDeque<>();
+    private final HoldTime hold = new HoldTime(HOLD_MILLIS, MAX_HOLD_MILLIS);
     private long millicores = Long.MAX_VALUE;
     private long seenNanos;
 
@@ -38,11 +40,21 @@ public final class CpuShare {
             recent.removeFirst();
         }
         long current = recent.size() < SAMPLES ? Long.MAX_VALUE : shareOf(Collections.min(recent));
-        if (current <= millicores || now - seenNanos >= HOLD_NANOS) {
+        if (current <= millicores || hold.hasPassed(seenNanos, now)) {
+            if (current < millicores) {
+                hold.onDisturbed(now);
+            } else if (current > millicores) {
+                hold.onReduced(now);
+            }
             millicores = current;
             seenNanos = now;
         }
-        return millicores == Long.MAX_VALUE ? 0 : millicores;
+        return isContended() ? millicores : 0;
+    }
+
+    /** Returns whether the current estimate is that the CPUs are contended. */
+    public boolean isContended() {
+        return millicores != Long.MAX_VALUE;
     }
 
     /** Returns whether the next sample should be taken soon, because the estimate may be about to fall. */

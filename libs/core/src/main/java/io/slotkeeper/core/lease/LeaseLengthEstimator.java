@@ -3,6 +3,7 @@ package io.slotkeeper.core.lease;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.protocol.LeaseTiming;
 
 /**
  * Computes the desired lease length of one primary from the delay of its renewals. This is in-memory state of one
@@ -10,9 +11,9 @@ import io.slotkeeper.core.detect.Moment;
  *
  * <pre>
  * time between two renewals           desired lease
- * more than half of the lease         doubles, up to {@link #MAX_FACTOR} times the configured lease
+ * more than half of the lease         doubles, up to {@link #maxMillis}
  * more than a quarter of the lease    stays the same
- * less than that for STEADY_MILLIS    halves, down to the configured lease
+ * less than that for the HoldTime     halves, down to the configured lease
  * </pre>
  *
  * <p>The time of a renewal runs until the leader has received and acknowledged the next heartbeat. It does not matter
@@ -28,10 +29,13 @@ import io.slotkeeper.core.detect.Moment;
  */
 public final class LeaseLengthEstimator {
     /** The maximum lease, as a multiple of the configured lease. */
-    public static final int MAX_FACTOR = 8;
+    private static final int MAX_FACTOR = 8;
 
-    /** How long all renewals must be early before the lease is halved. */
-    static final long STEADY_MILLIS = 120_000;
+    /** How long all renewals must be early before the lease is halved, after a single disturbance. */
+    static final long STEADY_MILLIS = 10_000;
+
+    /** The same time after repeated disturbances. */
+    static final long MAX_STEADY_MILLIS = 120_000;
 
     private static final long NEW_LEADER_MILLIS = 3000;
     private static final int LATE_DIVISOR = 2;
@@ -39,6 +43,7 @@ public final class LeaseLengthEstimator {
 
     private final long configuredMillis;
     private final long electedNanos;
+    private final HoldTime hold = new HoldTime(STEADY_MILLIS, MAX_STEADY_MILLIS);
     private long desiredMillis;
     private String instance = "";
     private long receivedNanos;
@@ -57,6 +62,11 @@ public final class LeaseLengthEstimator {
         this.electedNanos = elected.nanos();
         this.desiredMillis = Math.max(configuredMillis, currentMillis);
         this.steadyNanos = now.nanos();
+    }
+
+    /** Returns the longest lease. A busy machine needs the same ceiling if the setting is below the default. */
+    static long maxMillis(long configuredMillis) {
+        return MAX_FACTOR * Math.max(configuredMillis, LeaseTiming.defaults().leaseMillis());
     }
 
     /**
@@ -91,12 +101,14 @@ public final class LeaseLengthEstimator {
 
     private void recordDelay(long millis, Moment now) {
         if (millis * LATE_DIVISOR > desiredMillis) {
-            desiredMillis = Math.min(MAX_FACTOR * configuredMillis, 2 * desiredMillis);
+            desiredMillis = Math.min(maxMillis(configuredMillis), 2 * desiredMillis);
+            hold.onDisturbed(now.nanos());
         }
         if (millis * EARLY_DIVISOR > desiredMillis) {
             steadyNanos = now.nanos();
-        } else if (now.millisSince(steadyNanos) >= STEADY_MILLIS) {
+        } else if (desiredMillis > configuredMillis && hold.hasPassed(steadyNanos, now.nanos())) {
             desiredMillis = Math.max(configuredMillis, desiredMillis / 2);
+            hold.onReduced(now.nanos());
             steadyNanos = now.nanos();
         }
     }

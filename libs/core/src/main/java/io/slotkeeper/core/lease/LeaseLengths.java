@@ -128,7 +128,7 @@ final class LeaseLengths {
     }
 
     /** Returns the lease length that the CPU limit of the primary's agent requires, even before any renewal is late. */
-    private long neededMillis(Shard shard) {
+    long neededMillis(Shard shard) {
         return context.heartbeats()
                 .noteOf(shard.primary())
                 .map(this::neededMillis)
@@ -137,8 +137,7 @@ final class LeaseLengths {
 
     long neededMillis(AgentLeaseStatus leaseStatus) {
         long limit = leaseStatus.cpuLimitMillis();
-        long longest =
-                LeaseLengthEstimator.MAX_FACTOR * context.options().leases().leaseMillis();
+        long longest = LeaseLengthEstimator.maxMillis(context.options().leases().leaseMillis());
         return limit <= 0 ? 0 : Math.min(longest, CPU_MILLIS_PER_LEASE * 1000 / limit);
     }
 

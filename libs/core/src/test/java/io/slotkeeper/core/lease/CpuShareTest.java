@@ -28,7 +28,16 @@ class CpuShareTest {
     }
 
     @Test
-    void contentionIsRememberedForHalfAMinute() {
+    void contentionIsRememberedForTenSeconds() {
+        sampleThreeTimes(9, 0);
+        assertThat(sampleThreeTimes(1, 9 * SECOND)).isEqualTo(50);
+        assertThat(sampleThreeTimes(1, 10 * SECOND)).isZero();
+    }
+
+    @Test
+    void contentionThatReturnsIsRememberedForHalfAMinute() {
+        sampleThreeTimes(9, -20 * SECOND);
+        sampleThreeTimes(1, -10 * SECOND);
         sampleThreeTimes(9, 0);
 
         assertThat(sampleThreeTimes(1, 29 * SECOND)).isEqualTo(50);

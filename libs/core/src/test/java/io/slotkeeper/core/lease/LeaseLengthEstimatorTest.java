@@ -55,6 +55,23 @@ class LeaseLengthEstimatorTest {
     }
 
     @Test
+    void aLeaseThatShrankTooEarlyIsHeldLongerUntilFiveMinutesAreCalm() {
+        renew("i1", 100);
+        assertThat(millisToRecover()).isEqualTo(LeaseLengthEstimator.STEADY_MILLIS);
+        assertThat(millisToRecover()).isEqualTo(40_000);
+        assertThat(millisToRecover()).isEqualTo(LeaseLengthEstimator.MAX_STEADY_MILLIS);
+        assertThat(millisToRecover()).isEqualTo(LeaseLengthEstimator.MAX_STEADY_MILLIS);
+        renewSteadily(300_000);
+        assertThat(millisToRecover()).isEqualTo(LeaseLengthEstimator.STEADY_MILLIS);
+    }
+
+    @Test
+    void theCeilingDoesNotShrinkWithTheSetting() {
+        assertThat(LeaseLengthEstimator.maxMillis(500)).isEqualTo(8000);
+        assertThat(LeaseLengthEstimator.maxMillis(2000)).isEqualTo(16_000);
+    }
+
+    @Test
     void aNetworkOutageDoesNotLengthenTheLease() {
         renew("i1", 100);
         sequence += 29;
@@ -84,6 +101,16 @@ class LeaseLengthEstimatorTest {
     void aNewLeaderStartsWithTheLeaseFromTheLog() {
         assertThat(new LeaseLengthEstimator(1000, 4000, at(0), at(0)).desiredMillis())
                 .isEqualTo(4000);
+    }
+
+    /** Delays one renewal, and returns how long the lease then stays longer. */
+    private long millisToRecover() {
+        renew("i1", 600);
+        long since = now;
+        while (estimator.desiredMillis() > 1000) {
+            renew("i1", 100);
+        }
+        return now - since;
     }
 
     private void renewSteadily(long millis) {

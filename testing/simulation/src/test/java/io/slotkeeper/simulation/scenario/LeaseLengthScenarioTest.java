@@ -21,9 +21,9 @@ class LeaseLengthScenarioTest {
         delayRenewals();
         assertThat(leaseMillis()).isEqualTo(2000);
         assertThat(codes()).contains("LEASE_LONGER");
-        cluster.run(100_000);
+        cluster.run(8000);
         assertThat(leaseMillis()).isEqualTo(2000);
-        cluster.run(40_000);
+        cluster.run(6000);
         assertThat(leaseMillis()).isZero();
         assertThat(codes()).contains("LEASE_SHORTER");
     }
