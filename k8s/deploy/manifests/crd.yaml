@@ -439,7 +439,7 @@ spec:
                     description: "How long a primary may accept writes without a lease\
                       \ renewal, in milliseconds. Default: 1000."
                     maximum: 60000.0
-                    minimum: 500.0
+                    minimum: 250.0
                     type: "integer"
                   minIntervalMillis:
                     default: 1000
@@ -1872,7 +1872,7 @@ spec:
                     description: "How long a primary may accept writes without a lease\
                       \ renewal, in milliseconds. Default: 1000."
                     maximum: 60000.0
-                    minimum: 500.0
+                    minimum: 250.0
                     type: "integer"
                   minIntervalMillis:
                     default: 1000

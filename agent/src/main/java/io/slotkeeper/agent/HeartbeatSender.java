@@ -123,7 +123,7 @@ final class HeartbeatSender {
 
     private void probeAndSend() {
         Future<Void> answered = node.tick();
-        schedule.probeTimeoutMillis(System.nanoTime()).ifPresent(millis -> {
+        schedule.probeTimeoutMillis(guard.timing(), System.nanoTime()).ifPresent(millis -> {
             long timer = vertx.setTimer(millis, unanswered -> report());
             answered.onComplete(done -> vertx.cancelTimer(timer));
         });

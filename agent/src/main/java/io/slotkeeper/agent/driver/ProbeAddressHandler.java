@@ -12,16 +12,16 @@ import java.util.function.Function;
 
 /** Checks which server replies at another node's address. */
 public final class ProbeAddressHandler implements CommandHandler<AgentCommand.ProbeNode> {
-    private final Function<Endpoint, Future<Presence>> identify;
+    private final Function<AgentCommand.ProbeNode, Future<Presence>> identify;
 
     /** Creates the handler. The future that {@code identify} returns must never fail. */
-    public ProbeAddressHandler(Function<Endpoint, Future<Presence>> identify) {
+    public ProbeAddressHandler(Function<AgentCommand.ProbeNode, Future<Presence>> identify) {
         this.identify = identify;
     }
 
     @Override
     public Future<Outcome> handle(AgentCommand.ProbeNode command, Permit permit) {
-        return identify.apply(command.node()).map(found -> outcome(command.node(), found)
+        return identify.apply(command).map(found -> outcome(command.node(), found)
                 .withStats(Map.of(Presence.STAT, found.number()))
                 .markFresh());
     }

@@ -12,6 +12,7 @@ import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
@@ -38,6 +39,7 @@ final class PeerLeaseTransport {
 
     private final Vertx vertx;
     private final AgentEndpoints endpoints;
+    private final NetClientOptions clientOptions;
     private final NetClient client;
     private Optional<NetServer> server = Optional.empty();
 
@@ -45,10 +47,11 @@ final class PeerLeaseTransport {
         this.vertx = vertx;
         this.endpoints = endpoints;
         NetClientOptions plain = new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
-        this.client = vertx.createNetClient(endpoints
+        this.clientOptions = endpoints
                 .identity()
                 .map(own -> own.secure(plain, ClusterRole.AGENT))
-                .orElse(plain));
+                .orElse(plain);
+        this.client = vertx.createNetClient(clientOptions);
     }
 
     /** Starts serving peer lease requests. */
@@ -112,7 +115,14 @@ final class PeerLeaseTransport {
         }
         // A later reply would grant a lease that has already expired.
         long timeout = request.timing().leaseMillis();
-        return client.connect(peer.port(), peer.host()).compose(socket -> {
+        // Requests for a short lease are so frequent that their sockets would pile up during a partition.
+        ConnectOptions target = new ConnectOptions()
+                .setHost(peer.host())
+                .setPort(peer.port())
+                .setSsl(clientOptions.isSsl())
+                .setSslOptions(clientOptions.getSslOptions())
+                .setTimeout(request.timing().isShort() ? (int) timeout : CONNECT_TIMEOUT_MILLIS);
+        return client.connect(target).compose(socket -> {
             Promise<PeerLeaseReply> reply = Promise.promise();
             socket.closeHandler(closed -> reply.tryFail("the peer closed the connection"));
             Framing.read(socket, MAX_MESSAGE_BYTES, bytes -> complete(reply, bytes));

@@ -166,8 +166,9 @@ public final class RunCoordinatorCommand extends ServerCommand {
             paramLabel = "DURATION",
             defaultValue = "1s",
             converter = DurationConverter.class,
-            description = "How long a primary may accept writes without a renewal, 500ms to 60s; use the same"
-                    + " value on all coordinators. An unreachable host fails over after about 1.3 leases."
+            description = "How long a primary may accept writes without a renewal, 250ms to 60s; use the same"
+                    + " value on all coordinators. An unreachable host fails over after about 1.3 leases. A value below"
+                    + " 500ms applies while a primary's renewals are prompt, and 1s applies otherwise."
                     + " Default: ${DEFAULT-VALUE}.")
     Duration lease;
 

@@ -316,7 +316,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     @Override
     public void probe(Effect.Probe effect) {
-        prober.probe(effect.node());
+        prober.probe(effect);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.RedisPing;
 import io.slotkeeper.core.context.ControlEvent;
+import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Future;
@@ -20,10 +21,12 @@ final class NodeProber {
         this.loop = loop;
     }
 
-    void probe(Node node) {
+    void probe(Effect.Probe probe) {
+        Node node = probe.node();
+        RedisPing timed = ping.withConnectTimeout(probe.connectMillis());
         Future<Presence> presence = node.isStandalone()
-                ? ping.probeStandalone(node.host(), node.port())
-                : ping.probe(node.host(), node.port(), node.id());
+                ? timed.probeStandalone(node.host(), node.port())
+                : timed.probe(node.host(), node.port(), node.id());
         presence.otherwise(Presence.NOBODY).onSuccess(found -> {
             loop.accept(new ControlEvent.NodeProbed(node.id(), found, ""));
             if (found == Presence.ITSELF) {

@@ -11,7 +11,7 @@ import java.util.Objects;
 /**
  * The settings for failure detection and failover.
  *
- * @param leaseMillis how long a primary may accept writes without a lease renewal, 500 to 60000
+ * @param leaseMillis how long a primary may accept writes without a lease renewal, 250 to 60000
  * @param minIntervalMillis the minimum time between two failovers of the same shard, 0 to 3600000
  * @param promotePartitioned whether to fail over an unreachable primary although one of its replicas still reaches it
  * @param writeSafety how acknowledged writes are protected
@@ -22,7 +22,7 @@ import java.util.Objects;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FailoverSpec(
         @JsonPropertyDescription("How long a primary may accept writes without a lease renewal, in milliseconds.")
-        @Min(500)
+        @Min(250)
         @Max(60_000)
         @Default("1000")
         Integer leaseMillis,

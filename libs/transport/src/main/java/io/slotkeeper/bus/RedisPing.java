@@ -6,8 +6,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -32,9 +32,20 @@ public final class RedisPing {
     private static final int TLS_HANDSHAKE = 22;
 
     private final NetClient client;
+    private final int connectMillis;
 
     public RedisPing(Vertx vertx) {
-        this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(TIMEOUT_MILLIS));
+        this(vertx.createNetClient(), TIMEOUT_MILLIS);
+    }
+
+    private RedisPing(NetClient client, int connectMillis) {
+        this.client = client;
+        this.connectMillis = connectMillis;
+    }
+
+    /** Returns a probe with another connect timeout, if one is given. The timeout for the reply stays the same. */
+    public RedisPing withConnectTimeout(Optional<Integer> millis) {
+        return millis.map(other -> new RedisPing(client, other)).orElse(this);
     }
 
     /** Returns what responds at the address of the expected node. The future fails if nothing responds in time. */
@@ -89,7 +100,8 @@ public final class RedisPing {
 
     private Future<Presence> exchange(
             Buffer request, String host, int port, Function<Buffer, Optional<Presence>> parser) {
-        return client.connect(port, host).compose(socket -> readReply(socket, request, parser));
+        return client.connect(new ConnectOptions().setHost(host).setPort(port).setTimeout(connectMillis))
+                .compose(socket -> readReply(socket, request, parser));
     }
 
     private static Future<Presence> readReply(

@@ -7,6 +7,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.RedisPing;
 import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Future;
@@ -49,7 +50,7 @@ final class NodeAddressProbe {
 
     /** Identifies the server, using a new connection. Never fails. */
     Future<Presence> identify(Endpoint node) {
-        return identify(node, address -> {
+        return identify(ping, node, address -> {
             SideConnection connection = new SideConnection(vertx, options, address);
             return queryNodeId(connection, node).onComplete(done -> connection.close());
         });
@@ -59,13 +60,17 @@ final class NodeAddressProbe {
      * Identifies the server, reusing the connection for repeated probes. For a few seconds, another server that has
      * just taken over the address may be reported as {@link Presence#SOMEBODY}. Never fails.
      */
-    Future<Presence> identifyRepeatedly(Endpoint node) {
-        return identify(node, address -> queryNodeId(connections.computeIfAbsent(address, this::openExpiring), node));
+    Future<Presence> identifyRepeatedly(AgentCommand.ProbeNode probe) {
+        Endpoint node = probe.node();
+        return identify(
+                ping.withConnectTimeout(probe.connectMillis()),
+                node,
+                address -> queryNodeId(connections.computeIfAbsent(address, this::openExpiring), node));
     }
 
-    private Future<Presence> identify(Endpoint node, Function<RedisAddress, Future<Presence>> logIn) {
+    private Future<Presence> identify(RedisPing timed, Endpoint node, Function<RedisAddress, Future<Presence>> logIn) {
         boolean canLogIn = options.credentials().isPresent() || options.tls().isPresent();
-        return ping.probe(node.host(), node.port(), node.id())
+        return timed.probe(node.host(), node.port(), node.id())
                 .compose(answer -> answer == Presence.SOMEBODY && canLogIn
                         ? logIn.apply(RedisAddress.tcp(node.host(), node.port()))
                         : Future.succeededFuture(answer))

@@ -125,8 +125,10 @@ public final class StandaloneDriver implements NodeDriver {
         registry.on(
                 CommandType.RETIRE, AgentCommand.Retire.class, new DetachHandler(node, this::replication, this::fence));
         registry.on(
-                CommandType.LOOK, AgentCommand.ProbeNode.class, new ProbeAddressHandler(other -> ping.probeStandalone(
-                                other.host(), other.port())
+                CommandType.LOOK,
+                AgentCommand.ProbeNode.class,
+                new ProbeAddressHandler(probe -> ping.withConnectTimeout(probe.connectMillis())
+                        .probeStandalone(probe.node().host(), probe.node().port())
                         .otherwise(Presence.NOBODY)));
     }
 

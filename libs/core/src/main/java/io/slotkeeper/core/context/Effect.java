@@ -7,6 +7,7 @@ import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.Result;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -61,8 +62,17 @@ public sealed interface Effect {
         }
     }
 
-    /** Probes whether a node answers this coordinator directly. */
-    record Probe(Node node) implements Effect {
+    /**
+     * Probes whether a node answers this coordinator directly.
+     *
+     * @param connectMillis the connect timeout; empty for the usual one
+     */
+    record Probe(Node node, Optional<Integer> connectMillis) implements Effect {
+        /** Creates a probe with the usual timeouts. */
+        public Probe(Node node) {
+            this(node, Optional.empty());
+        }
+
         @Override
         public void accept(Handler handler) {
             handler.probe(this);

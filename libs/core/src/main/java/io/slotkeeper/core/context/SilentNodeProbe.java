@@ -6,6 +6,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.Presence;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -19,30 +20,39 @@ public final class SilentNodeProbe {
 
     /** Starts the probes. Their results appear in later observations of the node. */
     public static void start(LoopContext context, ShardView shard, ObservedNode target) {
-        context.emit(new Effect.Probe(target.node()));
-        shard.nodes()
-                .filter(node -> node.agentAlive() && !node.id().equals(target.id()))
-                .forEach(witness -> probeFrom(context, witness, target));
+        start(context, shard, target, Optional.empty());
     }
 
-    private static void probeFrom(LoopContext context, ObservedNode witness, ObservedNode target) {
-        ask(context, witness.node(), target.node(), found -> context.onPeerProbe(witness.id(), target.id(), found));
+    /**
+     * Starts the probes with another connect timeout than the usual one.
+     *
+     * @param connectMillis must be empty if an agent of the shard runs release 0.2
+     */
+    public static void start(
+            LoopContext context, ShardView shard, ObservedNode target, Optional<Integer> connectMillis) {
+        context.emit(new Effect.Probe(target.node(), connectMillis));
+        AgentCommand.ProbeNode probe = new AgentCommand.ProbeNode(Endpoint.of(target.node()), connectMillis);
+        shard.nodes()
+                .filter(node -> node.agentAlive() && !node.id().equals(target.id()))
+                .forEach(witness -> send(
+                        context,
+                        witness.node(),
+                        probe,
+                        found -> context.onPeerProbe(witness.id(), target.id(), found)));
     }
 
     /** Lets one node's agent probe another node. The callback is not called if that agent does not reply. */
     public static void ask(LoopContext context, Node witness, Node target, Consumer<Presence> callback) {
-        context.send(
-                witness,
-                "",
-                0,
-                new AgentCommand.ProbeNode(Endpoint.of(target)),
-                Long.MAX_VALUE,
-                TIMEOUT_MILLIS,
-                outcome -> {
-                    if (outcome.report().isPresent()) {
-                        callback.accept(Presence.fromStats(outcome.stats())
-                                .orElse(outcome.done() ? Presence.SOMEBODY : Presence.NOBODY));
-                    }
-                });
+        send(context, witness, new AgentCommand.ProbeNode(Endpoint.of(target)), callback);
+    }
+
+    private static void send(
+            LoopContext context, Node witness, AgentCommand.ProbeNode probe, Consumer<Presence> callback) {
+        context.send(witness, "", 0, probe, Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+            if (outcome.report().isPresent()) {
+                callback.accept(Presence.fromStats(outcome.stats())
+                        .orElse(outcome.done() ? Presence.SOMEBODY : Presence.NOBODY));
+            }
+        });
     }
 }

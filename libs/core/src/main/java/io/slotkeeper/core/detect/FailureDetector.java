@@ -1,7 +1,9 @@
 package io.slotkeeper.core.detect;
 
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,7 @@ public final class FailureDetector {
     private final DetectionSettings settings;
     private final Map<String, AgentSession> sessions = new LinkedHashMap<>();
     private final Map<String, Contender> contenders = new TreeMap<>();
+    private final Map<String, ShortLease> shortLeases = new HashMap<>();
     /** Returns the factor by which an agent's silence timeout is multiplied. */
     private ToLongFunction<String> silenceFactor = agent -> 1;
 
@@ -53,6 +56,9 @@ public final class FailureDetector {
             return new Contender(instance, provenFromNanos, alive);
         }
     }
+
+    /** A short lease that this coordinator has granted for the heartbeat that arrived at the given time. */
+    private record ShortLease(LeaseTiming timing, long heartbeatNanos) {}
 
     /** The detector's verdict on a report. */
     public enum Verdict {
@@ -115,6 +121,23 @@ public final class FailureDetector {
         silenceFactor = factorByAgent;
     }
 
+    /** Records a lease for the session's heartbeat. An agent counts as lost when its short lease has run out. */
+    public void onLeaseGranted(AgentSession session, LeaseTiming timing) {
+        String agent = session.report().identity().name();
+        if (timing.isShort()) {
+            shortLeases.put(agent, new ShortLease(timing, session.receivedNanos()));
+        } else {
+            shortLeases.remove(agent);
+        }
+    }
+
+    /** Returns the short lease from this coordinator that the agent held when its latest heartbeat arrived, if any. */
+    public Optional<LeaseTiming> shortLeaseOf(AgentSession session) {
+        return Optional.ofNullable(shortLeases.get(session.report().identity().name()))
+                .filter(lease -> session.receivedNanos() - lease.heartbeatNanos < lease.timing.leaseNanos())
+                .map(ShortLease::timing);
+    }
+
     /** Records that Hazelcast has seen the agent process leave. The agent's next report, if any, clears this state. */
     public void onDeparted(String agent) {
         sessions.computeIfPresent(agent, (name, session) -> session.asDeparted());
@@ -137,8 +160,17 @@ public final class FailureDetector {
             return false;
         }
         long silentMillis = now.millisSince(session.receivedNanos());
+        if (!shortLeases.isEmpty() && hasShortLeaseRunOut(session, silentMillis)) {
+            return false;
+        }
         return silentMillis <= settings.silenceAfterMillis()
                 || silentMillis <= settings.silenceAfterMillis() * silenceFactor.applyAsLong(agent);
+    }
+
+    private boolean hasShortLeaseRunOut(AgentSession session, long silentMillis) {
+        return shortLeaseOf(session)
+                .filter(lease -> silentMillis > lease.leaseMillis() + lease.fenceWithinMillis())
+                .isPresent();
     }
 
     /**
@@ -157,6 +189,7 @@ public final class FailureDetector {
     /** Removes an agent that is no longer part of the cluster. */
     public void forget(String agent) {
         sessions.remove(agent);
+        shortLeases.remove(agent);
         contenders.remove(agent);
     }
 }

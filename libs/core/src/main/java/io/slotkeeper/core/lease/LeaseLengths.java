@@ -164,16 +164,19 @@ final class LeaseLengths {
 
     private void proposeChange(Shard shard, LeaseTiming desired, String code, String reason) {
         boolean configured = desired.leaseMillis() == context.options().leases().leaseMillis();
-        String text =
-                "The lease of " + ShardNames.of(shard) + " is now " + desired.leaseMillis() + " ms, because " + reason
-                        + ". A primary whose host becomes unreachable is replaced after "
-                        + desired.fencedAfterNanos() / 1_000_000 + " ms.";
         context.propose(new LeaseChanged(
                 shard.id(),
                 shard.epoch(),
                 configured ? 0 : desired.leaseMillis(),
                 code,
-                text,
+                describe(shard, desired, reason),
                 context.now().epochMillis()));
+    }
+
+    /** Returns the message for a change of a shard's lease. */
+    static String describe(Shard shard, LeaseTiming lease, String reason) {
+        return "The lease of " + ShardNames.of(shard) + " is now " + lease.leaseMillis() + " ms, because " + reason
+                + ". A primary whose host becomes unreachable is replaced after "
+                + lease.fencedAfterNanos() / 1_000_000 + " ms.";
     }
 }

@@ -41,6 +41,7 @@ import java.util.stream.Collectors;
  * event        action
  * tick         if no round is in progress, begin one for all heartbeats that have arrived, and ask a quorum
  *              to confirm the leadership
+ * heartbeat    the same, if its primary has a short lease or is on trial for one
  * confirmed    grant a lease to each primary that is not being replaced or about to be replaced;
  *              send an expired lease to a primary that has lost data, so that its agent fences it
  * unconfirmed  grant nothing
@@ -66,25 +67,38 @@ public final class Leases {
      */
     private static final long MAX_ROUND_INTERVAL_MILLIS = HeartbeatPacer.MAX_INTERVAL_MILLIS + 50;
 
+    /** A round visits every shard, so the rounds that heartbeats trigger are further apart in a large cluster. */
+    private static final int SHARDS_PER_MILLI_BETWEEN_ROUNDS = 8;
+
     private final LoopContext context;
     private final LeaseTiming timing;
     private final LeaseGrants grants;
     private final LeaseLengths lengths;
+    private final ShortLeases shortLeases;
     private final FenceHistory fences;
     private long confirmedNanos;
     private long beganNanos;
     private boolean everConfirmed;
+    /** Whether a heartbeat that needs a prompt renewal has arrived since the last round began. */
+    private boolean promptRenewalDue;
 
     public Leases(LoopContext context) {
         this.context = context;
         this.timing = context.options().leases();
         this.lengths = new LeaseLengths(context);
+        this.shortLeases = new ShortLeases(context);
         this.fences = new FenceHistory(context);
         this.grants = new LeaseGrants(lengths.longest(), context.now());
     }
 
     public void tick() {
+        shortLeases.tick();
+        beginRound();
+    }
+
+    private void beginRound() {
         if (grants.mayBegin(context.now())) {
+            promptRenewalDue = false;
             beganNanos = context.now().nanos();
             context.emit(new Effect.ConfirmLeadership(
                     grants.begin(context.nextNumber(), context.detector().sessions(), context.now()), context.term()));
@@ -96,8 +110,16 @@ public final class Leases {
      * new heartbeat would grant nothing.
      */
     public void tickWhenIdle() {
+        shortLeases.tick();
         if (context.now().millisSince(beganNanos) >= MAX_ROUND_INTERVAL_MILLIS || isHeartbeatWaiting()) {
-            tick();
+            beginRound();
+        }
+    }
+
+    private void beginRoundIfRenewalDue() {
+        long spacingMillis = context.state().map().shards().size() / SHARDS_PER_MILLI_BETWEEN_ROUNDS;
+        if (promptRenewalDue && context.now().millisSince(beganNanos) >= spacingMillis) {
+            beginRound();
         }
     }
 
@@ -133,6 +155,7 @@ public final class Leases {
                 }
             }
         }
+        beginRoundIfRenewalDue();
     }
 
     /**
@@ -140,6 +163,10 @@ public final class Leases {
      */
     public void onLeaseStatus(AgentLeaseStatus leaseStatus, boolean changed) {
         fences.onLeaseStatus(leaseStatus);
+        if (shortLeases.needsPromptRenewal(leaseStatus.agent())) {
+            promptRenewalDue = true;
+            beginRoundIfRenewalDue();
+        }
         if (changed && leaseStatus.leaseMillis() < lengths.neededMillis(leaseStatus)) {
             context.state()
                     .nodeOfAgent(leaseStatus.agent())
@@ -150,7 +177,7 @@ public final class Leases {
 
     private void renewIfTooShort(Shard shard) {
         if (lengths.isTooShort(shard)) {
-            tick();
+            beginRound();
         }
     }
 
@@ -220,7 +247,7 @@ public final class Leases {
         if (nodeState.isEmpty() || session.departed() || session.report().process() == ProcessState.GONE) {
             return;
         }
-        LeaseTiming length = lengths.of(shard, session);
+        LeaseTiming regular = lengths.of(shard, session);
         if (!session.report().guardStatus().enforcesLease()
                 && lengths.isTooShort(shard)
                 && context.isProposing(ProposalSubject.lease(shard.id()))) {
@@ -228,7 +255,9 @@ public final class Leases {
             // committed.
             return;
         }
+        LeaseTiming length = shortLeases.of(shard, session, regular, lengths.neededMillis(shard));
         grants.onGranted(session, length);
+        context.detector().onLeaseGranted(session, length);
         context.emit(new Effect.Grant(
                 session.report().identity().leaseAddress(),
                 new LeaseGrant(

@@ -58,7 +58,11 @@ public final class PeerLeaseGranter {
         String refusalReason = refusalReason(request, nodeState, data, now);
         if (refusalReason.isEmpty()) {
             expiryByRunId.values().removeIf(until -> now - until >= 0);
-            expiryByRunId.put(request.runId(), now + request.timing().fencedAfterNanos());
+            // A request for a short lease must not cut an earlier, longer one short.
+            expiryByRunId.merge(
+                    request.runId(),
+                    now + request.timing().fencedAfterNanos(),
+                    (one, other) -> one - other > 0 ? one : other);
         }
         return new PeerLeaseReply(request.round(), request.node(), refusalReason.isEmpty(), refusalReason);
     }

@@ -16,6 +16,12 @@ import java.util.Set;
  * them have granted a request. {@link PeerLeaseGranter} is the replicas' side.
  */
 final class PeerLeaseRequester {
+    /** The number of rounds before the lease expires. */
+    private static final int ATTEMPTS = 2;
+
+    /** A short lease expires before TCP retransmits a lost packet, so only another round can make up for it. */
+    private static final int SHORT_LEASE_ATTEMPTS = 3;
+
     private List<LeasePeer> peers = List.of();
     private List<NodeId> replicas = List.of();
     /**
@@ -84,7 +90,8 @@ final class PeerLeaseRequester {
 
     /** Returns the earliest time for the next round; empty if there has been no round yet. */
     OptionalLong nextRequestNanos(LeaseTiming timing) {
-        return asked ? OptionalLong.of(askedNanos + timing.askBeforeNanos() / 2) : OptionalLong.empty();
+        int attempts = timing.isShort() ? SHORT_LEASE_ATTEMPTS : ATTEMPTS;
+        return asked ? OptionalLong.of(askedNanos + timing.askBeforeNanos() / attempts) : OptionalLong.empty();
     }
 
     /** Processes a peer's reply. Returns the new expiry time of the lease if all peers have granted the request. */

@@ -11,7 +11,7 @@ import io.slotkeeper.core.protocol.LeaseTiming;
  * @param desiredSize the size of a new cluster. An existing cluster keeps the size in its log
  * @param detection the timeouts of failure detection
  * @param failover the conditions for automatic failovers
- * @param leases the lease duration and the related timeouts; must be the same on all coordinators
+ * @param leaseSetting the configured lease and the related timeouts; must be the same on all coordinators
  * @param policies the behavior that operators can choose
  * @param adopt do not form a cluster, because a running cluster will be observed or adopted
  * @param warmUpRounds how many JIT warm-up rounds of the failover code a new leader runs right away, 0 to 10000
@@ -21,7 +21,7 @@ public record ControlOptions(
         ClusterSettings desiredSize,
         DetectionSettings detection,
         FailoverSettings failover,
-        LeaseTiming leases,
+        LeaseTiming leaseSetting,
         Policies policies,
         boolean adopt,
         int warmUpRounds,
@@ -48,9 +48,18 @@ public record ControlOptions(
                 MigrationOptions.DEFAULTS);
     }
 
+    /**
+     * Returns the regular lease: the one that a shard may hold without an entry in the Raft log. It is the default lease
+     * if the setting is a short lease, so that no leader and no agent needs to know who holds a short one.
+     */
+    public LeaseTiming leases() {
+        return leaseSetting.regular();
+    }
+
     /** Returns a copy with other failover settings. */
     public ControlOptions withFailover(FailoverSettings other) {
-        return new ControlOptions(desiredSize, detection, other, leases, policies, adopt, warmUpRounds, migration);
+        return new ControlOptions(
+                desiredSize, detection, other, leaseSetting, policies, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy with another lease timing. */
@@ -60,21 +69,25 @@ public record ControlOptions(
 
     /** Returns a copy with other policies. */
     public ControlOptions withPolicies(Policies other) {
-        return new ControlOptions(desiredSize, detection, failover, leases, other, adopt, warmUpRounds, migration);
+        return new ControlOptions(
+                desiredSize, detection, failover, leaseSetting, other, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy that either waits to adopt a running cluster, or forms a new one. */
     public ControlOptions withAdopt(boolean enabled) {
-        return new ControlOptions(desiredSize, detection, failover, leases, policies, enabled, warmUpRounds, migration);
+        return new ControlOptions(
+                desiredSize, detection, failover, leaseSetting, policies, enabled, warmUpRounds, migration);
     }
 
     /** Returns a copy with another number of JIT warm-up rounds. */
     public ControlOptions withWarmUpRounds(int rounds) {
-        return new ControlOptions(desiredSize, detection, failover, leases, policies, adopt, rounds, migration);
+        return new ControlOptions(
+                desiredSize, detection, failover, leaseSetting, policies, adopt, rounds, migration);
     }
 
     /** Returns a copy with other limits for slot migrations. */
     public ControlOptions withMigration(MigrationOptions other) {
-        return new ControlOptions(desiredSize, detection, failover, leases, policies, adopt, warmUpRounds, other);
+        return new ControlOptions(
+                desiredSize, detection, failover, leaseSetting, policies, adopt, warmUpRounds, other);
     }
 }

@@ -5,6 +5,7 @@ import io.slotkeeper.core.analysis.ServingCheck;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.lease.ShortLeases;
 import io.slotkeeper.core.maintenance.Pauses;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
@@ -340,7 +341,7 @@ public final class OverviewBuilder {
                                 .map(f -> new ShardStatus.Finding(f.code().name(), f.text())),
                         clusterWarnings.groupFindings(shard))
                 .toList();
-        LeaseTiming lease = context.leaseOf(shard.id());
+        LeaseTiming lease = ShortLeases.inEffect(context, shard);
         return new ShardStatus(
                 shard,
                 findings,

@@ -1,10 +1,12 @@
 package io.slotkeeper.core.protocol;
 
+import io.slotkeeper.core.codec.AddedField;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -223,8 +225,14 @@ public sealed interface AgentCommand
      * nothing.
      *
      * @param node the node to probe
+     * @param connectMillis the connect timeout; empty for the usual one. Agents of release 0.2 cannot read this field
      */
-    record ProbeNode(Endpoint node) implements AgentCommand {}
+    record ProbeNode(Endpoint node, @AddedField Optional<Integer> connectMillis) implements AgentCommand {
+        /** Creates a probe with the usual timeouts. */
+        public ProbeNode(Endpoint node) {
+            this(node, Optional.empty());
+        }
+    }
 
     /**
      * Runs {@code CLUSTER FORGET} for every node that is not listed. A node that owns slots is not forgotten, and the

@@ -34,6 +34,15 @@ class PeerLeaseGranterTest {
     }
 
     @Test
+    void aShortPeerLeaseDoesNotEndAnEarlierLongerOne() {
+        requestLease("x", 10_000);
+        PeerLeaseRequest shorter = new PeerLeaseRequest(2, Samples.id(2), Samples.id(1), "x", LeaseTiming.ofLease(250));
+        granter.answer(shorter, Optional.of(Samples.replicaView(2, 1)), data, 10_100_000_000L);
+
+        assertThat(promotionRefusal("", 11_275)).isPresent();
+    }
+
+    @Test
     void aPeerLeaseOfAProcessThatIsProvenHarmlessDoesNotBlockPromotion() {
         requestLease("x", 10_000);
 

@@ -46,6 +46,7 @@ public final class FakeAgent {
     private Optional<DataReport> sentData = Optional.empty();
     private Optional<NodeCondition> condition = Optional.empty();
     private long sequence;
+    private int level = FeatureLevel.LATEST;
     private HeartbeatPacer pacer = new HeartbeatPacer(HEARTBEAT_MILLIS);
     private long dueNanos;
     private FakeGuard guard;
@@ -143,6 +144,11 @@ public final class FakeAgent {
         return priority.isPresent();
     }
 
+    /** Sets the feature level that the agent announces. */
+    public void level(int newLevel) {
+        level = newLevel;
+    }
+
     public void problem(NodeProblem newProblem) {
         problem = newProblem;
     }
@@ -207,9 +213,10 @@ public final class FakeAgent {
         if (now - dueNanos < 0) {
             return false;
         }
-        pacer.onHeartbeatSent((now - dueNanos) / 1_000_000 - HEARTBEAT_MILLIS / 2, now);
         // Allow half an interval of tolerance: the agent's clock may run slower than the timer that calls this method.
-        dueNanos = now + pacer.intervalMillis(guard.timing(), now) * 1_000_000 - HEARTBEAT_MILLIS * 500_000;
+        long toleranceMillis = cluster.heartbeatMillis() / 2;
+        pacer.onHeartbeatSent((now - dueNanos) / 1_000_000 - toleranceMillis, now);
+        dueNanos = now + (pacer.intervalMillis(guard.timing(), now) - toleranceMillis) * 1_000_000;
         return true;
     }
 
@@ -221,7 +228,7 @@ public final class FakeAgent {
         sentData = data.dataTracker().newest();
         AgentReport report = report();
         return new Heartbeat(
-                FeatureLevel.LATEST,
+                level,
                 report,
                 Optional.of(guard.takeLeaseStatus()),
                 cluster.has(Flaw.DATA_NOT_TOLD) ? Optional.empty() : sentData,

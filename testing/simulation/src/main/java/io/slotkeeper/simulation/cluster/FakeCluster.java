@@ -37,7 +37,6 @@ import java.util.function.Supplier;
  * cluster, from one thread.
  */
 public class FakeCluster implements FaultInjection {
-    private static final long HEARTBEAT_MICROS = 100_000;
     /** A probe succeeds if the node answers within this time. */
     private static final long PROBE_TIMEOUT_NANOS = 400_000_000;
 
@@ -146,7 +145,7 @@ public class FakeCluster implements FaultInjection {
         agents.put(second ? identity.name() + "/" + identity.instance() : identity.name(), agent);
         agentsByNode.putIfAbsent(node.id, agent);
         registerAddresses(agent);
-        agent.process().every(firstReportMicros, HEARTBEAT_MICROS, () -> {
+        agent.process().every(firstReportMicros, 1000 * heartbeatMillis(), () -> {
             if (agent.pollHeartbeatDue()) {
                 bus.report(agent);
             }
@@ -154,6 +153,11 @@ public class FakeCluster implements FaultInjection {
         agent.process().every(firstReportMicros, CPU_LIMIT_CHECK_MICROS, () -> agent.guard()
                 .reportCpuLimitChange());
         return agent;
+    }
+
+    /** Returns the shortest heartbeat interval that the configured lease needs. */
+    long heartbeatMillis() {
+        return options.leaseSetting().heartbeatMillis();
     }
 
     /** Registers the addresses of an agent process that has started, so that it receives commands and leases. */

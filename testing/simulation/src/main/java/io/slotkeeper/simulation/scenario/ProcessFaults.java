@@ -13,22 +13,26 @@ import java.util.Optional;
 
 /** Faults of agents and coordinators, and operator requests. */
 final class ProcessFaults {
-    /** How long a primary's agent may pause without breaking assumption A4: less than {@code fence-within}. */
-    private static final long SHORT_PAUSE_MILLIS = 200;
+    /** How long a primary's agent may pause without breaking assumption A4: 80 % of {@code fence-within}. */
+    private static final long SHORT_PAUSE_PERCENT = 80;
 
-    private static final long MAX_AGENT_WAIT_MILLIS = 150;
-    private static final long MAX_NODE_WAIT_MILLIS = 30;
+    private static final long MAX_AGENT_WAIT_PERCENT = 60;
+    private static final long MAX_NODE_WAIT_PERCENT = 12;
     private static final long SETTLE_MILLIS = 1500;
     private static final long MIN_MAINTENANCE_MILLIS = 1000;
     private static final long SLOWEST_DISK_MICROS = 400_000;
 
     private ProcessFaults() {}
 
+    private static long ofFenceWithin(Storm storm, long percent) {
+        return storm.scenario().lease().fenceWithinMillis() * percent / 100;
+    }
+
     static String pauseAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         long millis = fault.durationMillis();
         if (agent.node().role == NodeRole.PRIMARY && !storm.tryAdmitAbsentAgent(millis + SETTLE_MILLIS)) {
-            millis = millis % SHORT_PAUSE_MILLIS;
+            millis = millis % ofFenceWithin(storm, SHORT_PAUSE_PERCENT);
         }
         agent.process().pause(millis);
         return agent.name() + " is paused for " + millis + " ms";
@@ -39,7 +43,7 @@ final class ProcessFaults {
      */
     static String starveAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
-        storm.starve(MAX_AGENT_WAIT_MILLIS, fault).applyTo(agent.process());
+        storm.starve(ofFenceWithin(storm, MAX_AGENT_WAIT_PERCENT), fault).applyTo(agent.process());
         return agent.name() + " is starved of CPU for " + fault.durationMillis() + " ms";
     }
 
@@ -52,7 +56,7 @@ final class ProcessFaults {
 
     static String starveNode(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
-        storm.starve(MAX_NODE_WAIT_MILLIS, fault).applyTo(agent.node());
+        storm.starve(ofFenceWithin(storm, MAX_NODE_WAIT_PERCENT), fault).applyTo(agent.node());
         return "the node of " + agent.name() + " is starved of CPU for " + fault.durationMillis() + " ms";
     }
 

@@ -1,5 +1,6 @@
 package io.slotkeeper.simulation.scenario;
 
+import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.simulation.redis.Release;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +26,13 @@ record Scenario(
     private static final int STRICT_ONE_IN = 4;
     private static final int MAINTENANCE_ONE_IN = 5;
     private static final int RESHARDING_ONE_IN = 2;
+    /** The first seed that may have a short lease. Tests refer to lower seeds, which must keep their behavior. */
+    static final long FIRST_SHORT_LEASE_SEED = 1_000_000;
+
+    /** Coprime with the other periods of seeds, so that short leases meet all their combinations. */
+    static final int SHORT_LEASE_ONE_IN = 5;
+
+    private static final int SHORT_LEASE_MILLIS = 250;
     private static final int MAX_MOVES = 5;
     private static final int MAX_DATA_FAULTS = 6;
     private static final int MAX_GROUP_FAULTS = 3;
@@ -143,6 +151,12 @@ record Scenario(
         return new Scenario(seed, other, faults, groups, confirmed);
     }
 
+    /** Returns the coordinators' lease setting. */
+    LeaseTiming lease() {
+        boolean isShort = seed >= FIRST_SHORT_LEASE_SEED && seed % SHORT_LEASE_ONE_IN == 0;
+        return isShort ? LeaseTiming.ofLease(SHORT_LEASE_MILLIS) : LeaseTiming.defaults();
+    }
+
     long endMillis() {
         return faults.stream()
                 .mapToLong(f -> f.atMillis() + f.durationMillis())
@@ -152,7 +166,8 @@ record Scenario(
 
     @Override
     public String toString() {
-        return "seed " + seed + ": " + setup + groups.map(each -> "; " + each).orElse("")
+        return "seed " + seed + ": " + setup + (lease().isShort() ? "; short leases" : "")
+                + groups.map(each -> "; " + each).orElse("")
                 + confirmed.map(each -> "; overridden by " + each).orElse("") + "\n"
                 + faults.stream().map(f -> "  " + f).collect(Collectors.joining("\n"));
     }

@@ -35,6 +35,8 @@ import java.util.function.Function;
  */
 public final class Storm {
     private static final long WARM_UP_MILLIS = 350;
+    /** Long enough for the primaries to pass the trial for a short lease. */
+    private static final long SHORT_LEASE_WARM_UP_MILLIS = 6500;
     /** One in this many seeds starts with an idle period. */
     private static final int IDLE_ONE_IN = 32;
 
@@ -70,7 +72,8 @@ public final class Storm {
                 scenario.groups(),
                 options -> scenario.confirmed()
                         .map(setup -> setup.applyTo(options))
-                        .orElse(options),
+                        .orElse(options)
+                        .withLeases(scenario.lease()),
                 random,
                 flaws,
                 traced);
@@ -110,7 +113,7 @@ public final class Storm {
             cluster.redis().useBootGuard();
         }
         confirmed.ifPresent(ConfirmedRun::begin);
-        cluster.run(WARM_UP_MILLIS + idleMillis());
+        cluster.run((scenario.lease().isShort() ? SHORT_LEASE_WARM_UP_MILLIS : WARM_UP_MILLIS) + idleMillis());
         readyNanos = cluster.nanos();
         cluster.redis().gossipEvery(GOSSIP_MICROS);
         cluster.time().every(WRITE_MICROS, WRITE_MICROS, this::clientsWrite);

@@ -45,15 +45,36 @@ class SeedRangeTest {
         run(true, true, QUICK, 1000);
     }
 
+    @Test
+    void firstSeedsWithShortLeasesViolateNothing() {
+        runWithShortLeases(false, 0, QUICK / 2);
+    }
+
+    @Test
+    @Tag("full")
+    void moreSeedsWithShortLeasesViolateNothing() {
+        runWithShortLeases(false, QUICK / 2, 300);
+        runWithShortLeases(true, 0, 150);
+    }
+
+    private static void runWithShortLeases(boolean standalone, long from, long count) {
+        long first = Scenario.FIRST_SHORT_LEASE_SEED + from * Scenario.SHORT_LEASE_ONE_IN;
+        run(true, standalone, first, count, Scenario.SHORT_LEASE_ONE_IN);
+    }
+
     private static void run(boolean dataFaults, long from, long count) {
         run(dataFaults, false, from, count);
     }
 
     private static void run(boolean dataFaults, boolean standalone, long from, long count) {
+        run(dataFaults, standalone, from, count, 1);
+    }
+
+    private static void run(boolean dataFaults, boolean standalone, long from, long count, long step) {
         Simulator simulator = new Simulator(EnumSet.noneOf(Flaw.class), dataFaults, standalone);
         long promotions = 0;
         Exemptions exemptions = Exemptions.NONE;
-        for (long seed = from; seed < from + count; seed++) {
+        for (long seed = from; seed < from + count * step; seed += step) {
             Simulator.Outcome outcome = simulator.run(seed);
             if (outcome.violation().isPresent()) {
                 throw new AssertionError(simulator.explain(seed));
