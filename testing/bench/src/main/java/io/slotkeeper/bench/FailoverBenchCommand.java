@@ -1,6 +1,9 @@
 package io.slotkeeper.bench;
 
 import io.slotkeeper.bench.cluster.BenchSetup;
+import io.slotkeeper.bench.cluster.GroupContender;
+import io.slotkeeper.bench.cluster.Site;
+import io.slotkeeper.bench.cluster.SlotkeeperContender;
 import io.slotkeeper.bench.failover.FailoverBench;
 import io.slotkeeper.commandline.DurationConverter;
 import java.time.Duration;
@@ -8,7 +11,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code slotkeeper bench failover}. */
 @Command(
@@ -51,17 +57,47 @@ final class FailoverBenchCommand implements Callable<Integer> {
             description = "How long Slotkeeper's cluster stays idle before the first kill. Default: no wait.")
     Duration rest = Duration.ZERO;
 
+    @Option(
+            names = "--coordinators",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Number of coordinators: 1, or 3 with --mode processes. Default: ${DEFAULT-VALUE}.")
+    int coordinators;
+
+    @Option(names = "--tls", description = "Use mutual TLS between agents and coordinators. Needs --mode processes.")
+    boolean tls;
+
+    @Spec
+    private CommandSpec spec;
+
     @Mixin
     LoadOptions options;
 
     @Override
     public Integer call() {
+        checkOptions();
         return options.output.measure((session, progress) -> {
-            BenchSetup layout = options.layout();
+            BenchSetup layout = tls ? options.layout().withTls() : options.layout();
             FailoverBench.Kills all =
                     FailoverBench.Kills.of(kills, nativeTimeouts, nativeKills == null ? 0 : nativeKills);
             return new FailoverBench(layout, options.load(), all, rest, progress)
-                    .run(session, () -> options.startSlotkeeper(layout));
+                    .run(session, () -> startSlotkeeper(layout));
         });
+    }
+
+    private void checkOptions() {
+        if (coordinators != 1 && coordinators != Site.CONTROL_HOSTS) {
+            throw new ParameterException(spec.commandLine(), "--coordinators is " + coordinators + "; use 1 or 3.");
+        }
+        if ((tls || coordinators > 1) && options.mode != LoadOptions.Mode.PROCESSES) {
+            throw new ParameterException(
+                    spec.commandLine(), "--tls and --coordinators 3 need separate processes: add --mode processes.");
+        }
+    }
+
+    private SlotkeeperContender startSlotkeeper(BenchSetup layout) {
+        return coordinators == 1
+                ? options.startSlotkeeper(layout)
+                : GroupContender.start(layout, Site.loopback(layout));
     }
 }

@@ -14,21 +14,28 @@ import java.util.List;
  *     other systems
  * @param standalone whether Slotkeeper manages each shard as a group of servers without cluster mode; only
  *     {@link GroupContender} supports this
+ * @param tls whether agents and coordinators that run as separate processes use mutual TLS; the nodes never do
  */
-public record BenchSetup(RedisBinary binary, int shards, int replicas, boolean highPriority, boolean standalone) {
+public record BenchSetup(
+        RedisBinary binary, int shards, int replicas, boolean highPriority, boolean standalone, boolean tls) {
     /** Creates a setup with normal priority, which the other systems have too. */
     public BenchSetup(RedisBinary binary, int shards, int replicas) {
-        this(binary, shards, replicas, false, false);
+        this(binary, shards, replicas, false, false, false);
     }
 
     /** Returns a copy in which coordinators and agents run with a raised priority, as the launcher starts them. */
     public BenchSetup withHighPriority() {
-        return new BenchSetup(binary, shards, replicas, true, standalone);
+        return new BenchSetup(binary, shards, replicas, true, standalone, tls);
     }
 
     /** Returns a copy in which Slotkeeper manages groups instead of a cluster. */
     public BenchSetup withoutClusterMode() {
-        return new BenchSetup(binary, shards, replicas, highPriority, true);
+        return new BenchSetup(binary, shards, replicas, highPriority, true, tls);
+    }
+
+    /** Returns a copy in which agents and coordinators use mutual TLS. */
+    public BenchSetup withTls() {
+        return new BenchSetup(binary, shards, replicas, highPriority, standalone, true);
     }
 
     /** Returns the prefix for the command line of a coordinator or an agent. */

@@ -47,9 +47,11 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
 
     /** Starts the cluster and waits until it is healthy. */
     public static GroupContender start(BenchSetup layout, Site site) {
-        CoordinatorJvms coordinators =
-                new CoordinatorJvms(site, List.of("--shards=" + layout.shards(), "--replicas=" + layout.replicas()));
         BenchDirectory directory = BenchDirectory.create();
+        TlsFlags tls = TlsFlags.of(layout, directory.path());
+        List<String> flags = new ArrayList<>(List.of("--shards=" + layout.shards(), "--replicas=" + layout.replicas()));
+        flags.addAll(tls.coordinator());
+        CoordinatorJvms coordinators = new CoordinatorJvms(site, flags);
         List<RedisServer> servers = new ArrayList<>();
         for (int i = 0; i < layout.nodes(); i++) {
             int port = FreePorts.reserve();
@@ -63,7 +65,7 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
             servers.forEach(RedisServer::start);
             servers.forEach(server -> server.awaitAnswering(NODE_TIMEOUT));
             coordinators.start();
-            contender.startAgents(layout);
+            contender.startAgents(layout, tls);
             contender.awaitHealthy();
             return contender;
         } catch (RuntimeException e) {
@@ -72,7 +74,7 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
         }
     }
 
-    private synchronized void startAgents(BenchSetup layout) {
+    private synchronized void startAgents(BenchSetup layout, TlsFlags tls) {
         for (int i = 0; i < servers.size(); i++) {
             List<String> arguments = new ArrayList<>(List.of(
                     "agent",
@@ -82,6 +84,7 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
                     "--zone=" + site.zone(i),
                     "--cluster-port=" + FreePorts.reserve(),
                     "--seeds=" + coordinators.seeds()));
+            arguments.addAll(tls.agent());
             if (layout.standalone()) {
                 arguments.add("--group=s" + i % layout.shards());
             }

@@ -22,11 +22,13 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
 
     private final int nodes;
     private final List<String> commandPrefix;
+    private final TlsFlags tls;
 
     private ProcessesContender(BenchPorts ports, BenchSetup layout) {
         super(ports, layout);
         this.nodes = layout.nodes();
         this.commandPrefix = layout.commandPrefix();
+        this.tls = TlsFlags.of(layout, directory.path());
     }
 
     /** Starts the cluster and waits until it is healthy. */
@@ -128,7 +130,7 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
     }
 
     private List<String> coordinator(BenchPorts ports, BenchSetup layout) {
-        return List.of(
+        List<String> arguments = new ArrayList<>(List.of(
                 "coordinator",
                 "--id=c1",
                 "--http-port=" + ports.http(),
@@ -138,17 +140,21 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
                 "--seeds=" + HOST + ":" + ports.cluster(),
                 "--data-dir=" + directory.path().resolve("c1"),
                 "--shards=" + layout.shards(),
-                "--replicas=" + layout.replicas());
+                "--replicas=" + layout.replicas()));
+        arguments.addAll(tls.coordinator());
+        return arguments;
     }
 
     private List<String> agent(BenchPorts ports, int index) {
-        return List.of(
+        List<String> arguments = new ArrayList<>(List.of(
                 "agent",
                 "--name=a" + (index + 1),
                 "--redis=" + servers.get(index).address(),
                 "--zone=" + "abc".charAt(index % 3),
                 "--cluster-port=" + ports.agent(index),
-                "--seeds=" + HOST + ":" + ports.cluster());
+                "--seeds=" + HOST + ":" + ports.cluster()));
+        arguments.addAll(tls.agent());
+        return arguments;
     }
 
     @Override

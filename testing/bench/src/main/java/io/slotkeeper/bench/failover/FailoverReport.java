@@ -40,12 +40,15 @@ record FailoverReport(
     /** Returns the native p50 divided by Slotkeeper's; empty if either has no measurement. */
     OptionalDouble ratio(int nodeTimeout) {
         FailoverOutcome theirs = natives.get(nodeTimeout);
-        return theirs == null
-                        || theirs.recoveryNanos().isEmpty()
-                        || ours.recoveryNanos().isEmpty()
-                ? OptionalDouble.empty()
-                : OptionalDouble.of(Distribution.ofNanos(theirs.recoveryNanos()).p50()
-                        / Distribution.ofNanos(ours.recoveryNanos()).p50());
+        return theirs == null ? OptionalDouble.empty() : divide(theirs, ours);
+    }
+
+    private static OptionalDouble divide(FailoverOutcome dividend, FailoverOutcome divisor) {
+        if (dividend.recoveryNanos().isEmpty() || divisor.recoveryNanos().isEmpty()) {
+            return OptionalDouble.empty();
+        }
+        return OptionalDouble.of(Distribution.ofNanos(dividend.recoveryNanos()).p50()
+                / Distribution.ofNanos(divisor.recoveryNanos()).p50());
     }
 
     /** Prints the tables and notes. The last line is the ratio. */
@@ -58,6 +61,7 @@ record FailoverReport(
                 .flatMap(outcome -> outcome.failure().stream().map(text -> outcome.name() + " FAILED: " + text))
                 .forEach(text -> terminal.line(terminal.paint(Style.BAD, text)));
         notes.forEach(terminal::line);
+        divide(ours, floor).ifPresent(value -> terminal.line("slotkeeper / floor: " + Ratio.text(value)));
         List<Integer> timeouts = new ArrayList<>(natives.keySet());
         for (int timeout : timeouts) {
             boolean last = timeout == timeouts.get(timeouts.size() - 1);
@@ -141,6 +145,7 @@ record FailoverReport(
         json.put("ratios", ratios);
         natives.keySet().stream().reduce((first, second) -> second).ifPresent(timeout -> ratio(timeout)
                 .ifPresent(value -> json.put("ratio", value)));
+        divide(ours, floor).ifPresent(value -> json.put("timesFloor", value));
         json.put("notes", notes);
         json.put("clean", clean());
         return json;

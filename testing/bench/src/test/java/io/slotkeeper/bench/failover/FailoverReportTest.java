@@ -33,6 +33,7 @@ class FailoverReportTest {
                 Map.of(15_000, outcome("native 15000 ms", 19_000), 1000, outcome("native 1000 ms", 2400)));
         List<String> lines = print(report).lines().toList();
         assertThat(lines).contains("ratio to native 1000 ms: 240").endsWith("ratio 1900");
+        assertThat(lines).contains("slotkeeper / floor: 2.00");
         assertThat(report.clean()).isTrue();
     }
 
@@ -80,6 +81,7 @@ class FailoverReportTest {
                 .document();
         assertThat(json)
                 .containsEntry("ratio", 240.0)
+                .containsEntry("timesFloor", 2.0)
                 .containsEntry("clean", true)
                 .containsKeys("variants", "slotkeeper");
     }
