@@ -26,6 +26,10 @@
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
     </dependency>
+    <dependency>
+      <groupId>net.java.dev.jna</groupId>
+      <artifactId>jna</artifactId>
+    </dependency>
     <!-- Needed by Browser, and optional so that the product does not ship them. A module that uses Browser declares
          them itself. -->
     <dependency>

@@ -34,10 +34,10 @@ final class Bounded {
         }
     }
 
-    /** 1 to 256. */
+    /** 0 to 256. */
     static final class Burners extends CountConverter {
         Burners() {
-            super("a number of processes", 1, 256);
+            super("a number of processes", 0, 256);
         }
     }
 

@@ -1,14 +1,24 @@
 package io.slotkeeper.bench;
 
+import io.slotkeeper.bench.cluster.BenchFailure;
 import io.slotkeeper.bench.cluster.BenchSetup;
+import io.slotkeeper.bench.cluster.GroupContender;
 import io.slotkeeper.bench.cluster.ProcessesContender;
+import io.slotkeeper.bench.cluster.Site;
 import io.slotkeeper.bench.soak.CpuLimits;
 import io.slotkeeper.bench.soak.CpuStress;
 import io.slotkeeper.bench.soak.SoakBench;
+import io.slotkeeper.bench.soak.SoakOutcome;
 import io.slotkeeper.commandline.DurationConverter;
+import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.testkit.net.Impairment;
+import io.slotkeeper.testkit.net.NetworkException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -55,6 +65,29 @@ final class SoakCommand implements Callable<Integer> {
                             + " container's CPU limit. Needs --mode processes, Linux, root and cgroups.")
     Double cpuLimit;
 
+    @Option(
+            names = "--lease",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            description = "The coordinators' --lease. The run begins when the leases have settled at this value. Needs"
+                    + " --mode processes, --delay or --loss. Default: 1s.")
+    Duration lease;
+
+    @Option(
+            names = "--delay",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            description = "Delay of every packet between two hosts, 0 to 1s. With --delay or --loss, three coordinators"
+                    + " and each node run on their own hosts with normal priority, whatever --mode is. Needs Linux, root"
+                    + " and iproute2.")
+    Duration delay;
+
+    @Option(
+            names = "--loss",
+            paramLabel = "PERCENT",
+            description = "Share of the packets between two hosts that are lost, 0 to 50; see --delay.")
+    Double loss;
+
     @Mixin
     LoadOptions options;
 
@@ -70,16 +103,62 @@ final class SoakCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--cpu-limit needs processes to limit: add --mode processes.");
         }
-        return options.output.measure((session, progress) -> {
-            BenchSetup layout = options.layout().withHighPriority();
-            int busy = burners == null ? 2 * Runtime.getRuntime().availableProcessors() : burners;
-            OptionalDouble limit = cpuLimit == null ? OptionalDouble.empty() : OptionalDouble.of(cpuLimit);
-            SoakBench soak = new SoakBench(options.load(), new CpuStress(time, busy, limit), progress);
-            return cpuLimit == null
-                    ? soak.run(session, () -> options.startSlotkeeper(layout))
-                    : session.with(
-                            () -> new CpuLimits(cpuLimit),
-                            limits -> soak.run(session, () -> ProcessesContender.startLimited(layout, limits::limit)));
-        });
+        LeaseTiming timing = checked(this::timing);
+        Optional<Impairment> impairment = checked(this::impairment);
+        if (lease != null && options.mode != LoadOptions.Mode.PROCESSES && impairment.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(), "Quickstart has no --lease setting: add --mode processes.");
+        }
+        if (cpuLimit != null && impairment.isPresent()) {
+            throw new ParameterException(spec.commandLine(), "--cpu-limit cannot be combined with --delay or --loss.");
+        }
+        return options.output.measure(
+                (session, progress) -> run(session, options.layout().withLease(timing), impairment, progress));
+    }
+
+    private LeaseTiming timing() {
+        return lease == null ? LeaseTiming.defaults() : LeaseTiming.ofLease(lease.toMillis());
+    }
+
+    private Optional<Impairment> impairment() {
+        return delay == null && loss == null
+                ? Optional.empty()
+                : Optional.of(new Impairment(delay == null ? Duration.ZERO : delay, loss == null ? 0 : loss));
+    }
+
+    private <T> T checked(Supplier<T> value) {
+        try {
+            return value.get();
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
+    }
+
+    private SoakOutcome run(
+            BenchSession session, BenchSetup layout, Optional<Impairment> impairment, Consumer<String> progress) {
+        int busy = burners == null ? 2 * Runtime.getRuntime().availableProcessors() : burners;
+        OptionalDouble limit = cpuLimit == null ? OptionalDouble.empty() : OptionalDouble.of(cpuLimit);
+        Optional<LeaseTiming> settleAt = Optional.ofNullable(lease).map(given -> layout.lease());
+        SoakBench soak = new SoakBench(options.load(), new CpuStress(time, busy, limit), settleAt, progress);
+        if (impairment.isPresent()) {
+            progress.accept("creating hosts with " + impairment.get());
+            return session.with(
+                    () -> hosts(layout, impairment),
+                    site -> soak.run(session, () -> GroupContender.start(layout, site)));
+        }
+        BenchSetup raised = layout.withHighPriority();
+        return cpuLimit == null
+                ? soak.run(session, () -> options.startSlotkeeper(raised))
+                : session.with(
+                        () -> new CpuLimits(cpuLimit),
+                        limits -> soak.run(session, () -> ProcessesContender.startLimited(raised, limits::limit)));
+    }
+
+    private static Site hosts(BenchSetup layout, Optional<Impairment> impairment) {
+        try {
+            return Site.ofHosts(layout, impairment);
+        } catch (NetworkException e) {
+            throw new BenchFailure(e.getMessage(), e);
+        }
     }
 }

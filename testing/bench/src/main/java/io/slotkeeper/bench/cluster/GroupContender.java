@@ -51,6 +51,7 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
         TlsFlags tls = TlsFlags.of(layout, directory.path());
         List<String> flags = new ArrayList<>(List.of("--shards=" + layout.shards(), "--replicas=" + layout.replicas()));
         flags.addAll(tls.coordinator());
+        flags.addAll(layout.leaseFlags());
         CoordinatorJvms coordinators = new CoordinatorJvms(site, flags);
         List<RedisServer> servers = new ArrayList<>();
         for (int i = 0; i < layout.nodes(); i++) {

@@ -142,6 +142,7 @@ public final class ProcessesContender extends SlotkeeperContender implements Own
                 "--shards=" + layout.shards(),
                 "--replicas=" + layout.replicas()));
         arguments.addAll(tls.coordinator());
+        arguments.addAll(layout.leaseFlags());
         return arguments;
     }
 

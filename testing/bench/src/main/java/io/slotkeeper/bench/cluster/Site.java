@@ -2,6 +2,7 @@ package io.slotkeeper.bench.cluster;
 
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.net.Host;
+import io.slotkeeper.testkit.net.Impairment;
 import io.slotkeeper.testkit.net.TestNetwork;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,13 +49,19 @@ public final class Site implements Disposable {
      * {@link #missing()}.
      */
     public static Site ofHosts(BenchSetup layout) {
-        if (missing().isPresent()) {
-            return loopback(layout);
-        }
+        return missing().isPresent() ? loopback(layout) : ofHosts(layout, Optional.empty());
+    }
+
+    /**
+     * Returns a site with one network namespace per host, and optionally a slow and lossy network.
+     *
+     * @throws io.slotkeeper.testkit.net.NetworkException if the network cannot be created
+     */
+    public static Site ofHosts(BenchSetup layout, Optional<Impairment> impairment) {
         List<String> names = new ArrayList<>();
         IntStream.range(0, layout.nodes()).forEach(i -> names.add("n" + i));
         IntStream.rangeClosed(1, CONTROL_HOSTS).forEach(i -> names.add("w" + i));
-        return new Site(Optional.of(TestNetwork.create(names)), layout.shards(), layout.nodes());
+        return new Site(Optional.of(TestNetwork.create(names, impairment)), layout.shards(), layout.nodes());
     }
 
     /** Returns why network cuts are not available here; empty if they are. */

@@ -1,5 +1,6 @@
 package io.slotkeeper.bench.faults;
 
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.bench.cluster.GroupContender;
 import io.slotkeeper.bench.cluster.MeasuredCluster;
 import io.slotkeeper.bench.cluster.SlotOwner;
@@ -8,6 +9,7 @@ import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
 
 /**
@@ -41,6 +43,11 @@ record ClusterFaultTarget(MeasuredCluster cluster, List<RedisServer> servers, in
     public HostAndPort primaryOf(int shard) {
         return SlotOwner.of(SlotOwner.slotOfShard(shard, shards), cluster.addresses())
                 .primary();
+    }
+
+    @Override
+    public Optional<CoordinatorClient> coordinators() {
+        return cluster instanceof GroupContender ours ? Optional.of(ours.client()) : Optional.empty();
     }
 
     @Override

@@ -4,10 +4,12 @@ import io.slotkeeper.bench.BenchSession;
 import io.slotkeeper.bench.cluster.BenchFailure;
 import io.slotkeeper.bench.cluster.BenchSetup;
 import io.slotkeeper.bench.cluster.GroupContender;
+import io.slotkeeper.bench.cluster.LeaseWatch;
 import io.slotkeeper.bench.cluster.NativeContender;
 import io.slotkeeper.bench.cluster.SentinelGroup;
 import io.slotkeeper.bench.cluster.Site;
 import io.slotkeeper.bench.cluster.StandaloneNodes;
+import io.slotkeeper.core.protocol.LeaseTiming;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -18,6 +20,8 @@ import java.util.function.Consumer;
 
 /** Measures Slotkeeper, native Redis Cluster and Redis Sentinel under the same faults, one cluster at a time. */
 public final class FaultBench {
+    private static final LeaseTiming FAST_LEASE = LeaseTiming.ofLease(250);
+
     private final BenchSetup layout;
     private final List<BenchFault> kinds;
     private final Rounds rounds;
@@ -35,6 +39,7 @@ public final class FaultBench {
     /** A system that the benchmark can measure. */
     public enum Contender {
         SLOTKEEPER("slotkeeper"),
+        SLOTKEEPER_FAST("slotkeeper-fast"),
         NATIVE_FAST("native 1000 ms"),
         NATIVE("native 15000 ms"),
         SENTINEL_FAST("sentinel 1000 ms"),
@@ -90,7 +95,14 @@ public final class FaultBench {
 
     private Map<BenchFault, FaultResult> measure(Contender contender, FaultTarget target, Site site) {
         Map<BenchFault, FaultResult> results = new EnumMap<>(BenchFault.class);
-        FaultRun run = new FaultRun(target, site, layout.shards(), layout.standalone(), progress);
+        Optional<LeaseWatch> leases = target.coordinators().map(client -> new LeaseWatch(client, leaseOf(contender)));
+        FaultRun run = new FaultRun(
+                target,
+                leases,
+                site,
+                layout.shards(),
+                layout.standalone(),
+                text -> progress.accept(contender.label() + ", " + text));
         for (BenchFault kind : kinds) {
             results.put(
                     kind,
@@ -109,9 +121,13 @@ public final class FaultBench {
         return kind.needsNetwork() ? Site.missing() : Optional.empty();
     }
 
+    private static LeaseTiming leaseOf(Contender contender) {
+        return contender == Contender.SLOTKEEPER_FAST ? FAST_LEASE : LeaseTiming.defaults();
+    }
+
     private int roundsOf(Contender contender) {
         return switch (contender) {
-            case SLOTKEEPER -> rounds.ours();
+            case SLOTKEEPER, SLOTKEEPER_FAST -> rounds.ours();
             case NATIVE_FAST, SENTINEL_FAST -> rounds.fast();
             case NATIVE, SENTINEL -> rounds.slow();
         };
@@ -119,8 +135,8 @@ public final class FaultBench {
 
     private FaultTarget start(Contender contender, Site site) {
         return switch (contender) {
-            case SLOTKEEPER -> {
-                GroupContender group = GroupContender.start(layout, site);
+            case SLOTKEEPER, SLOTKEEPER_FAST -> {
+                GroupContender group = GroupContender.start(layout.withLease(leaseOf(contender)), site);
                 yield layout.standalone()
                         ? new StandaloneFaultTarget(group, new StandaloneNodes(group.addresses(), layout.shards()))
                         : new ClusterFaultTarget(group, group.servers(), layout.shards());

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The results of one run of the fault benchmark.
@@ -24,7 +25,8 @@ import java.util.function.ToLongFunction;
  * @param results the results by system, in row order
  */
 public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, FaultResult>> results) implements Report {
-    private static final String OURS = "slotkeeper";
+    private static final List<String> OURS =
+            List.of(FaultBench.Contender.SLOTKEEPER.label(), FaultBench.Contender.SLOTKEEPER_FAST.label());
 
     /** Copies the list. */
     public FaultReport {
@@ -34,7 +36,12 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
     /** Returns whether Slotkeeper recovered from every measured fault, without split-brain. */
     @Override
     public boolean clean() {
-        return results.getOrDefault(OURS, Map.of()).values().stream().allMatch(FaultResult::clean);
+        return ours().flatMap(name -> results.get(name).values().stream()).allMatch(FaultResult::clean);
+    }
+
+    /** Returns Slotkeeper's variants in this run. The plain ratios are those of the first one. */
+    private Stream<String> ours() {
+        return OURS.stream().filter(results::containsKey);
     }
 
     /**
@@ -43,9 +50,13 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
      * @param kind the fault
      */
     OptionalDouble ratio(BenchFault kind) {
-        OptionalDouble ours = p50(OURS, kind);
+        return ours().findFirst().map(name -> ratio(name, kind)).orElse(OptionalDouble.empty());
+    }
+
+    private OptionalDouble ratio(String variant, BenchFault kind) {
+        OptionalDouble ours = p50(variant, kind);
         OptionalDouble best = results.keySet().stream()
-                .filter(name -> !name.equals(OURS))
+                .filter(name -> !OURS.contains(name))
                 .map(name -> p50(name, kind))
                 .filter(OptionalDouble::isPresent)
                 .mapToDouble(OptionalDouble::getAsDouble)
@@ -67,6 +78,13 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
         return logs.length == 0
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(Math.exp(Arrays.stream(logs).average().orElseThrow()));
+    }
+
+    /** Returns the ratios of one of Slotkeeper's variants, by the label of the fault. */
+    private Map<String, Double> ratios(String variant) {
+        Map<String, Double> ratios = new LinkedHashMap<>();
+        kinds.forEach(kind -> ratio(variant, kind).ifPresent(value -> ratios.put(kind.label(), value)));
+        return ratios;
     }
 
     private OptionalDouble p50(String name, BenchFault kind) {
@@ -100,6 +118,11 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
         }));
         kinds.forEach(kind ->
                 ratio(kind).ifPresent(value -> terminal.line("ratio for " + kind.label() + ": " + Ratio.text(value))));
+        for (String name : ours().skip(1).toList()) {
+            ratios(name)
+                    .forEach((fault, value) ->
+                            terminal.line("ratio for " + fault + " with " + name + ": " + Ratio.text(value)));
+        }
         ratio().ifPresent(value -> terminal.line("ratio " + Ratio.text(value)));
     }
 
@@ -145,9 +168,10 @@ public record FaultReport(List<BenchFault> kinds, Map<String, Map<BenchFault, Fa
         });
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("variants", variants);
-        Map<String, Object> ratios = new LinkedHashMap<>();
-        kinds.forEach(kind -> ratio(kind).ifPresent(value -> ratios.put(kind.label(), value)));
-        json.put("ratios", ratios);
+        json.put("ratios", ours().findFirst().map(this::ratios).orElse(Map.of()));
+        Map<String, Object> byVariant = new LinkedHashMap<>();
+        ours().forEach(name -> byVariant.put(name, ratios(name)));
+        json.put("ratiosByVariant", byVariant);
         ratio().ifPresent(value -> json.put("ratio", value));
         json.put("clean", clean());
         return Json.write(json);

@@ -1,6 +1,7 @@
 package io.slotkeeper.bench.faults;
 
 import io.slotkeeper.bench.cluster.BenchFailure;
+import io.slotkeeper.bench.cluster.LeaseWatch;
 import io.slotkeeper.bench.cluster.Site;
 import io.slotkeeper.bench.cluster.SlotOwner;
 import io.slotkeeper.bench.report.Distribution;
@@ -19,6 +20,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
@@ -29,6 +31,7 @@ import redis.clients.jedis.exceptions.JedisException;
  *
  * <ol>
  *   <li>Wait until all replicas are in sync, warm up the writers, and wait for a random part of a heartbeat interval.
+ *       Before a network cut, also wait for a limited time until Slotkeeper's lease has settled at its setting.
  *   <li>Inject the fault.
  *   <li>Stop the clock at the OK for a write that was sent after the fault and accepted by a node other than the old
  *       primary. If several shards are hit, the slowest counts.
@@ -37,10 +40,17 @@ import redis.clients.jedis.exceptions.JedisException;
  *
  * <p>Not thread-safe.
  *
+ * @param leases present for Slotkeeper
  * @param countsLoss whether silence also has a writer on the primary's host; see {@link PartitionLoss}. Needs servers
  *     without cluster mode
  */
-record FaultRun(FaultTarget target, Site site, int shards, boolean countsLoss, Consumer<String> progress) {
+record FaultRun(
+        FaultTarget target,
+        Optional<LeaseWatch> leases,
+        Site site,
+        int shards,
+        boolean countsLoss,
+        Consumer<String> progress) {
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(100);
     private static final Duration WRITES_TIMEOUT = Duration.ofSeconds(30);
@@ -82,11 +92,12 @@ record FaultRun(FaultTarget target, Site site, int shards, boolean countsLoss, C
                 loads.add(WriteLoad.start(load(shard)));
             }
             loads.forEach(load -> load.awaitMore(WARM_WRITES, WRITES_TIMEOUT));
+            String lease = awaitLease(kind, primaries.get(shardHit));
             // Inject the fault at a random point between two heartbeats.
             LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_OFFSET_NANOS));
             Hit hit = inject(kind, shardHit, primaries);
             Optional<Long> recovery = recovery(hit, primaries, loads);
-            progress.accept(target.name() + ", " + kind.label() + " " + (round + 1) + " of " + rounds + ": "
+            progress.accept(kind.label() + " " + (round + 1) + " of " + rounds + lease + ": "
                     + recovery.map(nanos -> Distribution.text(nanos / 1e6) + " ms")
                             .orElseGet(() -> unrecovered(loads)));
             undo(kind, hit, primaries);
@@ -103,6 +114,16 @@ record FaultRun(FaultTarget target, Site site, int shards, boolean countsLoss, C
             loads.forEach(WriteLoad::close);
             inside.ifPresent(HostLoad::close);
         }
+    }
+
+    /** Waits for the lease if the recovery depends on it, and then describes the lease for the progress line. */
+    private String awaitLease(BenchFault kind, HostAndPort primary) {
+        if (leases.isEmpty() || !kind.needsNetwork()) {
+            return "";
+        }
+        Predicate<HostAndPort> hit = kind == BenchFault.ZONE_LOSS ? any -> true : primary::equals;
+        leases.get().awaitSettled(hit, progress);
+        return " (lease " + leases.get().longestMillis(hit) + " ms)";
     }
 
     /** Starts a writer on the primary's host, which stays connected to the primary during the partition. */

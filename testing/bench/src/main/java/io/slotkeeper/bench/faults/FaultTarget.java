@@ -1,9 +1,11 @@
 package io.slotkeeper.bench.faults;
 
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.bench.cluster.Disposable;
 import io.slotkeeper.bench.cluster.MeasuredCluster;
 import io.slotkeeper.testkit.RedisServer;
 import java.util.List;
+import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
 
 /**
@@ -13,6 +15,9 @@ import redis.clients.jedis.HostAndPort;
 interface FaultTarget extends Disposable {
     /** Returns the name shown in the table. */
     String name();
+
+    /** Returns the client for Slotkeeper's coordinators; empty for the other systems. */
+    Optional<CoordinatorClient> coordinators();
 
     /** Returns the node processes, in the order of the hosts. */
     List<RedisServer> servers();

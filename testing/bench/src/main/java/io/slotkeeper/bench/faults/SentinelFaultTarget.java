@@ -1,9 +1,11 @@
 package io.slotkeeper.bench.faults;
 
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.bench.cluster.BenchFailure;
 import io.slotkeeper.bench.cluster.SentinelGroup;
 import io.slotkeeper.testkit.RedisServer;
 import java.util.List;
+import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
 
 /**
@@ -28,6 +30,11 @@ record SentinelFaultTarget(SentinelGroup group, String name) implements FaultTar
         return group.nodes()
                 .primaryOf(shard)
                 .orElseThrow(() -> new BenchFailure(name + ": shard " + shard + " has no primary now."));
+    }
+
+    @Override
+    public Optional<CoordinatorClient> coordinators() {
+        return Optional.empty();
     }
 
     @Override

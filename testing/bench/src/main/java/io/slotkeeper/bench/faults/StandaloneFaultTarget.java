@@ -1,10 +1,12 @@
 package io.slotkeeper.bench.faults;
 
+import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.bench.cluster.BenchFailure;
 import io.slotkeeper.bench.cluster.GroupContender;
 import io.slotkeeper.bench.cluster.StandaloneNodes;
 import io.slotkeeper.testkit.RedisServer;
 import java.util.List;
+import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
 
 /**
@@ -33,6 +35,11 @@ record StandaloneFaultTarget(GroupContender contender, StandaloneNodes nodes) im
     public HostAndPort primaryOf(int shard) {
         return nodes.primaryOf(shard)
                 .orElseThrow(() -> new BenchFailure(name() + ": shard " + shard + " has no primary now."));
+    }
+
+    @Override
+    public Optional<CoordinatorClient> coordinators() {
+        return Optional.of(contender.client());
     }
 
     @Override

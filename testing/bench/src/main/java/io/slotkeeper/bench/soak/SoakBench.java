@@ -6,9 +6,11 @@ import io.slotkeeper.admin.Json;
 import io.slotkeeper.bench.BenchSession;
 import io.slotkeeper.bench.LoadShape;
 import io.slotkeeper.bench.cluster.BenchFailure;
+import io.slotkeeper.bench.cluster.LeaseWatch;
 import io.slotkeeper.bench.cluster.Polls;
 import io.slotkeeper.bench.cluster.SlotkeeperContender;
 import io.slotkeeper.bench.failover.StreamWatch;
+import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.RedisProbe;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,6 +36,7 @@ public final class SoakBench {
 
     private final LoadShape load;
     private final CpuStress stress;
+    private final Optional<LeaseTiming> settleAt;
     private final Consumer<String> progress;
     private final List<String> elections = new ArrayList<>();
     private final Map<String, Long> diagnoses = new TreeMap<>();
@@ -43,10 +47,12 @@ public final class SoakBench {
      * Creates the benchmark without starting anything.
      *
      * @param stress how much CPU load to apply, and for how long
+     * @param settleAt the lease to wait for before the CPU load begins; empty to begin at once
      */
-    public SoakBench(LoadShape load, CpuStress stress, Consumer<String> progress) {
+    public SoakBench(LoadShape load, CpuStress stress, Optional<LeaseTiming> settleAt, Consumer<String> progress) {
         this.load = load;
         this.stress = stress;
+        this.settleAt = settleAt;
         this.progress = progress;
     }
 
@@ -66,9 +72,14 @@ public final class SoakBench {
         try (StreamWatch stream = StreamWatch.start(cluster.client());
                 WriteLoad writers = load.start(cluster.addresses())) {
             writers.awaitMore(WRITES_BEFORE, WRITES_TIMEOUT);
+            LeaseWatch watch = new LeaseWatch(cluster.client(), settleAt.orElseGet(LeaseTiming::defaults));
+            if (settleAt.isPresent()) {
+                watch.awaitSettled(any -> true, progress);
+                progress.accept("starting with leases of " + watch.allMillis(any -> true) + " ms");
+            }
             long begin = System.nanoTime();
             try (Burners busy = Burners.start(stress.burners())) {
-                keepBusy(cluster, writers, busy, begin);
+                keepBusy(cluster, writers, busy, watch, begin);
             }
             long end = System.nanoTime();
             History history = writers.stop();
@@ -108,14 +119,15 @@ public final class SoakBench {
                 .toList();
     }
 
-    private void keepBusy(SlotkeeperContender cluster, WriteLoad writers, Burners busy, long begin) {
+    private void keepBusy(SlotkeeperContender cluster, WriteLoad writers, Burners busy, LeaseWatch watch, long begin) {
         while (System.nanoTime() - begin < stress.time().toNanos()) {
             long left = stress.time().toNanos() - (System.nanoTime() - begin);
             Polls.pause(Duration.ofNanos(Math.min(left, PROGRESS_INTERVAL.toNanos())));
             busy.requireAlive();
             readHistory(cluster.client());
             progress.accept("busy for " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin) + " s: "
-                    + writers.acknowledged() + " writes, " + elections.size() + " false failovers");
+                    + writers.acknowledged() + " writes, " + elections.size() + " false failovers, leases "
+                    + watch.allMillis(any -> true) + " ms");
         }
     }
 

@@ -84,6 +84,23 @@ class FaultReportTest {
         assertThat(partitions(new PartitionLoss(410, 1)).clean()).isFalse();
     }
 
+    @Test
+    void theFastVariantHasItsOwnRatioAndIsNoAlternative() {
+        Map<String, Map<BenchFault, FaultResult>> results = new LinkedHashMap<>();
+        results.put("slotkeeper-fast", silenceAfter(400));
+        results.put("sentinel", silenceAfter(2000));
+        FaultReport report = new FaultReport(List.of(BenchFault.SILENCE), results);
+        assertThat(report.ratio(BenchFault.SILENCE)).hasValue(5);
+
+        results.put("slotkeeper", silenceAfter(1000));
+        assertThat(report.ratio(BenchFault.SILENCE)).hasValue(2);
+        assertThat(print(report)).contains("ratio for silence with slotkeeper-fast: 5");
+    }
+
+    private static Map<BenchFault, FaultResult> silenceAfter(long millis) {
+        return Map.of(BenchFault.SILENCE, new FaultResult(List.of(millis * 1_000_000), 0, Optional.empty()));
+    }
+
     private static FaultReport partitions(PartitionLoss ours) {
         return new FaultReport(
                 List.of(BenchFault.SILENCE),

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ final class Switch {
 
     private final String namespace;
     private final Set<Host> hostsWithLoss = new HashSet<>();
+    private Optional<Relay> relay = Optional.empty();
 
     Switch(String namespace) {
         this.namespace = namespace;
@@ -40,9 +42,25 @@ final class Switch {
         }
     }
 
+    /** Makes the links of these hosts slow and lossy. Must precede their {@link #connect}. */
+    void impair(List<String> hosts, Impairment impairment) {
+        relay = Optional.of(Relay.start(namespace, hosts, impairment));
+    }
+
+    /** Stops the process that impairs the links, if there is one. */
+    void stopRelay() {
+        relay.ifPresent(Relay::close);
+    }
+
     void connect(Host host) {
-        Shell.run(host.tool(
-                "ip", "link", "add", host.device(), "type", "veth", "peer", "name", port(host), "netns", namespace));
+        if (relay.isPresent()) {
+            String target = host.namespace()
+                    .orElse(Long.toString(ProcessHandle.current().pid()));
+            ip("link", "set", "dev", Relay.hostEnd(host.name()), "netns", target, "name", host.device());
+        } else {
+            String peer = "peer name " + port(host) + " netns " + namespace;
+            Shell.run(words(host.tool("ip"), "link add " + host.device() + " type veth " + peer));
+        }
         if (host.namespace().isPresent()) {
             giveAddress(host);
         } else {
@@ -145,7 +163,11 @@ final class Switch {
     }
 
     private static String port(Host host) {
-        return "to-" + host.name();
+        return port(host.name());
+    }
+
+    static String port(String host) {
+        return "to-" + host;
     }
 
     private static String setState(Host host, String state) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A set of hosts on one switch. This JVM takes part as an additional host named {@link #OUTSIDE}.
@@ -50,6 +51,11 @@ public final class TestNetwork implements AutoCloseable {
      * @throws NetworkException if the network cannot be created; nothing is left behind then
      */
     public static TestNetwork create(List<String> names) {
+        return create(names, Optional.empty());
+    }
+
+    /** Creates hosts as {@link #create(List)} does. An impairment lasts as long as the network. */
+    public static TestNetwork create(List<String> names, Optional<Impairment> impairment) {
         checkNames(names);
         missing().ifPresent(reason -> {
             throw new NetworkException("Cannot create a test network: " + reason);
@@ -57,7 +63,7 @@ public final class TestNetwork implements AutoCloseable {
         TestNetwork network = new TestNetwork(Subnet.take());
         Runtime.getRuntime().addShutdownHook(network.hook);
         try {
-            network.build(names);
+            network.build(names, impairment);
             return network;
         } catch (RuntimeException e) {
             network.close();
@@ -81,8 +87,10 @@ public final class TestNetwork implements AutoCloseable {
                 });
     }
 
-    private synchronized void build(List<String> names) {
+    private synchronized void build(List<String> names, Optional<Impairment> impairment) {
         networkSwitch.create();
+        List<String> all = Stream.concat(Stream.of(OUTSIDE), names.stream()).toList();
+        impairment.ifPresent(each -> networkSwitch.impair(all, each));
         nextAddress = names.size() + 2;
         connect(new Host(OUTSIDE, subnet.address(1), Optional.empty(), subnet.outsideDevice()));
         for (int i = 0; i < names.size(); i++) {
@@ -211,6 +219,7 @@ public final class TestNetwork implements AutoCloseable {
     private synchronized void remove() {
         if (!closed) {
             closed = true;
+            networkSwitch.stopRelay();
             subnet.removeAll();
             subnet.close();
         }
