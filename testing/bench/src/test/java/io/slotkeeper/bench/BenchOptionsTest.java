@@ -51,6 +51,9 @@ class BenchOptionsTest {
         "failover,--shards=65,use 1 to 64",
         "failover,--native-timeouts=5,use 100 to 60000",
         "failover,--mode=cloud,use quickstart or processes",
+        "failover,--coordinators=2,use 1 or 3",
+        "failover,--coordinators=3,add --mode processes",
+        "failover,--tls,add --mode processes",
         "failover,--output=xml,use human or json",
         "switchover,--rounds=-1,use 1 to 1000",
         "switchover,--shards=2,Use 3 or more",
@@ -71,7 +74,10 @@ class BenchOptionsTest {
         "clients,--node-modules=missing,run npm install",
         "clients,--redisson=missing.jar,pass the jars",
         "soak,--for=0,use 1s or more",
-        "soak,--burners=0,use 1 to 256"
+        "soak,--lease=100ms,it must be 250 to 60000 ms",
+        "soak,--lease=250ms,add --mode processes",
+        "soak,--loss=51,use 0 to 50",
+        "soak,--burners=257,use 0 to 256"
     })
     void wrongValuesAreRefusedWithTheRemedy(String command, String option, String remedy) {
         StringWriter err = new StringWriter();

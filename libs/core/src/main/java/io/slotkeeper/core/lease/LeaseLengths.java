@@ -128,7 +128,7 @@ final class LeaseLengths {
     }
 
     /** Returns the lease length that the CPU limit of the primary's agent requires, even before any renewal is late. */
-    private long neededMillis(Shard shard) {
+    long neededMillis(Shard shard) {
         return context.heartbeats()
                 .noteOf(shard.primary())
                 .map(this::neededMillis)
@@ -137,8 +137,7 @@ final class LeaseLengths {
 
     long neededMillis(AgentLeaseStatus leaseStatus) {
         long limit = leaseStatus.cpuLimitMillis();
-        long longest =
-                LeaseLengthEstimator.MAX_FACTOR * context.options().leases().leaseMillis();
+        long longest = LeaseLengthEstimator.maxMillis(context.options().leases().leaseMillis());
         return limit <= 0 ? 0 : Math.min(longest, CPU_MILLIS_PER_LEASE * 1000 / limit);
     }
 
@@ -165,16 +164,19 @@ final class LeaseLengths {
 
     private void proposeChange(Shard shard, LeaseTiming desired, String code, String reason) {
         boolean configured = desired.leaseMillis() == context.options().leases().leaseMillis();
-        String text =
-                "The lease of " + ShardNames.of(shard) + " is now " + desired.leaseMillis() + " ms, because " + reason
-                        + ". A primary whose host becomes unreachable is replaced after "
-                        + desired.fencedAfterNanos() / 1_000_000 + " ms.";
         context.propose(new LeaseChanged(
                 shard.id(),
                 shard.epoch(),
                 configured ? 0 : desired.leaseMillis(),
                 code,
-                text,
+                describe(shard, desired, reason),
                 context.now().epochMillis()));
+    }
+
+    /** Returns the message for a change of a shard's lease. */
+    static String describe(Shard shard, LeaseTiming lease, String reason) {
+        return "The lease of " + ShardNames.of(shard) + " is now " + lease.leaseMillis() + " ms, because " + reason
+                + ". A primary whose host becomes unreachable is replaced after "
+                + lease.fencedAfterNanos() / 1_000_000 + " ms.";
     }
 }
