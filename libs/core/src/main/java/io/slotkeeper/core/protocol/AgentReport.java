@@ -65,8 +65,8 @@ public record AgentReport(
     }
 
     /**
-     * Returns whether the node is up and unchanged since the earlier report, apart from its write progress. The
-     * progress changes constantly, and no decision depends on a single value of it.
+     * Returns whether the node is up and unchanged since the earlier report, apart from its write progress and its view
+     * of other nodes; see {@link ReportedNodeState#isUnchangedSince}.
      */
     public boolean isUnchangedSince(AgentReport earlier) {
         return process == ProcessState.UP

@@ -17,6 +17,14 @@ public record BriefReport(long sequence, long sentNanos, long silentMicros, long
      * previous report.
      */
     public static Optional<BriefReport> of(AgentReport report, AgentReport previous) {
+        return ignoringPeerView(report, previous)
+                .filter(brief -> report.nodeState()
+                        .orElseThrow()
+                        .hasSamePeerView(previous.nodeState().orElseThrow()));
+    }
+
+    /** Like {@link #of}, but the node's view of its peers may have changed. */
+    static Optional<BriefReport> ignoringPeerView(AgentReport report, AgentReport previous) {
         boolean unchanged = report.process() == previous.process()
                 && report.downMicros() == previous.downMicros()
                 && report.problem() == previous.problem()
@@ -25,7 +33,7 @@ public record BriefReport(long sequence, long sentNanos, long silentMicros, long
         return report.nodeState()
                 .filter(nodeState -> unchanged
                         && previous.nodeState()
-                                .filter(nodeState::equalsIgnoringProgress)
+                                .filter(nodeState::hasSameOwnState)
                                 .isPresent())
                 .map(nodeState -> new BriefReport(
                         report.sequence(),

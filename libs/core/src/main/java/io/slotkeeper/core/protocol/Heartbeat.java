@@ -95,8 +95,7 @@ public record Heartbeat(
         if (previous.isEmpty()) {
             out.putByte(LEVEL).putBytes(new BinaryOutput().putInt(level).toByteArray());
         }
-        Optional<BriefReport> brief = previous.flatMap(before -> BriefReport.of(report, before.report));
-        out.putByte(REPORT).putBytes(brief.map(BriefReport::encode).orElseGet(report::encode));
+        out.putByte(REPORT).putBytes(previous.flatMap(this::encodeChanges).orElseGet(report::encode));
         put(out, LEASE_STATUS, previous, Heartbeat::leaseStatus, AgentLeaseStatus::encode);
         put(out, DATA, previous, Heartbeat::data, DataReport::encode);
         put(out, CONDITION, previous, Heartbeat::condition, NodeCondition::encode);
@@ -107,6 +106,12 @@ public record Heartbeat(
             put(out, GROUP, previous, Heartbeat::group, GroupReport::encode);
         }
         return out.toByteArray();
+    }
+
+    private Optional<byte[]> encodeChanges(Heartbeat previous) {
+        return BriefReport.of(report, previous.report)
+                .map(BriefReport::encode)
+                .or(() -> PeerViewReport.of(report, previous.report).map(PeerViewReport::encode));
     }
 
     private <T> void put(

@@ -4,7 +4,7 @@ import io.slotkeeper.core.codec.MalformedEncodingException;
 import java.util.Optional;
 
 /**
- * Reads the full and {@link BriefReport brief} node reports that one agent sends over one connection. Not thread-safe.
+ * Reads the full and compact node reports that one agent sends over one connection. Not thread-safe.
  */
 public final class ReportReader {
     private Optional<AgentReport> lastFull = Optional.empty();
@@ -16,14 +16,22 @@ public final class ReportReader {
      *     be read
      */
     public AgentReport read(byte[] message) {
-        if (message.length > 0 && Byte.toUnsignedInt(message[0]) == BriefReport.FORMAT) {
-            return BriefReport.decode(message)
-                    .expand(lastFull.orElseThrow(() ->
-                            new MalformedEncodingException("received a brief report without a preceding full report")));
+        int format = message.length > 0 ? Byte.toUnsignedInt(message[0]) : 0;
+        if (format == BriefReport.FORMAT) {
+            return BriefReport.decode(message).expand(require(lastFull));
         }
+        // If this report is malformed, later ones must not build on the outdated one.
+        Optional<AgentReport> previous = lastFull;
         lastFull = Optional.empty();
-        AgentReport report = AgentReport.decode(message);
+        AgentReport report = format == PeerViewReport.FORMAT
+                ? PeerViewReport.decode(message).expand(require(previous))
+                : AgentReport.decode(message);
         lastFull = Optional.of(report);
         return report;
+    }
+
+    private static AgentReport require(Optional<AgentReport> full) {
+        return full.orElseThrow(
+                () -> new MalformedEncodingException("received a brief report without a preceding full report"));
     }
 }

@@ -3,6 +3,7 @@ package io.slotkeeper.core.protocol;
 import io.slotkeeper.core.codec.LegacyOptional;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.slot.SlotSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -153,16 +154,29 @@ public record ReportedNodeState(
         return role == NodeRole.PRIMARY && (shard.isEmpty() || slots.intersects(shard));
     }
 
-    /** Returns whether the state is unchanged since the earlier one, apart from the write progress. */
+    /**
+     * Returns whether the node's own state is unchanged since the earlier one, apart from the write progress. Every node
+     * notices when another one fails or is promoted, and no decision is waiting for that. Only the slot owners that an
+     * empty node knows count as its own state, because a shard is not formed until they are right.
+     */
     public boolean isUnchangedSince(ReportedNodeState earlier) {
-        return (keys == 0) == (earlier.keys == 0) && equalsIgnoringProgress(earlier);
+        return (keys == 0) == (earlier.keys == 0)
+                && (keys > 0 || viewDigest == earlier.viewDigest)
+                && hasSameOwnState(earlier);
+    }
+
+    /** Returns whether both states show the same slot owners and the same disconnected peers. */
+    public boolean hasSamePeerView(ReportedNodeState other) {
+        return viewDigest == other.viewDigest
+                && anomalies.disconnectedPeers().equals(other.anomalies.disconnectedPeers());
     }
 
     /**
-     * Compares all fields except the offset and the key count. Written by hand because it runs for every heartbeat, and
-     * a record's generated {@code equals} is ten times slower without the optimizing compiler.
+     * Compares all fields except the offset, the key count and those of {@link #hasSamePeerView}. Written by hand because
+     * it runs for every heartbeat, and a record's generated {@code equals} is ten times slower without the optimizing
+     * compiler.
      */
-    boolean equalsIgnoringProgress(ReportedNodeState other) {
+    boolean hasSameOwnState(ReportedNodeState other) {
         return Objects.equals(id, other.id)
                 && runId.equals(other.runId)
                 && serverVersion.equals(other.serverVersion)
@@ -173,9 +187,8 @@ public record ReportedNodeState(
                 && synced == other.synced
                 && configEpoch == other.configEpoch
                 && Objects.equals(slots, other.slots)
-                && viewDigest == other.viewDigest
                 && knownNodes == other.knownNodes
-                && Objects.equals(anomalies, other.anomalies)
+                && anomalies.openSlots().equals(other.anomalies.openSlots())
                 && clusterOk == other.clusterOk
                 && fenced == other.fenced
                 && fullSyncBlocked == other.fullSyncBlocked
@@ -192,14 +205,23 @@ public record ReportedNodeState(
 
     /** Returns a copy that names another node as this replica's primary. */
     public ReportedNodeState withPrimary(NodeId other) {
-        return with(Optional.of(other), offset, keys);
+        return with(Optional.of(other), offset, keys, viewDigest, anomalies);
     }
 
     ReportedNodeState withProgress(long otherOffset, long otherKeys) {
-        return with(primary, otherOffset, otherKeys);
+        return with(primary, otherOffset, otherKeys, viewDigest, anomalies);
     }
 
-    private ReportedNodeState with(Optional<NodeId> otherPrimary, long otherOffset, long otherKeys) {
+    ReportedNodeState withPeerView(long digest, List<NodeId> disconnectedPeers) {
+        return with(primary, offset, keys, digest, new TopologyAnomalies(anomalies.openSlots(), disconnectedPeers));
+    }
+
+    private ReportedNodeState with(
+            Optional<NodeId> otherPrimary,
+            long otherOffset,
+            long otherKeys,
+            long otherDigest,
+            TopologyAnomalies otherAnomalies) {
         return new ReportedNodeState(
                 id,
                 runId,
@@ -213,9 +235,9 @@ public record ReportedNodeState(
                 otherKeys,
                 configEpoch,
                 slots,
-                viewDigest,
+                otherDigest,
                 knownNodes,
-                anomalies,
+                otherAnomalies,
                 clusterOk,
                 fenced,
                 fullSyncBlocked,
