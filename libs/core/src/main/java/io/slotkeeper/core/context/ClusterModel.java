@@ -266,6 +266,11 @@ public abstract sealed class ClusterModel permits LoopContext {
         return observer.sessionOf(node);
     }
 
+    /** Returns the same as {@link ObservedNode#reportedState}, cheaply enough for a scan of all shards. */
+    public Optional<ReportedNodeState> reportedState(Node node) {
+        return sessionOf(node).flatMap(session -> session.report().nodeState());
+    }
+
     /** Returns everything that is currently known about a node. */
     public ObservedNode observed(Node node) {
         return observer.observed(node, Optional.empty());

@@ -173,9 +173,6 @@ public final class Failovers {
         OptionalLong since = last == null
                 ? OptionalLong.empty()
                 : OptionalLong.of(context.now().millisSince(last));
-        Map<String, Integer> primariesByZone = context.state().map().shards().stream()
-                .filter(other -> !other.id().equals(shard.id()))
-                .collect(Collectors.toMap(s -> s.primary().zone(), s -> 1, Integer::sum));
         return new GuardContext(
                 since,
                 new GuardContext.Leader(
@@ -183,9 +180,16 @@ public final class Failovers {
                         context.lagMillis(),
                         leases.isLeadershipFresh()),
                 leases.leftMillis(shard.primary()),
-                primariesByZone,
+                shard.replicas().size() < 2 ? Map.of() : primariesByZone(shard),
                 excluded(shard),
                 context.state().maintenance().isPaused(shard.id()));
+    }
+
+    /** Counts the primaries of all other shards, which only breaks a tie between candidates. */
+    private Map<String, Integer> primariesByZone(Shard shard) {
+        return context.state().map().shards().stream()
+                .filter(other -> !other.id().equals(shard.id()))
+                .collect(Collectors.toMap(s -> s.primary().zone(), s -> 1, Integer::sum));
     }
 
     private Map<NodeId, Exclusion> excluded(Shard shard) {
@@ -225,16 +229,9 @@ public final class Failovers {
             lastFailoverNanos.put(activated.shard(), context.now().nanos());
         }
         backoff.onApplied(record, before);
-        context.state().map().shards().stream()
-                .filter(shard -> abortsElectionOf(record, shard))
-                .forEach(this::reconcile);
-    }
-
-    /**
-     * Returns whether the record aborts an election of the shard. The next election must then start at once, not at the
-     * next heartbeat.
-     */
-    private static boolean abortsElectionOf(SlotMapRecord record, Shard shard) {
-        return record instanceof ElectionAborted aborted && aborted.shard().equals(shard.id());
+        if (record instanceof ElectionAborted aborted) {
+            // The next election must start at once, not at the next heartbeat.
+            context.state().map().shard(aborted.shard()).ifPresent(this::reconcile);
+        }
     }
 }

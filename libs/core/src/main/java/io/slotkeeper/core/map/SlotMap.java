@@ -2,64 +2,54 @@ package io.slotkeeper.core.map;
 
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
+import io.slotkeeper.core.slot.SlotSet;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * One version of the assignment of slots to shards. Immutable and thread-safe. A new version shares the slot table of
- * the previous one unless a slot changes its owner.
+ * One version of the assignment of slots to shards. Immutable and thread-safe. A new version shares the indexes of
+ * the previous one where it can; see {@link ShardTable}.
  */
 public final class SlotMap {
-    private static final SlotMap EMPTY = new SlotMap(
-            0, new TreeMap<>(), List.of(), new String[KeySlot.SLOTS], new TreeMap<>(), new TreeSet<>(), Map.of());
+    private static final SlotMap EMPTY =
+            new SlotMap(0, ShardTable.EMPTY, List.of(), new TreeMap<>(), new TreeSet<>(), Map.of());
 
     private final long version;
-    private final NavigableMap<String, Shard> shards;
+    private final ShardTable shards;
     private final List<SlotMove> migrations;
-    private final String[] owners;
     private final SortedMap<String, Address> externalAddresses;
     private final SortedSet<NodeId> downNodes;
     private final SortedMap<String, InSyncSet> inSyncSets;
-    private final List<Shard> sortedShards;
-    private final Map<NodeId, Shard> shardsOfNodes = new HashMap<>();
-    private final int lostNodes;
 
     private SlotMap(
             long version,
-            NavigableMap<String, Shard> shards,
+            ShardTable shards,
             List<SlotMove> migrations,
-            String[] owners,
             SortedMap<String, Address> externalAddresses,
             SortedSet<NodeId> downNodes,
             Map<String, InSyncSet> inSyncSets) {
         this.version = version;
         this.shards = shards;
         this.migrations = migrations;
-        this.owners = owners;
         this.externalAddresses = externalAddresses;
-        this.sortedShards = List.copyOf(shards.values());
-        int lost = 0;
-        for (Shard shard : sortedShards) {
-            shardsOfNodes.put(shard.primary().id(), shard);
-            shard.replicas().forEach(replica -> shardsOfNodes.put(replica.id(), shard));
-            lost += shard.state() == ShardState.LOST ? 1 + shard.replicas().size() : 0;
-        }
-        this.lostNodes = lost;
         this.downNodes = new TreeSet<>(downNodes);
-        this.downNodes.retainAll(shardsOfNodes.keySet());
+        this.downNodes.retainAll(shards.nodePositions().keySet());
         this.inSyncSets = new TreeMap<>(inSyncSets);
-        this.inSyncSets.keySet().retainAll(shards.keySet());
+        this.inSyncSets.keySet().retainAll(shards.positions().keySet());
     }
 
     /** Returns the initial map: version 0, without shards. */
@@ -73,14 +63,14 @@ public final class SlotMap {
      * @throws IllegalArgumentException if two shards own the same slot or have the same id
      */
     public static SlotMap of(long version, Collection<Shard> shards, List<SlotMove> migrations) {
-        NavigableMap<String, Shard> byId = new TreeMap<>(ShardIdOrder.INSTANCE);
+        Set<String> ids = new HashSet<>();
         for (Shard shard : shards) {
-            if (byId.put(shard.id(), shard) != null) {
+            if (!ids.add(shard.id())) {
                 throw new IllegalArgumentException("shard " + shard.id() + " appears twice in the slot map");
             }
         }
-        return new SlotMap(
-                version, byId, List.copyOf(migrations), ownersOf(byId), new TreeMap<>(), new TreeSet<>(), Map.of());
+        ShardTable table = ShardTable.EMPTY.with(shards, List.of());
+        return new SlotMap(version, table, List.copyOf(migrations), new TreeMap<>(), new TreeSet<>(), Map.of());
     }
 
     /**
@@ -93,18 +83,10 @@ public final class SlotMap {
             throw new IllegalArgumentException(
                     "change " + delta.version() + " does not follow version " + version + "; ask for a snapshot");
         }
-        NavigableMap<String, Shard> next = new TreeMap<>(shards);
-        delta.removedShards().forEach(next::remove);
-        boolean sameSlots = delta.removedShards().isEmpty();
-        for (Shard shard : delta.shards()) {
-            Shard before = next.put(shard.id(), shard);
-            sameSlots &= before != null && before.slots().equals(shard.slots());
-        }
         return new SlotMap(
                 delta.version(),
-                next,
+                shards.with(delta.shards(), delta.removedShards()),
                 delta.migrations().orElse(migrations),
-                sameSlots ? owners : ownersOf(next),
                 externalAddresses,
                 downNodes,
                 inSyncSets);
@@ -116,17 +98,17 @@ public final class SlotMap {
      * @param addresses the addresses by agent name. A node that is not listed has only its own address
      */
     public SlotMap withExternalAddresses(SortedMap<String, Address> addresses) {
-        return new SlotMap(version, shards, migrations, owners, new TreeMap<>(addresses), downNodes, inSyncSets);
+        return new SlotMap(version, shards, migrations, new TreeMap<>(addresses), downNodes, inSyncSets);
     }
 
     /** Returns a copy in which exactly these nodes are down. Nodes that are in no shard are ignored. */
     public SlotMap withDownNodes(Collection<NodeId> nodes) {
-        return new SlotMap(version, shards, migrations, owners, externalAddresses, new TreeSet<>(nodes), inSyncSets);
+        return new SlotMap(version, shards, migrations, externalAddresses, new TreeSet<>(nodes), inSyncSets);
     }
 
     /** Returns a copy with exactly these in-sync sets, by shard ID. Those of unknown shards are ignored. */
     public SlotMap withInSyncSets(Map<String, InSyncSet> sets) {
-        return new SlotMap(version, shards, migrations, owners, externalAddresses, downNodes, sets);
+        return new SlotMap(version, shards, migrations, externalAddresses, downNodes, sets);
     }
 
     /** Returns the in-sync sets by shard ID. Only shards that protect confirmed writes have one. */
@@ -169,25 +151,6 @@ public final class SlotMap {
         return Optional.ofNullable(externalAddresses.get(node.agent()));
     }
 
-    private static String[] ownersOf(Map<String, Shard> shards) {
-        String[] owners = new String[KeySlot.SLOTS];
-        for (Shard shard : shards.values()) {
-            if (shard.isStandalone()) {
-                continue;
-            }
-            for (SlotRange range : shard.slots().ranges()) {
-                for (int slot = range.first(); slot <= range.last(); slot++) {
-                    if (owners[slot] != null) {
-                        throw new IllegalArgumentException(
-                                "slot " + slot + " has two owners: " + owners[slot] + " and " + shard.id());
-                    }
-                    owners[slot] = shard.id();
-                }
-            }
-        }
-        return owners;
-    }
-
     /** Returns the version, which starts at 0 and increases by one with every change. */
     public long version() {
         return version;
@@ -195,20 +158,35 @@ public final class SlotMap {
 
     /** Returns all shards, sorted by id (s2 before s10). */
     public Collection<Shard> shards() {
-        return sortedShards;
+        return shards.sorted();
+    }
+
+    /** Returns the position of a shard in {@link #shards()}, from 0; -1 if there is no such shard. */
+    public int positionOf(String id) {
+        return shards.positions().getOrDefault(id, -1);
+    }
+
+    /** Returns all shards in ring order: from the given position to the last shard, and on from the first. */
+    public Stream<Shard> shardsFrom(int position) {
+        List<Shard> all = shards.sorted();
+        return IntStream.range(0, all.size()).mapToObj(offset -> all.get((position + offset) % all.size()));
     }
 
     public Optional<Shard> shard(String id) {
-        return Optional.ofNullable(shards.get(id));
+        return shardAt(shards.positions().get(id));
+    }
+
+    private Optional<Shard> shardAt(Integer position) {
+        return position == null ? Optional.empty() : Optional.of(shards.sorted().get(position));
     }
 
     /** Returns the error text for an unknown shard id. The text lists the shards that exist. */
     public String unknownShardMessage(String id) {
+        String ids = shards().stream().map(Shard::id).collect(Collectors.joining(", "));
         if (isStandalone()) {
-            return "there is no group '" + id + "'; groups are " + String.join(", ", shards.keySet());
+            return "there is no group '" + id + "'; groups are " + ids;
         }
-        String others =
-                shards.isEmpty() ? "the cluster is not formed yet" : "shards are " + String.join(", ", shards.keySet());
+        String others = shards().isEmpty() ? "the cluster is not formed yet" : "shards are " + ids;
         return "there is no shard '" + id + "'; " + others;
     }
 
@@ -223,41 +201,45 @@ public final class SlotMap {
      * @throws IllegalArgumentException if the number is not a valid slot
      */
     public Optional<Shard> ownerOf(int slot) {
-        String owner = owners[SlotRange.checkSlot(slot)];
+        String owner = shards.owners().of(SlotRange.checkSlot(slot));
         return owner == null ? Optional.empty() : shard(owner);
+    }
+
+    /** Returns the slots that have an owner. */
+    public SlotSet ownedSlots() {
+        return shards.owners().owned();
     }
 
     /** Returns the shard in which a node is the primary or a replica. */
     public Optional<Shard> shardOf(NodeId node) {
-        return Optional.ofNullable(shardsOfNodes.get(node));
+        return shardAt(shards.nodePositions().get(node));
     }
 
     /** Returns the number of nodes in all shards. */
     public int nodeCount() {
-        return shardsOfNodes.size();
+        return shards.nodePositions().size();
     }
 
     /** Returns the number of nodes in lost shards. */
     public int lostNodeCount() {
-        return lostNodes;
+        return shards.lostNodes();
     }
 
     /** Returns whether the shards are groups of servers without cluster mode. No slot has an owner then. */
     public boolean isStandalone() {
-        return !sortedShards.isEmpty() && sortedShards.get(0).isStandalone();
+        return !shards().isEmpty() && shards.sorted().get(0).isStandalone();
     }
 
     /** Returns whether every key has a shard: each of the 16384 slots has an owner, or the shards are groups. */
     public boolean coversAllSlots() {
-        return isStandalone()
-                || sortedShards.stream().mapToInt(shard -> shard.slots().size()).sum() == KeySlot.SLOTS;
+        return isStandalone() || ownedSlots().size() == KeySlot.SLOTS;
     }
 
     @Override
     public boolean equals(Object other) {
         return other instanceof SlotMap that
                 && version == that.version
-                && shards.equals(that.shards)
+                && shards.sorted().equals(that.shards.sorted())
                 && migrations.equals(that.migrations)
                 && externalAddresses.equals(that.externalAddresses)
                 && downNodes.equals(that.downNodes)
@@ -266,11 +248,11 @@ public final class SlotMap {
 
     @Override
     public int hashCode() {
-        return Objects.hash(version, shards, migrations, externalAddresses, downNodes, inSyncSets);
+        return Objects.hash(version, shards(), migrations, externalAddresses, downNodes, inSyncSets);
     }
 
     @Override
     public String toString() {
-        return "SlotMap[version=" + version + ", shards=" + shards.values() + "]";
+        return "SlotMap[version=" + version + ", shards=" + shards() + "]";
     }
 }

@@ -59,10 +59,11 @@ public record ClusterState(
     /** The maximum number of history events that are kept. */
     public static final int HISTORY_LIMIT = 1000;
 
+    /** Shares the collections with the previous state instead of copying them, so the caller must not modify them. */
     public ClusterState {
-        nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
-        elections = Collections.unmodifiableSortedMap(new TreeMap<>(elections));
-        electedEpochs = Collections.unmodifiableSortedMap(new TreeMap<>(electedEpochs));
+        nodes = Collections.unmodifiableSortedMap(nodes);
+        elections = Collections.unmodifiableSortedMap(elections);
+        electedEpochs = Collections.unmodifiableSortedMap(electedEpochs);
         history = Collections.unmodifiableList(history);
     }
 

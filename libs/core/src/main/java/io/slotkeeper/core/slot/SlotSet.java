@@ -15,8 +15,16 @@ public final class SlotSet {
 
     private final BitSet bits;
 
+    /** The lowest slot, or -1. */
+    private final int first;
+
+    /** Whether the set is a single range. Most are, and two such sets can be compared without reading their bits. */
+    private final boolean isRange;
+
     private SlotSet(BitSet bits) {
         this.bits = bits;
+        this.first = bits.nextSetBit(0);
+        this.isRange = first >= 0 && bits.nextClearBit(first) == bits.length();
     }
 
     public static SlotSet empty() {
@@ -77,7 +85,7 @@ public final class SlotSet {
 
     /** Returns the lowest slot, or -1 if the set is empty. */
     public int first() {
-        return bits.nextSetBit(0);
+        return first;
     }
 
     public boolean intersects(SlotSet other) {
@@ -88,12 +96,12 @@ public final class SlotSet {
         if (equals(other)) {
             return true;
         }
-        for (int first = other.bits.nextSetBit(0); first >= 0; ) {
-            int end = other.bits.nextClearBit(first);
-            if (bits.nextClearBit(first) < end) {
+        for (int start = other.first; start >= 0; ) {
+            int end = other.bits.nextClearBit(start);
+            if (bits.nextClearBit(start) < end) {
                 return false;
             }
-            first = other.bits.nextSetBit(end);
+            start = other.bits.nextSetBit(end);
         }
         return true;
     }
@@ -130,17 +138,19 @@ public final class SlotSet {
     /** Returns the shortest list of ranges that covers exactly this set, in ascending order. */
     public List<SlotRange> ranges() {
         List<SlotRange> ranges = new ArrayList<>();
-        for (int first = bits.nextSetBit(0); first >= 0; ) {
-            int end = bits.nextClearBit(first);
-            ranges.add(new SlotRange(first, end - 1));
-            first = bits.nextSetBit(end);
+        for (int start = first; start >= 0; ) {
+            int end = bits.nextClearBit(start);
+            ranges.add(new SlotRange(start, end - 1));
+            start = bits.nextSetBit(end);
         }
         return ranges;
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof SlotSet that && bits.equals(that.bits);
+        return other instanceof SlotSet that
+                && first == that.first
+                && (isRange && that.isRange ? bits.length() == that.bits.length() : bits.equals(that.bits));
     }
 
     @Override

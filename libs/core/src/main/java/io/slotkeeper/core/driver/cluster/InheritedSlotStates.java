@@ -32,9 +32,12 @@ final class InheritedSlotStates {
     static List<SlotStateChange> of(LoopContext context, Shard shard) {
         Side own = new Side(context, shard);
         SlotSet ofOperations = OpenSlots.underMigrationOf(context.state(), shard.id());
+        boolean isMigrating = showsMigration(context, shard);
         List<SlotStateChange> inherited = new ArrayList<>();
         for (Shard other : context.state().map().shards()) {
-            if (other.state() == ShardState.ACTIVE && !other.id().equals(shard.id())) {
+            if (other.state() == ShardState.ACTIVE
+                    && !other.id().equals(shard.id())
+                    && (isMigrating || showsMigration(context, other))) {
                 Side theirs = new Side(context, other);
                 NodeId peer = other.primary().id();
                 inherited.add(new SlotStateChange(
@@ -45,6 +48,13 @@ final class InheritedSlotStates {
         }
         inherited.removeIf(stateChange -> stateChange.slots().isEmpty());
         return inherited;
+    }
+
+    private static boolean showsMigration(LoopContext context, Shard shard) {
+        return !context.manualMigrationsTo(shard.id()).isEmpty()
+                || context.reportedState(shard.primary())
+                        .filter(nodeState -> !nodeState.anomalies().openSlots().isEmpty())
+                        .isPresent();
     }
 
     private static SlotSet inTransit(Side source, Side target) {
@@ -60,7 +70,7 @@ final class InheritedSlotStates {
         Side(LoopContext context, Shard shard) {
             this(
                     shard,
-                    context.observed(shard.primary()).reportedState(),
+                    context.reportedState(shard.primary()),
                     context.leftoverKeysAt(shard.id()),
                     context.manualMigrationsTo(shard.id()));
         }

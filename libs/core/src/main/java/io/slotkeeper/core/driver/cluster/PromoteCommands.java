@@ -103,7 +103,7 @@ final class PromoteCommands {
      * migrated outside Slotkeeper, possibly to this shard.
      */
     private SlotSet otherShardsSlots(Shard shard) {
-        SlotSet otherShardsSlots = SlotSet.empty();
+        SlotSet otherShardsSlots = context.state().map().ownedSlots();
         SlotSet reassigned = context.state()
                 .operations()
                 .batches()
@@ -111,11 +111,13 @@ final class PromoteCommands {
                 .map(batch -> batch.move().slots())
                 .reduce(SlotSet.empty(), SlotSet::union);
         for (Shard other : context.state().map().shards()) {
-            SlotSet claimed = context.observed(other.primary())
-                    .reportedState()
-                    .map(nodeState -> nodeState.slots().union(reassigned))
-                    .orElse(SlotSet.all());
-            otherShardsSlots = otherShardsSlots.union(other.slots().intersect(claimed));
+            SlotSet claimed = context.reportedState(other.primary())
+                    .map(ReportedNodeState::slots)
+                    .orElse(other.slots());
+            if (!claimed.containsAll(other.slots())) {
+                otherShardsSlots =
+                        otherShardsSlots.minus(other.slots().minus(claimed).minus(reassigned));
+            }
         }
         return otherShardsSlots.minus(shard.slots());
     }
@@ -182,9 +184,11 @@ final class PromoteCommands {
     private boolean isEpochOfOtherPrimary(Shard shard, long epoch) {
         return context.state().map().shards().stream()
                 .filter(other -> !other.id().equals(shard.id()))
-                .map(other -> context.observed(other.primary()))
-                .anyMatch(primary -> primary.isUpAs(NodeRole.PRIMARY)
-                        && primary.reportedState().orElseThrow().configEpoch() == epoch);
+                .map(Shard::primary)
+                .anyMatch(primary -> context.reportedState(primary)
+                                .filter(nodeState -> nodeState.configEpoch() == epoch)
+                                .isPresent()
+                        && context.observed(primary).isUpAs(NodeRole.PRIMARY));
     }
 
     /**
