@@ -6,10 +6,13 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Selects and groups the nodes of a new cluster or of an additional shard. Pure and deterministic.
@@ -124,11 +127,16 @@ public final class FormationPlacement {
     }
 
     private static Node takeBest(List<Node> group, List<Node> rest, NodePreferences preferences) {
-        Node best = rest.stream()
-                .min(Comparator.comparingLong(n -> cost(n, group, preferences)))
-                .orElseThrow();
-        rest.remove(best);
-        return best;
+        int best = 0;
+        long lowest = Long.MAX_VALUE;
+        for (int i = 0; i < rest.size() && lowest > 0; i++) {
+            long cost = cost(rest.get(i), group, preferences);
+            if (cost < lowest) {
+                best = i;
+                lowest = cost;
+            }
+        }
+        return rest.remove(best);
     }
 
     private static long cost(Node node, List<Node> group, NodePreferences preferences) {
@@ -145,20 +153,31 @@ public final class FormationPlacement {
      * Returns the cost of placing a node in a shard: each shared host weighs far more than any number of shared zones.
      */
     static long colocationCost(Node node, List<Node> group) {
-        return group.stream()
-                .filter(other -> !other.equals(node))
-                .mapToLong(other -> (other.host().equals(node.host()) ? SAME_HOST : 0)
-                        + (other.zone().equals(node.zone()) ? SAME_ZONE : 0))
-                .sum();
+        long cost = 0;
+        for (Node other : group) {
+            if (!other.id().equals(node.id())) {
+                cost += (other.host().equals(node.host()) ? SAME_HOST : 0)
+                        + (other.zone().equals(node.zone()) ? SAME_ZONE : 0);
+            }
+        }
+        return cost;
     }
 
     private static void improve(List<List<Node>> groups, NodePreferences preferences) {
+        // A swap cannot improve two groups that both cost nothing, and most groups do.
+        BitSet costly = new BitSet();
+        IntConsumer rate = i -> costly.set(i, totalCost(List.of(groups.get(i)), preferences) > 0);
+        IntStream.range(0, groups.size()).forEach(rate);
         boolean improved = true;
         while (improved) {
             improved = false;
             for (int i = 0; i < groups.size(); i++) {
                 for (int j = i + 1; j < groups.size(); j++) {
-                    improved |= swapIfBetter(groups.get(i), groups.get(j), preferences);
+                    if ((costly.get(i) || costly.get(j)) && swapIfBetter(groups.get(i), groups.get(j), preferences)) {
+                        improved = true;
+                        rate.accept(i);
+                        rate.accept(j);
+                    }
                 }
             }
         }

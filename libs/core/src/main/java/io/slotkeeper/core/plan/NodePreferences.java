@@ -3,7 +3,10 @@ package io.slotkeeper.core.plan;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.decide.PrimaryPreference;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -18,11 +21,13 @@ public record NodePreferences(Comparator<Node> primariesFirst, Predicate<Node> s
     public static final NodePreferences NONE = new NodePreferences(Comparator.comparingInt(node -> 0), node -> false);
 
     /**
-     * Returns the preferences according to the agents' reports.
+     * Returns the preferences according to the agents' reports. The result serves one plan, and observes each node once.
      *
      * @param preferredZone empty for none
      */
-    public static NodePreferences of(Function<Node, ObservedNode> observed, String preferredZone) {
+    public static NodePreferences of(Function<Node, ObservedNode> observe, String preferredZone) {
+        Map<NodeId, ObservedNode> known = new HashMap<>();
+        Function<Node, ObservedNode> observed = node -> known.computeIfAbsent(node.id(), id -> observe.apply(node));
         return new NodePreferences(
                 Comparator.comparing(
                         observed, PrimaryPreference.order(preferredZone).reversed()),
