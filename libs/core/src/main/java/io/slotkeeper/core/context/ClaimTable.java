@@ -250,10 +250,14 @@ public final class ClaimTable {
     }
 
     private boolean isNonServingEpochElsewhere(String shard, long epoch) {
-        return nonServingClaims.entrySet().stream()
-                .filter(other -> !other.getKey().equals(shard))
-                .flatMap(other -> other.getValue().stream())
-                .anyMatch(claim -> claim.configEpoch() == epoch);
+        for (Map.Entry<String, List<SlotClaim>> other : nonServingClaims.entrySet()) {
+            for (SlotClaim claim : other.getValue()) {
+                if (claim.configEpoch() == epoch && !other.getKey().equals(shard)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns the migration state of a node of the shard that claims the given slots. */

@@ -3,6 +3,7 @@ package io.slotkeeper.core.context;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -39,6 +40,7 @@ public final class LoopContext extends ClusterModel {
     private final Map<Long, Consumer<CommandOutcome>> pendingCommands = new HashMap<>();
     private final Set<String> pendingProposals = new HashSet<>();
     private final PendingRequests requests = new PendingRequests();
+    private final Introductions introductions = new Introductions(this);
     private List<Effect> effects = new ArrayList<>();
     private long nextNumber = 1;
 
@@ -76,6 +78,21 @@ public final class LoopContext extends ClusterModel {
     @Override
     public boolean isInCutover(String shard) {
         return moves.isPresent() && moves.get().isInCutover(shard);
+    }
+
+    /**
+     * Returns the shard of the node that a report describes. Falls back to the agent's registered node if the node has not
+     * answered this agent process yet.
+     */
+    public Optional<Shard> shardOf(AgentReport report) {
+        return report.nodeState()
+                .map(ReportedNodeState::id)
+                .or(() -> state().nodeOfAgent(report.identity().name()).map(Node::id))
+                .flatMap(state().map()::shardOf);
+    }
+
+    public Introductions introductions() {
+        return introductions;
     }
 
     /** See {@link ActiveMigrations#slotsWithNoKeysMoved}. */

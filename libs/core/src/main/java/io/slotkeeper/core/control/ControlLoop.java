@@ -4,8 +4,10 @@ import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.FailureDetector;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
@@ -13,7 +15,10 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.record.PublishTimed;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +30,8 @@ import java.util.Optional;
  *
  * <pre>
  * event                action
- * Tick                 analyse, decide and repair every shard; form the cluster; keep the failover path warm;
- *                      start a lease renewal round. An idle leader does only the last two on most ticks
+ * Tick                 analyse, decide and repair the shards that are due; form the cluster; keep the failover
+ *                      path warm; start a lease renewal round. An idle leader does only the last two on most ticks
  *                      (see {@link IdleDetector}). A follower only keeps its connections to the agents warm
  * HeartbeatReceived    update the failure detector; register the node; analyse, decide and repair its shard
  * RecordApplied        update the state; PRIMARY_ELECTED starts a promotion, and the end of an election
@@ -69,6 +74,20 @@ public final class ControlLoop {
     public Optional<LiveProgress> progress(Moment now) {
         context.beginStep(now);
         return leadership.map(Leadership::progress).orElseGet(follower::progress);
+    }
+
+    /**
+     * Returns the nodes of the report's shard if a failover or switchover may be waiting for the report, and otherwise an
+     * empty list. Their heartbeats should not wait behind those of other shards.
+     */
+    public List<Node> urgentNodes(AgentReport report) {
+        return context.shardOf(report)
+                .filter(shard -> report.process() != ProcessState.UP
+                        || context.state().election(shard.id()).isPresent()
+                        || context.isProposing(ProposalSubject.shard(shard.id()))
+                        || !context.observed(shard.primary()).isUp())
+                .map(shard -> shard.nodes().toList())
+                .orElse(List.of());
     }
 
     private void dispatch(ControlEvent event) {
@@ -148,19 +167,24 @@ public final class ControlLoop {
     }
 
     /**
-     * Returns whether a report differs from the agent's previous one, and if so marks the leader as active. Always
-     * returns false on a follower.
+     * Returns whether the node's own state differs from the agent's previous report. Marks the leader as active if
+     * anything differs. Always returns false on a follower.
      */
     private boolean checkForChange(AgentReport report) {
-        boolean changed = leadership.isPresent()
-                && context.detector()
-                        .session(report.identity().name())
-                        .filter(before -> report.isUnchangedSince(before.report()))
-                        .isEmpty();
-        if (changed) {
+        if (leadership.isEmpty()) {
+            return false;
+        }
+        Optional<ReportedNodeState> unchanged = context.detector()
+                .session(report.identity().name())
+                .map(AgentSession::report)
+                .filter(report::isUnchangedSince)
+                .flatMap(AgentReport::nodeState);
+        if (unchanged.isEmpty()) {
+            leadership.get().onNodeChanged(report);
+        } else if (!unchanged.get().hasSamePeerView(report.nodeState().orElseThrow())) {
             leadership.get().markDirty();
         }
-        return changed;
+        return unchanged.isEmpty();
     }
 
     private void onApplied(ControlEvent.RecordApplied applied) {

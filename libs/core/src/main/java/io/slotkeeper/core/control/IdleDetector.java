@@ -3,8 +3,15 @@ package io.slotkeeper.core.control;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.record.ApplyOutcome;
+import io.slotkeeper.core.record.LeaderNoOp;
+import io.slotkeeper.core.record.SlotMapRecord;
+import java.util.Collection;
+import java.util.Optional;
 
 /**
  * Decides whether an idle leader may skip the cluster check on a tick. Checking an idle cluster ten times a second
@@ -25,11 +32,21 @@ final class IdleDetector {
     static final long IDLE_CHECK_INTERVAL_MILLIS = 1000;
 
     private final LoopContext context;
+    private final ShardSweep sweep;
     private long lastActivityNanos;
     private long lastCheckNanos;
 
+    /**
+     * The work of one tick.
+     *
+     * @param shards the shards to check; see {@link ShardSweep}
+     * @param beginsRound whether comparisons across all shards are due too
+     */
+    record Check(Collection<Shard> shards, boolean beginsRound) {}
+
     IdleDetector(LoopContext context) {
         this.context = context;
+        this.sweep = new ShardSweep(context);
         this.lastActivityNanos = context.now().nanos();
         this.lastCheckNanos = lastActivityNanos;
     }
@@ -44,16 +61,42 @@ final class IdleDetector {
         return context.now().millisSince(lastActivityNanos) >= IDLE_AFTER_MILLIS;
     }
 
-    /** Returns whether this tick must check the cluster, and if so records the check. Must be called on every tick. */
-    boolean pollCheckDue() {
-        if (isIdle() && context.now().millisSince(lastCheckNanos) < IDLE_CHECK_INTERVAL_MILLIS && areAllAgentsAlive()) {
-            return false;
-        }
-        lastCheckNanos = context.now().nanos();
-        if (!isClusterHealthy()) {
+    /** Records activity in the shard of the reported node. */
+    void onNodeChanged(AgentReport report) {
+        context.shardOf(report).ifPresentOrElse(this::markDirty, this::markDirty);
+    }
+
+    private void markDirty(Shard shard) {
+        markDirty();
+        sweep.markDirty(shard);
+    }
+
+    void onApplied(SlotMapRecord record, ApplyOutcome outcome) {
+        if (!(record instanceof LeaderNoOp)) {
             markDirty();
         }
-        return true;
+        sweep.onApplied(record, outcome);
+    }
+
+    /** Returns the check that this tick must perform, if any, and records it. Must be called on every tick. */
+    Optional<Check> pollCheck() {
+        boolean beginsRound = !sweep.isRoundOpen();
+        if (beginsRound) {
+            if (isIdle()
+                    && context.now().millisSince(lastCheckNanos) < IDLE_CHECK_INTERVAL_MILLIS
+                    && areAllAgentsAlive()) {
+                return Optional.empty();
+            }
+            lastCheckNanos = context.now().nanos();
+            if (context.state().operations().hasLive()
+                    || context.state().map().shards().isEmpty()
+                    || !areAllAgentsAlive()) {
+                markDirty();
+            }
+        }
+        Collection<Shard> shards = sweep.next();
+        shards.stream().filter(shard -> !isHealthy(context.view(shard))).forEach(this::markDirty);
+        return Optional.of(new Check(shards, beginsRound));
     }
 
     private boolean areAllAgentsAlive() {
@@ -63,13 +106,6 @@ final class IdleDetector {
             }
         }
         return true;
-    }
-
-    private boolean isClusterHealthy() {
-        return !context.state().operations().hasLive()
-                && !context.state().map().shards().isEmpty()
-                && areAllAgentsAlive()
-                && context.state().map().shards().stream().map(context::view).allMatch(IdleDetector::isHealthy);
     }
 
     private static boolean isHealthy(ShardView view) {

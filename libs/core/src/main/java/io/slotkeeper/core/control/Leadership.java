@@ -16,8 +16,6 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.maintenance.Drains;
 import io.slotkeeper.core.maintenance.MaintenanceRequests;
 import io.slotkeeper.core.maintenance.Pauses;
-import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.DownNodes;
@@ -35,7 +33,6 @@ import io.slotkeeper.core.overview.OverviewBuilder;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
@@ -168,24 +165,26 @@ final class Leadership {
         progressTracker.tick();
         if (!context.state().initialized()) {
             initialize();
-        } else if (idleDetector.pollCheckDue()) {
-            reconcileCluster();
-            warmUp.tick();
+            return;
+        }
+        Optional<IdleDetector.Check> check = idleDetector.pollCheck();
+        check.ifPresent(this::reconcileCluster);
+        warmUp.tick();
+        if (check.isPresent()) {
             leases.tick();
         } else {
-            warmUp.tick();
             leases.tickWhenIdle();
         }
     }
 
-    private void reconcileCluster() {
+    private void reconcileCluster(IdleDetector.Check check) {
         boolean standalone = context.state().map().isStandalone();
         formation.planIfEnoughNodes();
         groups.tick();
         if (!standalone) {
             context.findForgottenOwners();
         }
-        context.state().map().shards().forEach(this::reconcile);
+        check.shards().forEach(this::reconcile);
         migrations.reconcile();
         operations.tick();
         clusterWarnings.tick();
@@ -193,18 +192,18 @@ final class Leadership {
         if (!standalone) {
             adoption.tick();
         }
-        downNodes.tick();
+        downNodes.tick(check.shards());
         pauses.tick();
         if (context.isManaging()) {
-            manageNodes(standalone);
+            manageNodes(standalone, check);
         }
     }
 
-    private void manageNodes(boolean standalone) {
+    private void manageNodes(boolean standalone, IdleDetector.Check check) {
         // This also runs during a maintenance pause, because the operator has requested the removal of these nodes.
         retiredNodes.tick();
         if (!standalone) {
-            slotRepairs.tick();
+            slotRepairs.tick(check.shards(), check.beginsRound());
         }
         sentinelClients.tick();
         if (context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
@@ -217,9 +216,13 @@ final class Leadership {
         }
     }
 
-    /** Records activity, so that the next ticks check the whole cluster. */
+    /** Records activity, which ends the idle state. */
     void markDirty() {
         idleDetector.markDirty();
+    }
+
+    void onNodeChanged(AgentReport report) {
+        idleDetector.onNodeChanged(report);
     }
 
     void refuseOutdated(AgentIdentity agent) {
@@ -236,7 +239,7 @@ final class Leadership {
                         leaseStatus, !heartbeat.leaseStatus().equals(previous.flatMap(Heartbeat::leaseStatus))));
         heartbeat.externalAddress().ifPresent(registration::onReport);
         if (!heartbeat.condition().equals(previous.flatMap(Heartbeat::condition))) {
-            idleDetector.markDirty();
+            idleDetector.onNodeChanged(heartbeat.report());
         }
     }
 
@@ -256,10 +259,7 @@ final class Leadership {
         }
         registration.onReport(report);
         formation.onReport(changed);
-        nodeOf(report)
-                .flatMap(node -> context.state().map().shardOf(node))
-                .filter(shard -> changed || !isStable(shard))
-                .ifPresent(this::reconcile);
+        context.shardOf(report).filter(shard -> changed || !isStable(shard)).ifPresent(this::reconcile);
     }
 
     private boolean isStable(Shard shard) {
@@ -273,16 +273,6 @@ final class Leadership {
     private boolean hasUndecidedSlots(Shard shard) {
         Operations known = context.state().operations();
         return known.hasLive() && known.shardsInAtomicMigration().contains(shard.id());
-    }
-
-    /**
-     * Returns the node that a report describes. Falls back to the agent's registered node if the node has not answered
-     * this agent process yet.
-     */
-    private Optional<NodeId> nodeOf(AgentReport report) {
-        return report.nodeState()
-                .map(ReportedNodeState::id)
-                .or(() -> context.state().nodeOfAgent(report.identity().name()).map(Node::id));
     }
 
     private void reconcile(Shard shard) {
@@ -311,9 +301,7 @@ final class Leadership {
      * @param before the state before the record
      */
     void onApplied(SlotMapRecord record, ApplyOutcome outcome, ClusterState before) {
-        if (!(record instanceof LeaderNoOp)) {
-            idleDetector.markDirty();
-        }
+        idleDetector.onApplied(record, outcome);
         promotions.onApplied(record, outcome);
         failovers.onApplied(record, before);
         context.onApplied(record, outcome);
@@ -324,7 +312,7 @@ final class Leadership {
         leases.onApplied(record);
         adoption.onApplied(record);
         pauses.onApplied(record);
-        formation.onApplied();
+        formation.onApplied(record, before);
         if (record instanceof ReplicasRequired required) {
             // Reconcile at once: the primary may reject writes until it receives the new setting.
             context.state().map().shard(required.shard()).ifPresent(this::reconcile);

@@ -17,8 +17,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * One version of the assignment of slots to shards. Immutable and thread-safe. A new version shares the indexes of
@@ -164,12 +162,6 @@ public final class SlotMap {
     /** Returns the position of a shard in {@link #shards()}, from 0; -1 if there is no such shard. */
     public int positionOf(String id) {
         return shards.positions().getOrDefault(id, -1);
-    }
-
-    /** Returns all shards in ring order: from the given position to the last shard, and on from the first. */
-    public Stream<Shard> shardsFrom(int position) {
-        List<Shard> all = shards.sorted();
-        return IntStream.range(0, all.size()).mapToObj(offset -> all.get((position + offset) % all.size()));
     }
 
     public Optional<Shard> shard(String id) {

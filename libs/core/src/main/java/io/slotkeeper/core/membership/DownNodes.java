@@ -11,6 +11,7 @@ import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.DownNodesChanged;
 import io.slotkeeper.core.record.RecordType;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +46,10 @@ public final class DownNodes {
         this.context = context;
     }
 
-    public void tick() {
+    /** Updates the list for the given shards. */
+    public void tick(Collection<Shard> shards) {
         if (context.isReadable(RecordType.DOWN_NODES_CHANGED)) {
-            context.state().map().shards().stream().filter(this::isSettled).forEach(this::update);
+            shards.stream().filter(this::isSettled).forEach(this::update);
         }
     }
 

@@ -3,6 +3,7 @@ package io.slotkeeper.core.membership;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.context.ClusterScan;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
@@ -11,14 +12,17 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.NodePreferences;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.ShardFormed;
 import io.slotkeeper.core.record.ShardsPlanned;
 import io.slotkeeper.core.record.SizeChanged;
+import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Forms a cluster from the registered nodes. Plans the shards once enough usable nodes have registered, and marks a
@@ -28,15 +32,21 @@ import java.util.Map;
 public final class Formation {
     private final LoopContext context;
     private final Map<String, Long> plannedNanos = new HashMap<>();
+    private final MapDigest digest = new MapDigest();
+    private final ClusterScan<Boolean> ownersUp;
     private boolean stateChecked;
 
     public Formation(LoopContext context) {
         this.context = context;
+        this.ownersUp = new ClusterScan<>(context, () -> areOwnersUp(context));
     }
 
     /** Makes the next report trigger planning, because an applied record has changed the state. */
-    public void onApplied() {
+    public void onApplied(SlotMapRecord record, ClusterState before) {
         stateChecked = false;
+        if (record instanceof ShardFormed) {
+            digest.keep(before.map(), context.state().map());
+        }
     }
 
     /**
@@ -51,10 +61,15 @@ public final class Formation {
 
     public void planIfEnoughNodes() {
         stateChecked = true;
-        if (context.options().adopt() || !context.state().map().shards().isEmpty() || hasExistingCluster(context)) {
+        ClusterSettings settings = context.state().settings().orElseThrow();
+        boolean awaitsNodes = settings.equals(context.options().desiredSize())
+                && context.state().nodes().size() < settings.nodes();
+        if (context.options().adopt()
+                || !context.state().map().shards().isEmpty()
+                || awaitsNodes
+                || hasExistingCluster(context)) {
             return;
         }
-        ClusterSettings settings = context.state().settings().orElseThrow();
         if (!settings.equals(context.options().desiredSize()) && context.isReadable(RecordType.SIZE_CHANGED)) {
             context.propose(new SizeChanged(
                     context.options().desiredSize(), context.now().epochMillis()));
@@ -138,19 +153,23 @@ public final class Formation {
      * that is down, so their view is not checked in that case. The cluster can therefore grow while a primary is down.
      */
     private boolean isFormed(ShardView view) {
-        boolean checksView = !view.shard().isStandalone() && areOwnersUp(context);
-        long digest = checksView ? MapDigest.of(context.state().map()) : 0;
-        return view.nodes()
-                        .allMatch(node -> node.isUp()
-                                && node.reportedState()
-                                        .filter(ReportedNodeState::configured)
-                                        .filter(v -> !checksView || (v.clusterOk() && v.viewDigest() == digest))
-                                        .isPresent())
-                && view.primary().isUpAs(NodeRole.PRIMARY)
-                && view.replicas().stream()
-                        .allMatch(r -> r.follows(view.primary().id())
-                                && r.reportedState()
-                                        .map(ReportedNodeState::synced)
-                                        .orElse(false));
+        return isConfigured(view)
+                && (view.shard().isStandalone() || knowsAllOwners(view) || (!ownersUp.get() && !areOwnersUp(context)));
+    }
+
+    private static boolean isConfigured(ShardView view) {
+        return view.primary().isUpAs(NodeRole.PRIMARY)
+                && !view.anyNode(node -> !node.isUp() || !reports(node, ReportedNodeState::configured))
+                && !view.anyReplica(replica ->
+                        !replica.follows(view.primary().id()) || !reports(replica, ReportedNodeState::synced));
+    }
+
+    private boolean knowsAllOwners(ShardView view) {
+        long expected = digest.current(context.state().map());
+        return !view.anyNode(node -> !reports(node, state -> state.clusterOk() && state.viewDigest() == expected));
+    }
+
+    private static boolean reports(ObservedNode node, Predicate<ReportedNodeState> condition) {
+        return node.reportedState().filter(condition).isPresent();
     }
 }

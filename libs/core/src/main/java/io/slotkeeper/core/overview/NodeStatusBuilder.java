@@ -35,7 +35,10 @@ final class NodeStatusBuilder {
     /** Returns the status of all nodes, ordered by agent name. */
     List<NodeStatus> nodes() {
         List<NodeStatus> all = new ArrayList<>();
-        context.state().nodes().values().forEach(node -> all.add(registered(node)));
+        boolean gathering = context.state().map().shards().isEmpty()
+                && !context.options().adopt()
+                && !Formation.hasExistingCluster(context);
+        context.state().nodes().values().forEach(node -> all.add(registered(node, gathering)));
         Set<String> known = all.stream().map(NodeStatus::agent).collect(Collectors.toSet());
         context.detector().sessions().stream()
                 .filter(s -> !known.contains(s.report().identity().name()))
@@ -45,7 +48,7 @@ final class NodeStatusBuilder {
         return all;
     }
 
-    private NodeStatus registered(Node node) {
+    private NodeStatus registered(Node node, boolean gathering) {
         Optional<Shard> shard = context.state().map().shardOf(node.id());
         ObservedNode observed = context.observed(node);
         ProcessState process = observed.isReplacedAtAddress()
@@ -54,7 +57,7 @@ final class NodeStatusBuilder {
                         .filter(report -> !observed.agentLost())
                         .map(AgentReport::process)
                         .orElse(ProcessState.UNKNOWN);
-        NodeProblem problem = belongsToOtherCluster(observed)
+        NodeProblem problem = gathering && belongsToOtherCluster(observed)
                 ? NodeProblem.FOREIGN_CLUSTER
                 : observed.report().map(AgentReport::problem).orElse(NodeProblem.NONE);
         String role = shard.map(s -> s.primary().id().equals(node.id()) ? "primary" : "replica")
@@ -83,11 +86,8 @@ final class NodeStatusBuilder {
      * Returns whether the node belongs to another cluster. Slotkeeper introduces no nodes before the shards are
      * planned, so a node that knows others met them elsewhere, possibly under an earlier log of this cluster.
      */
-    private boolean belongsToOtherCluster(ObservedNode observed) {
-        return context.state().map().shards().isEmpty()
-                && !context.options().adopt()
-                && !Formation.hasExistingCluster(context)
-                && observed.isUp()
+    private static boolean belongsToOtherCluster(ObservedNode observed) {
+        return observed.isUp()
                 && observed.reportedState()
                         .filter(nodeState -> nodeState.knownNodes() > 1)
                         .isPresent();

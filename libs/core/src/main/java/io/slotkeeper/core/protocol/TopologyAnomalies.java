@@ -26,6 +26,6 @@ public record TopologyAnomalies(List<OpenSlotGroup> openSlots, List<NodeId> disc
 
     /** Returns all slots in the IMPORTING or MIGRATING state. */
     public SlotSet open() {
-        return OpenSlotGroup.all(openSlots);
+        return openSlots.isEmpty() ? SlotSet.empty() : OpenSlotGroup.all(openSlots);
     }
 }

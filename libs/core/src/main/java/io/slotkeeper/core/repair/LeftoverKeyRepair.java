@@ -14,6 +14,7 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +71,8 @@ final class LeftoverKeyRepair {
         this.leases = leases;
     }
 
-    void tick() {
-        for (Shard shard : context.state().map().shards()) {
+    void tick(Collection<Shard> shards) {
+        for (Shard shard : shards) {
             ObservedNode primary = context.observed(shard.primary());
             if (primary.isUpAs(NodeRole.PRIMARY)) {
                 observe(shard, primary.reportedState().orElseThrow());

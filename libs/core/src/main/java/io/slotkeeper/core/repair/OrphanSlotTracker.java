@@ -1,6 +1,5 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -113,10 +112,12 @@ final class OrphanSlotTracker {
     }
 
     private List<OpenSlotGroup> openSlotsOf(Shard shard) {
-        ObservedNode primary = context.observed(shard.primary());
-        return shard.state() == ShardState.ACTIVE && primary.isUpAs(NodeRole.PRIMARY)
-                ? primary.reportedState().orElseThrow().anomalies().openSlots()
-                : List.of();
+        return context.reportedState(shard.primary())
+                .map(nodeState -> nodeState.anomalies().openSlots())
+                .filter(open -> !open.isEmpty()
+                        && shard.state() == ShardState.ACTIVE
+                        && context.observed(shard.primary()).isUpAs(NodeRole.PRIMARY))
+                .orElse(List.of());
     }
 
     /**

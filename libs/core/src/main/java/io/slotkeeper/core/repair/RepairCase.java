@@ -4,6 +4,7 @@ import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.ConfigEpochs;
+import io.slotkeeper.core.context.Introductions;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.decide.PendingReplicas;
 import io.slotkeeper.core.detect.AgentSession;
@@ -121,54 +122,11 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
         return reported.role() == role;
     }
 
-    /**
-     * Returns whether nodes may meet, which requires that all forming primaries own their slots. A primary that gets
-     * its first slots after meeting other nodes waits 5 s before it accepts writes. A primary that is still alone waits
-     * for a shorter time, which passes during the handshakes.
-     */
-    boolean mayMeet() {
-        return context.state().map().shards().stream()
-                .filter(other ->
-                        other.state() == ShardState.FORMING && !other.slots().isEmpty())
-                .allMatch(other -> context.observed(other.primary())
-                        .reportedState()
-                        .filter(v -> v.slots().equals(other.slots()))
-                        .isPresent());
-    }
-
-    /**
-     * Returns the shards whose nodes this node should know. Lost shards are kept apart: a node that returns claims
-     * slots that were reassigned, and must give them up before the new owners see that claim.
-     */
-    private Stream<Shard> shardsToKnow() {
-        return context.state().map().shards().stream().filter(this::shouldKnow);
-    }
-
+    /** Returns whether this node should know the nodes of the other shard; see {@link Introductions}. */
     private boolean shouldKnow(Shard other) {
         return shard.shard().state() == ShardState.LOST
                 ? other.id().equals(shard.shard().id())
                 : other.state() != ShardState.LOST;
-    }
-
-    /**
-     * Returns the nodes that this node should meet: all that are up, except a former primary that would win against its
-     * successor or pass other shards' slots on to it. A silent node is excluded because its claim is unknown.
-     */
-    Stream<Node> nodesToMeet() {
-        return shardsToKnow().flatMap(other -> other.nodes()
-                .filter(node -> !context.claims().couldTakeSlots(context.view(other), node.id())
-                        && context.observed(node).isUp()
-                        && (node.equals(other.primary()) || !claimsSlotsOfForgotten(node))));
-    }
-
-    private boolean claimsSlotsOfForgotten(Node node) {
-        ObservedNode claimant = context.observed(node);
-        return claimant.isUpAs(NodeRole.PRIMARY)
-                && context.state().map().shards().stream()
-                        .filter(other -> other.node(node.id()).isEmpty() && context.isBlacklisted(other.primary()))
-                        .anyMatch(other -> other.slots()
-                                .intersects(
-                                        claimant.reportedState().orElseThrow().slots()));
     }
 
     /**
@@ -374,13 +332,6 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
 
     /** Returns the initial config epoch of this shard's primary, which is unique among the planned primaries. */
     long formationEpoch() {
-        long index = 1;
-        for (Shard other : context.state().map().shards()) {
-            if (other.id().equals(shard.shard().id())) {
-                return index;
-            }
-            index++;
-        }
-        throw new IllegalStateException("shard " + shard.shard().id() + " is not in the slot map");
+        return context.state().map().positionOf(shard.shard().id()) + 1L;
     }
 }

@@ -63,7 +63,9 @@ final class RepairConditions {
     }
 
     static AgentCommand meetAll(RepairCase c) {
-        return new AgentCommand.Meet(c.nodesToMeet().map(Endpoint::of).toList());
+        return new AgentCommand.Meet(c.context().introductions().peersFor(c.shard().shard()).stream()
+                .map(Endpoint::of)
+                .toList());
     }
 
     /**
@@ -73,8 +75,8 @@ final class RepairConditions {
     static long knownAndUp(RepairCase c) {
         List<NodeId> lost = c.reported().anomalies().disconnectedPeers();
         return c.reported().knownNodes()
-                - c.nodesOfMap()
-                        .filter(node -> lost.contains(node.id()))
+                - lost.stream()
+                        .flatMap(id -> c.context().state().map().shardOf(id).flatMap(shard -> shard.node(id)).stream())
                         .map(c.context()::observed)
                         .filter(node -> !node.isUp() && !node.addressTaken() && !node.isReplacedAtAddress())
                         .count();

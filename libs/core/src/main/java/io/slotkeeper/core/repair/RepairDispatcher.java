@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Sends the commands of all repairs, and applies maintenance pauses and deadlines to them. Each node has a {@link NodeDispatcher} for the priority
- * and backoff of the {@link RepairRule}s. At most {@link #MAX_BUSY_NODES} nodes run such a rule at a time, the longest waiting first.
+ * and backoff of the {@link RepairRule}s. At most {@link #MAX_BUSY_NODES} nodes run such a rule at a time, the longest waiting first. The nodes of a forming shard
+ * serve no clients yet, and do not wait for a turn.
  *
  * <p>Not thread-safe: belongs to one leadership.
  */
@@ -62,12 +63,14 @@ public final class RepairDispatcher {
         if (node.isIdle()) {
             byAgent.remove(agent);
         }
-        return due.filter(rule -> hasTurn(node) && !node.isBackingOff(rule) && !rule.isDeferred(repairCase));
+        return due.filter(rule ->
+                !node.isBackingOff(rule) && (repairCase.isForming() || hasTurn(node)) && !rule.isDeferred(repairCase));
     }
 
     private boolean hasTurn(NodeDispatcher node) {
         long nodesAhead = byAgent.values().stream()
                 .filter(other -> other.isBusy() || other.isAheadOf(node))
+                .limit(MAX_BUSY_NODES)
                 .count();
         return nodesAhead < MAX_BUSY_NODES;
     }

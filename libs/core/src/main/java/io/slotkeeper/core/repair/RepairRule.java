@@ -1,5 +1,6 @@
 package io.slotkeeper.core.repair;
 
+import io.slotkeeper.core.context.Introductions;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import java.util.Arrays;
@@ -39,7 +40,8 @@ import java.util.function.Predicate;
  *                   former primary, or of a primary that has forgotten    primary, or of a helper if it
  *                   it                                                    knows no higher epoch
  * MEET              the node knows fewer nodes than the map has, and      meet all nodes, except such
- *                   all forming primaries own their slots                 a former primary
+ *                   all forming primaries own their slots                 a former primary; see
+ *                                                                         {@link Introductions}
  * REINTRODUCE       for a while, the node has had no link to nodes that   meet them at their current
  *                   are up according to their agents                      addresses
  * TAKE_SLOTS        the primary lacks slots that were reassigned to its   take the slots
@@ -135,8 +137,9 @@ enum RepairRule {
             "does not know all nodes of the cluster",
             "{node} did not know all nodes of the cluster. It was introduced to them with CLUSTER MEET.",
             c -> c.reported().knownNodes() < c.expectedNodes()
-                    && RepairConditions.knownAndUp(c) < c.nodesToMeet().count()
-                    && c.mayMeet()
+                    && c.context().introductions().mayMeet()
+                    && RepairConditions.knownAndUp(c)
+                            < c.context().introductions().countFor(c.shard().shard())
                     // Allow full syncs first: a replica that finds them blocked starts its sync up to a second later.
                     && !(c.isForming() && RepairConditions.canAllowFullSync(c)),
             RepairConditions::meetAll),

@@ -6,6 +6,7 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.Maintenance;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -27,21 +28,30 @@ public final class SlotRepairs {
         this.staleSlotViews = new StaleSlotViews(context, leases, dispatcher);
     }
 
-    public void tick() {
+    /**
+     * Runs the repairs.
+     *
+     * @param shards the shards that are due for a check, including all that have changed recently
+     * @param comparesViews whether to compare the slot owners on all nodes too. Those repairs wait for several seconds
+     */
+    public void tick(Collection<Shard> shards, boolean comparesViews) {
         // These two track the nodes during a maintenance pause too.
-        leftoverKeys.tick();
+        leftoverKeys.tick(shards);
         orphanSlots.track();
-        offer(SlotRepair.END_STALE_IMPORT, view -> StaleSlotStates.endStaleImports(context, view.primary()));
+        offer(SlotRepair.END_STALE_IMPORT, shards, view -> StaleSlotStates.endStaleImports(context, view.primary()));
         if (!context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
             orphanSlots.tick();
-            offer(SlotRepair.CLOSE_ON_REPLICAS, StaleSlotStates::closeOnReplicas);
-            externalChanges.tick();
-            staleSlotViews.tick();
+            offer(SlotRepair.CLOSE_ON_REPLICAS, shards, StaleSlotStates::closeOnReplicas);
+            if (comparesViews) {
+                externalChanges.tick();
+                staleSlotViews.tick();
+            }
         }
     }
 
-    private void offer(SlotRepair repair, Function<ShardView, Optional<AgentCommand>> command) {
-        for (Shard shard : context.state().map().shards()) {
+    private void offer(
+            SlotRepair repair, Collection<Shard> shards, Function<ShardView, Optional<AgentCommand>> command) {
+        for (Shard shard : shards) {
             dispatcher.offer(repair, shard, command.apply(context.view(shard)));
         }
     }

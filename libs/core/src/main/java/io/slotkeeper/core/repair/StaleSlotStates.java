@@ -30,6 +30,7 @@ final class StaleSlotStates {
      */
     static Optional<AgentCommand> endStaleImports(ClusterModel model, ObservedNode target) {
         if (!target.isUpAs(NodeRole.PRIMARY)
+                || open(target).isEmpty()
                 || !model.heartbeats().hasCapability(target.node(), Capability.VALKEY_CLUSTER)) {
             return Optional.empty();
         }

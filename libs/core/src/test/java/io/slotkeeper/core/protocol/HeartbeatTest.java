@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.MalformedEncodingException;
+import io.slotkeeper.core.fixture.Samples;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,44 @@ class HeartbeatTest {
 
         assertThat(steady).hasSize(47);
         assertThat(reader.read(steady)).isEqualTo(full("i1", 2, 60));
+    }
+
+    @Test
+    void theFailureOfAnotherNodeIsSentAsAChange() {
+        reader.read(FIRST.encode());
+        Heartbeat noticed = withDisconnectedPeer(2);
+        Heartbeat steady = withDisconnectedPeer(3);
+
+        byte[] change = noticed.encodeAfter(FIRST);
+
+        assertThat(change.length).isLessThan(120);
+        assertThat(reader.read(change)).isEqualTo(noticed);
+        assertThat(steady.encodeAfter(noticed)).hasSize(47);
+        assertThat(reader.read(steady.encodeAfter(noticed))).isEqualTo(steady);
+        assertThat(reader.read(full("i1", 4, 60).encodeAfter(steady))).isEqualTo(full("i1", 4, 60));
+    }
+
+    @Test
+    void aChangedViewIsNotBriefEnoughForThePreviousRelease() {
+        assertThat(BriefReport.of(withDisconnectedPeer(2).report(), FIRST.report()))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyTheSlotOwnersOfAnEmptyNodeCountAsItsOwnChange() {
+        ReportedNodeState withKeys = FIRST.report().nodeState().orElseThrow();
+        ReportedNodeState empty = withKeys.withProgress(0, 0);
+
+        assertThat(withKeys.withPeerView(77, List.of(Samples.id(3))).isUnchangedSince(withKeys))
+                .isTrue();
+        assertThat(empty.withPeerView(77, List.of()).isUnchangedSince(empty)).isFalse();
+    }
+
+    private static Heartbeat withDisconnectedPeer(long sequence) {
+        Heartbeat heartbeat = full("i1", sequence, 60);
+        AgentReport report = heartbeat.report();
+        return heartbeat.withReport(report.with(
+                report.problem(), report.nodeState().map(state -> state.withPeerView(77, List.of(Samples.id(3))))));
     }
 
     @Test

@@ -1,0 +1,122 @@
+package io.slotkeeper.core.control;
+
+import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.record.ApplyOutcome;
+import io.slotkeeper.core.record.DecisionRecorded;
+import io.slotkeeper.core.record.DownNodesChanged;
+import io.slotkeeper.core.record.LeaderNoOp;
+import io.slotkeeper.core.record.LeaseChanged;
+import io.slotkeeper.core.record.PrimaryActivated;
+import io.slotkeeper.core.record.PrimaryElected;
+import io.slotkeeper.core.record.PublishTimed;
+import io.slotkeeper.core.record.SlotMapRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Selects the shards that a tick checks, so that trouble in one shard does not make the leader check hundreds of others
+ * ten times a second. A failover would have to wait for those checks.
+ *
+ * <pre>
+ * shard                                                           checked
+ * an agent is silent, or other primaries have forgotten its own   on every tick
+ * it has changed, or a check has found it unhealthy               on every tick, for {@link IdleDetector#IDLE_AFTER_MILLIS}
+ * any, after a record that may concern all shards                 the same
+ * otherwise                                                       in turn, {@link #SHARDS_PER_TICK} on each tick
+ * </pre>
+ *
+ * <p>Each tick therefore checks all shards of a small cluster. With 500 shards a round takes one second, which is also
+ * the check interval of an idle cluster. An instance belongs to one leadership.
+ */
+final class ShardSweep {
+    static final int SHARDS_PER_TICK = 50;
+
+    private final LoopContext context;
+
+    /** The time of the last activity, by shard ID. A quiet shard has no entry. */
+    private final Map<String, Long> activityNanos = new HashMap<>();
+
+    private long clusterActivityNanos;
+
+    /** The position of the first shard that has not had its turn in this round. */
+    private int position;
+
+    ShardSweep(LoopContext context) {
+        this.context = context;
+        this.clusterActivityNanos = context.now().nanos();
+    }
+
+    /** Records activity in one shard. */
+    void markDirty(Shard shard) {
+        activityNanos.put(shard.id(), context.now().nanos());
+    }
+
+    void onApplied(SlotMapRecord record, ApplyOutcome outcome) {
+        if (isLocal(record)) {
+            outcome.delta().ifPresent(delta -> delta.shards().forEach(this::markDirty));
+        } else {
+            clusterActivityNanos = context.now().nanos();
+        }
+    }
+
+    /** Returns whether the record causes no work outside the shards that it changes in the slot map. */
+    private static boolean isLocal(SlotMapRecord record) {
+        return record instanceof PrimaryElected
+                || record instanceof PrimaryActivated
+                || record instanceof DownNodesChanged
+                || record instanceof LeaseChanged
+                || record instanceof DecisionRecorded
+                || record instanceof PublishTimed
+                || record instanceof LeaderNoOp;
+    }
+
+    /** Returns whether some shards are still waiting for their turn in this round. */
+    boolean isRoundOpen() {
+        return position > 0;
+    }
+
+    /** Returns the shards that this tick must check, sorted by ID, and advances the round. */
+    Collection<Shard> next() {
+        Collection<Shard> all = context.state().map().shards();
+        activityNanos.values().removeIf(nanos -> !isRecent(nanos));
+        if (isRecent(clusterActivityNanos)) {
+            position = 0;
+            return all;
+        }
+        int end = position + SHARDS_PER_TICK;
+        List<Shard> due = new ArrayList<>();
+        int index = 0;
+        for (Shard shard : all) {
+            if ((index >= position && index < end) || needsAttention(shard)) {
+                due.add(shard);
+            }
+            index++;
+        }
+        position = end < all.size() ? end : 0;
+        return due;
+    }
+
+    private boolean isRecent(long nanos) {
+        return context.now().millisSince(nanos) < IdleDetector.IDLE_AFTER_MILLIS;
+    }
+
+    private boolean needsAttention(Shard shard) {
+        for (Node replica : shard.replicas()) {
+            if (isSilent(replica)) {
+                return true;
+            }
+        }
+        return isSilent(shard.primary())
+                || activityNanos.containsKey(shard.id())
+                || context.isBlacklisted(shard.primary());
+    }
+
+    private boolean isSilent(Node node) {
+        return !context.detector().isAlive(node.agent(), context.now());
+    }
+}
