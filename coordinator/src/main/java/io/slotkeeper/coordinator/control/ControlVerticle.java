@@ -6,9 +6,10 @@ import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.control.ControlLoop;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
-import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.record.ClusterState;
 import io.slotkeeper.core.record.ElectionAborted;
@@ -19,7 +20,6 @@ import io.slotkeeper.core.request.Result;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +65,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private final ClusterLoad load;
     private final PendingResults requests = new PendingResults();
     private final Map<Long, PrimaryActivated> unpublished = new HashMap<>();
-    private final Map<String, Heartbeat> backlog = new LinkedHashMap<>();
+    private final HeartbeatQueue heartbeats = new HeartbeatQueue(new HeartbeatTarget());
     private DeferredOutput frames;
     private DeferredOutput logOutput;
     private final CommandSender commands;
@@ -96,7 +96,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         leadership = new LeadershipCheck(ports.transport(), ports, this::enqueue);
         connectivity = new LeaderConnectivityMonitor(ports);
         lastTickNanos = System.nanoTime();
-        PeriodicTimer.start(vertx, TICK_MILLIS, this::tick);
+        PeriodicTimer.start(vertx, TICK_MILLIS, () -> heartbeats.tick(this::tick));
         ports.inbox().attach(context);
         leadership.serve();
         connectivity.serve();
@@ -107,30 +107,35 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     private void onHeartbeat(Heartbeat heartbeat) {
         heartbeat.load().ifPresent(load::onReport);
-        if (backlog.isEmpty() && System.nanoTime() - lastTickNanos < BEHIND_NANOS) {
-            step(new ControlEvent.HeartbeatReceived(heartbeat));
-        } else {
-            coalesce(heartbeat);
-        }
+        heartbeats.add(heartbeat);
     }
 
-    /**
-     * Coalesces the heartbeats that piled up while this process was stalled. Only the newest heartbeat of each agent is
-     * processed.
-     */
-    private void coalesce(Heartbeat heartbeat) {
-        if (backlog.isEmpty()) {
-            context.runOnContext(v -> {
-                List<Heartbeat> newest = List.copyOf(backlog.values());
-                backlog.clear();
-                newest.forEach(each -> step(new ControlEvent.HeartbeatReceived(each)));
-            });
+    /** Connects the {@link HeartbeatQueue} to the control loop. */
+    private final class HeartbeatTarget implements HeartbeatQueue.Loop {
+        @Override
+        public void process(Heartbeat heartbeat) {
+            step(new ControlEvent.HeartbeatReceived(heartbeat));
         }
-        AgentIdentity agent = heartbeat.report().identity();
-        backlog.merge(
-                agent.name() + " " + agent.instance(),
-                heartbeat,
-                (one, other) -> other.report().sequence() > one.report().sequence() ? other : one);
+
+        @Override
+        public List<Node> urgentNodes(AgentReport report) {
+            return loop.urgentNodes(report);
+        }
+
+        @Override
+        public boolean isBehind() {
+            return nanos() - lastTickNanos >= BEHIND_NANOS;
+        }
+
+        @Override
+        public void runLater(Runnable task) {
+            vertx.setTimer(1, timer -> task.run());
+        }
+
+        @Override
+        public long nanos() {
+            return System.nanoTime();
+        }
     }
 
     private void tick() {
