@@ -2,12 +2,14 @@ package io.slotkeeper.bench.scale;
 
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.bench.report.Distribution;
+import io.slotkeeper.bench.report.Ratio;
 import io.slotkeeper.bench.report.Report;
 import io.slotkeeper.cli.output.Cell;
 import io.slotkeeper.cli.output.Table;
 import io.slotkeeper.commandline.Terminal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The resource use of the coordinators for each cluster size. The component names of the nested records are JSON
@@ -68,6 +70,21 @@ record ScaleReport(List<Row> rows) implements Report {
         terminal.line("");
         terminal.line("report of a crash -> order to promote, -> frame at the last subscriber, milliseconds");
         terminal.block(failovers.render(terminal.ansi()));
+        ratioLine().ifPresent(terminal::line);
+    }
+
+    /** Compares the largest size with the smallest, each in its first run, which has few subscribers. */
+    Optional<String> ratioLine() {
+        Row smallest = rows.get(0);
+        Row largest = smallest;
+        for (Row row : rows) {
+            smallest = row.nodes < smallest.nodes ? row : smallest;
+            largest = row.nodes > largest.nodes ? row : largest;
+        }
+        return smallest.nodes == largest.nodes
+                ? Optional.empty()
+                : Optional.of("report of a crash -> order to promote, " + largest.nodes + " nodes / " + smallest.nodes
+                        + " nodes: " + Ratio.text(largest.order.p50() / smallest.order.p50()));
     }
 
     private static Cell cell(double value) {
