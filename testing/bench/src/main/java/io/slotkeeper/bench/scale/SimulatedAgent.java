@@ -2,6 +2,7 @@ package io.slotkeeper.bench.scale;
 
 import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
@@ -34,6 +35,8 @@ import java.util.Optional;
  */
 final class SimulatedAgent {
 
+    static final long BEAT_MILLIS = 100;
+
     private static final int BEATS_PER_SECOND = 10;
     private static final int BEATS_PER_LOAD = 20;
     private static final long NANOS_PER_BYTE = 100_000;
@@ -45,11 +48,14 @@ final class SimulatedAgent {
     private final NodeCondition condition;
     private final Heartbeats heartbeats;
     private final Listener listener;
+    private final HeartbeatPacer pacer = new HeartbeatPacer(BEAT_MILLIS);
     private Optional<LeaseGrant> lease = Optional.empty();
     private Optional<DataReport> data = Optional.empty();
     private ReportedNodeState nodeState;
     private long sequence;
     private long beats;
+    private boolean dataDue;
+    private boolean loadDue;
 
     /** Receives the events that a real agent would act on. */
     interface Listener {
@@ -82,18 +88,34 @@ final class SimulatedAgent {
         transport.handleRequests(AddressNames.frames(identity.name()), frame -> Future.succeededFuture(new byte[0]));
     }
 
-    /** Sends a periodic heartbeat. Call this ten times a second. */
-    void beat() {
+    /**
+     * Sends a periodic heartbeat if one is due, and returns whether it did. Call this every {@link #BEAT_MILLIS}. The
+     * interval is that of a real agent, rounded down to whole beats.
+     */
+    boolean beat() {
         beats++;
-        send(beats % BEATS_PER_SECOND == 0, beats % BEATS_PER_LOAD == 0);
+        dataDue |= beats % BEATS_PER_SECOND == 0;
+        loadDue |= beats % BEATS_PER_LOAD == 0;
+        if (beats % (pacer.intervalMillis(timing(), System.nanoTime()) / BEAT_MILLIS) != 0) {
+            return false;
+        }
+        send(dataDue, loadDue);
+        dataDue = false;
+        loadDue = false;
+        return true;
     }
 
     void report() {
         send(false, false);
     }
 
+    private LeaseTiming timing() {
+        return lease.map(LeaseGrant::timing).orElseGet(LeaseTiming::defaults);
+    }
+
     private void send(boolean readsData, boolean measuresLoad) {
         AgentReport report = buildReport();
+        pacer.onReportSent(report);
         String name = identity.name();
         if (readsData) {
             ReplicationHistory history = ReplicationHistory.parse(
@@ -108,8 +130,7 @@ final class SimulatedAgent {
                     0,
                     ""));
         }
-        long leaseMillis =
-                lease.map(LeaseGrant::timing).orElseGet(LeaseTiming::defaults).leaseMillis();
+        long leaseMillis = timing().leaseMillis();
         heartbeats.send(new Heartbeat(
                 FeatureLevel.LATEST,
                 report,

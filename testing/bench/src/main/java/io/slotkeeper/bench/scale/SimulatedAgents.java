@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Runs all simulated agents of a {@link SimulatedCluster} on one event loop. Thread-safe. */
 final class SimulatedAgents implements Disposable, SimulatedAgent.Listener {
 
-    private static final long HEARTBEAT_MILLIS = 100;
+    private static final long HEARTBEAT_MILLIS = SimulatedAgent.BEAT_MILLIS;
 
     /** The heartbeats are spread over this many ticks per heartbeat interval. */
     private static final int TICKS_PER_HEARTBEAT = 20;
@@ -86,8 +86,9 @@ final class SimulatedAgents implements Disposable, SimulatedAgent.Listener {
         // Catch up on missed ticks, but send at most one heartbeat per agent.
         for (tick = Math.max(tick, due - TICKS_PER_HEARTBEAT); tick < due; tick++) {
             for (int node = (int) (tick % TICKS_PER_HEARTBEAT); node < agents.size(); node += TICKS_PER_HEARTBEAT) {
-                agents.get(node).beat();
-                reports.incrementAndGet();
+                if (agents.get(node).beat()) {
+                    reports.incrementAndGet();
+                }
             }
         }
     }
