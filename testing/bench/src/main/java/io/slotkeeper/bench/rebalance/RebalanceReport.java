@@ -28,7 +28,10 @@ public final class RebalanceReport implements Report {
         return outcomes.get(0).clean();
     }
 
-    /** Prints the table. The last line is the ratio, if another system was measured. */
+    /**
+     * Prints the table, and a comparison with each other system. The last line is the speed ratio against redis-cli
+     * with its defaults, if that was measured.
+     */
     @Override
     public void print(Terminal terminal) {
         terminal.line("rebalance to one more shard under load; latencies of clients in milliseconds, IDLE: p99 before");
@@ -64,6 +67,10 @@ public final class RebalanceReport implements Report {
                 terminal.line(terminal.paint(Style.BAD, outcome.name() + ": " + outcome.firstProblem()));
             }
         }
+        for (RebalanceOutcome other : others()) {
+            terminal.line("against " + other.name() + ": " + Ratio.text(speedRatio(other)) + " times the speed, "
+                    + Ratio.text(p99Ratio(other)) + " times the p99");
+        }
         ratio().ifPresent(value -> terminal.line("ratio " + Ratio.text(value)));
     }
 
@@ -88,15 +95,35 @@ public final class RebalanceReport implements Report {
         }
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("variants", variants);
+        json.put("comparisons", others().stream().map(this::comparison).toList());
         ratio().ifPresent(value -> json.put("ratio", value));
         json.put("clean", clean());
         return Json.write(json);
     }
 
+    private Map<String, Object> comparison(RebalanceOutcome other) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("against", other.name());
+        json.put("speedRatio", speedRatio(other));
+        json.put("p99Ratio", p99Ratio(other));
+        return json;
+    }
+
+    private List<RebalanceOutcome> others() {
+        return outcomes.subList(1, outcomes.size());
+    }
+
     private OptionalDouble ratio() {
-        return outcomes.size() < 2
-                ? OptionalDouble.empty()
-                : OptionalDouble.of(
-                        outcomes.get(0).keysPerSecond() / outcomes.get(1).keysPerSecond());
+        return others().stream().mapToDouble(this::speedRatio).findFirst();
+    }
+
+    /** A value above 1 favors Slotkeeper. */
+    private double speedRatio(RebalanceOutcome other) {
+        return outcomes.get(0).keysPerSecond() / other.keysPerSecond();
+    }
+
+    /** A value below 1 favors Slotkeeper. */
+    private double p99Ratio(RebalanceOutcome other) {
+        return outcomes.get(0).busy().p99() / other.busy().p99();
     }
 }
