@@ -32,6 +32,9 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
         ReplicaRanking ranking = ranking();
         Optional<ObservedNode> named =
                 request.to().flatMap(new NodeNames(context)::resolve).flatMap(node -> view.replica(node.id()));
+        if (named.isPresent() && canReinstate(ranking, named.get())) {
+            return checkRisks(named.get());
+        }
         if (named.isPresent()) {
             RefusalCode code = ranking.exclusion(named.get())
                     .map(RequestedCandidate::codeOf)
@@ -52,6 +55,16 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
                 .orElseGet(() -> Checked.refused(
                         RefusalCode.NO_ELIGIBLE_REPLICA,
                         "no replica of " + view.shard().id() + " can take over: " + reasons(ranking)));
+    }
+
+    /** In a shard without a primary, a replica with data can take over whichever node it replicates from. */
+    private boolean canReinstate(ReplicaRanking ranking, ObservedNode replica) {
+        return !isSwitchover()
+                && driver.hasNoPrimary(view)
+                && ranking.exclusion(replica).equals(Optional.of(Exclusion.FOLLOWS_ANOTHER))
+                && !ranking.excluded().containsKey(replica.id())
+                && replica.reportedState().filter(state -> state.keys() > 0).isPresent()
+                && driver.canTakeOver(replica);
     }
 
     private boolean isSwitchover() {

@@ -63,6 +63,23 @@ class PriorityScenarioTest {
 
     @ParameterizedTest(name = "standalone: {0}")
     @ValueSource(booleans = {false, true})
+    void noFailbackToReplicaThatLags(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.preferring(standalone, "z1", 4000);
+        shard.crash("a1");
+        shard.run(2000);
+        shard.cluster.start(shard.agent("a1"), false);
+        shard.run(2000);
+        shard.stall("a1", true);
+        shard.run(15_000);
+        assertThat(shard.primary()).isNotEqualTo("a1");
+        assertThat(shard.isServing()).isTrue();
+
+        shard.stall("a1", false);
+        shard.awaitPrimary("a1");
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
     void noFailbackToNodeThatKeepsRestarting(boolean standalone) {
         ConfirmedCluster shard = ConfirmedCluster.preferring(standalone, "z1", 4000);
         for (int i = 0; i < 5; i++) {
