@@ -61,9 +61,27 @@ public final class ConfirmedWriteCheck {
     /** Records a client's write, which is followed by {@code WAIT}. */
     public void onWritten(FakeNode node, Write write) {
         waiting.computeIfAbsent(node, first -> new ArrayDeque<>())
-                .add(new ClientWrite(write, node.slots, node, node.replicationId, cluster.nanos()));
+                .add(new ClientWrite(write, routedSlots(node), node, node.replicationId, cluster.nanos()));
         answerWaits(node);
         checkIfServing(node);
+    }
+
+    /**
+     * Returns the slots for which a client can write to the node. A client starts at the primary in the map and follows
+     * redirects. It therefore does not reach slots that the node has claimed by itself while their owner keeps them.
+     */
+    private SlotSet routedSlots(FakeNode node) {
+        SlotSet selfClaimed = node.slots.minus(node.assignedSlots());
+        SlotSet routed = node.slots;
+        if (!selfClaimed.isEmpty()) {
+            for (Shard shard : map.shards()) {
+                FakeNode owner = redis.node(shard.primary().id());
+                if (!owner.equals(node)) {
+                    routed = routed.minus(selfClaimed.intersect(shard.slots()).intersect(owner.slots));
+                }
+            }
+        }
+        return routed;
     }
 
     /** Records a migration's write, which replaces the keys of the slots with those of the source, or adds them. */

@@ -54,6 +54,18 @@ class ConfirmedSeedsTest {
     }
 
     @Test
+    void aPrimaryThatInheritsAnOutdatedClaimGetsNoWritesForIt() {
+        assertThat(new Simulator(Set.of(), true, false, true).run(2001610).violation())
+                .isEmpty();
+    }
+
+    @Test
+    void aStandbyThatFollowsAFormerPrimaryCanBePromotedAsTheStatusAdvises() {
+        assertThat(new Simulator(Set.of(), true, true, true).run(2008968).violation())
+                .isEmpty();
+    }
+
+    @Test
     void seedsDetectPromotionOfAnyMember() {
         assertDetected(Flaw.ANY_MEMBER_PROMOTED);
     }
