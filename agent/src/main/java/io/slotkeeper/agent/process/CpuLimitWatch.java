@@ -14,6 +14,12 @@ public final class CpuLimitWatch {
     private static final long MIN_INTERVAL_NANOS = 100_000_000;
     private static final long LIMITED_INTERVAL_NANOS = 1_000_000_000;
 
+    /**
+     * The time between the samples that confirm a long run queue. They have their own timer, because a sample right after
+     * a heartbeat also counts the threads which that heartbeat has woken.
+     */
+    private static final long CONFIRM_INTERVAL_MILLIS = 20;
+
     private final Vertx vertx;
     private final Runnable onChange;
     private final CpuQuota quota = new CpuQuota(Path.of("/"));
@@ -40,16 +46,19 @@ public final class CpuLimitWatch {
      * @param delayed whether the agent was just scheduled late, which may indicate a new limit or contention
      */
     public void checkIfDue(boolean delayed) {
-        long now = System.nanoTime();
-        if (now - lastCheckNanos >= intervalNanos(delayed)) {
-            lastCheckNanos = now;
-            vertx.executeBlocking(() -> new Reading(quota.millicores(), runQueue.runnablePerCore()), false)
-                    .onSuccess(this::onReading);
+        if (System.nanoTime() - lastCheckNanos >= intervalNanos(delayed)) {
+            check();
         }
     }
 
+    private void check() {
+        lastCheckNanos = System.nanoTime();
+        vertx.executeBlocking(() -> new Reading(quota.millicores(), runQueue.runnablePerCore()), false)
+                .onSuccess(this::onReading);
+    }
+
     private long intervalNanos(boolean delayed) {
-        if (share.isUnsettled() || (delayed && millicores == 0)) {
+        if (delayed && millicores == 0) {
             return MIN_INTERVAL_NANOS;
         }
         return delayed || share.isContended() ? LIMITED_INTERVAL_NANOS : NORMAL_INTERVAL_NANOS;
@@ -63,6 +72,9 @@ public final class CpuLimitWatch {
         if (limit != millicores) {
             millicores = limit;
             onChange.run();
+        }
+        if (share.isUnsettled()) {
+            vertx.setTimer(CONFIRM_INTERVAL_MILLIS, fired -> check());
         }
     }
 }

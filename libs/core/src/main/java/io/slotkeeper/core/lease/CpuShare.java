@@ -17,11 +17,12 @@ import java.util.Deque;
  * more than 16                 2.5 %    8 s
  * </pre>
  *
- * <p>A queue length takes effect when three consecutive samples show it, and then stays in effect for 10 s, or for 30 s
- * if contention keeps returning. This class reads no clock.
+ * <p>A queue length takes effect when ten consecutive samples show it. Threads that need little CPU time also queue up,
+ * but their queue empties within a few samples. The length then stays in effect for 10 s, or for 30 s if contention
+ * keeps returning. This class reads no clock.
  */
 public final class CpuShare {
-    private static final int SAMPLES = 3;
+    private static final int SAMPLES = 10;
     private static final int UNCONTENDED_THREADS = 4;
     private static final long MAX_MILLICORES = 100;
     private static final long MIN_MILLICORES = 25;

@@ -14,12 +14,12 @@ class CpuShareTest {
     @ParameterizedTest
     @CsvSource({"4, 0", "4.5, 100", "8.5, 50", "16.5, 25", "500, 25"})
     void aLongerRunQueueMeansASmallerShare(double runnablePerCore, long millis) {
-        assertThat(sampleThreeTimes(runnablePerCore, 0)).isEqualTo(millis);
+        assertThat(sampleTenTimes(runnablePerCore, 0)).isEqualTo(millis);
     }
 
     @Test
     void aBurstIsIgnoredButTriggersAnotherSample() {
-        sampleThreeTimes(1, 0);
+        sampleTenTimes(1, 0);
 
         assertThat(share.sample(40, SECOND)).isZero();
         assertThat(share.isUnsettled()).isTrue();
@@ -28,25 +28,33 @@ class CpuShareTest {
     }
 
     @Test
+    void aQueueThatKeepsEmptyingIsNoContention() {
+        for (int i = 0; i < 100; i++) {
+            assertThat(share.sample(i % 10 == 0 ? 1 : 6, i * SECOND)).isZero();
+        }
+    }
+
+    @Test
     void contentionIsRememberedForTenSeconds() {
-        sampleThreeTimes(9, 0);
-        assertThat(sampleThreeTimes(1, 9 * SECOND)).isEqualTo(50);
-        assertThat(sampleThreeTimes(1, 10 * SECOND)).isZero();
+        sampleTenTimes(9, 0);
+        assertThat(sampleTenTimes(1, 9 * SECOND)).isEqualTo(50);
+        assertThat(sampleTenTimes(1, 10 * SECOND)).isZero();
     }
 
     @Test
     void contentionThatReturnsIsRememberedForHalfAMinute() {
-        sampleThreeTimes(9, -20 * SECOND);
-        sampleThreeTimes(1, -10 * SECOND);
-        sampleThreeTimes(9, 0);
+        sampleTenTimes(9, -20 * SECOND);
+        sampleTenTimes(1, -10 * SECOND);
+        sampleTenTimes(9, 0);
 
-        assertThat(sampleThreeTimes(1, 29 * SECOND)).isEqualTo(50);
-        assertThat(sampleThreeTimes(1, 30 * SECOND)).isZero();
+        assertThat(sampleTenTimes(1, 29 * SECOND)).isEqualTo(50);
+        assertThat(sampleTenTimes(1, 30 * SECOND)).isZero();
     }
 
-    private long sampleThreeTimes(double runnablePerCore, long now) {
-        share.sample(runnablePerCore, now);
-        share.sample(runnablePerCore, now);
+    private long sampleTenTimes(double runnablePerCore, long now) {
+        for (int i = 0; i < 9; i++) {
+            share.sample(runnablePerCore, now);
+        }
         return share.sample(runnablePerCore, now);
     }
 }
