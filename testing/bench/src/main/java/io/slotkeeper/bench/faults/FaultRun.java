@@ -27,7 +27,8 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Injects one kind of fault into one cluster, for several rounds. All systems get the same clients: each shard has
- * writers that know its nodes, time out after 100 ms, and try the next node 0.5 ms after any error.
+ * writers that know its nodes, time out after 100 ms, and try the next node 0.5 ms after any error. A redirection
+ * counts as an error: following it would cost a second timeout on the lost primary, and only in cluster mode.
  *
  * <ol>
  *   <li>Wait until all replicas are in sync, warm up the writers, and wait for a random part of a heartbeat interval.
@@ -147,6 +148,7 @@ record FaultRun(
                         .map(i -> all.get(i * shards + shard))
                         .boxed()
                         .toList())
+                .withoutRedirection()
                 .withPacing(PAUSE)
                 .withTimeout(ATTEMPT_TIMEOUT);
     }
