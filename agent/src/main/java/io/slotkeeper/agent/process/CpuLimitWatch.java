@@ -26,6 +26,7 @@ public final class CpuLimitWatch {
     private final RunQueue runQueue = new RunQueue(Path.of("/"));
     private final CpuShare share = new CpuShare();
     private long lastCheckNanos = System.nanoTime() - NORMAL_INTERVAL_NANOS;
+    private long quotaMillicores;
     private long millicores;
 
     private record Reading(long quotaMillicores, double runnablePerCore) {}
@@ -47,14 +48,15 @@ public final class CpuLimitWatch {
      */
     public void checkIfDue(boolean delayed) {
         if (System.nanoTime() - lastCheckNanos >= intervalNanos(delayed)) {
-            check();
+            lastCheckNanos = System.nanoTime();
+            vertx.executeBlocking(() -> new Reading(quota.millicores(), runQueue.runnablePerCore()), false)
+                    .onSuccess(this::onReading);
         }
     }
 
-    private void check() {
+    private void confirm() {
         lastCheckNanos = System.nanoTime();
-        vertx.executeBlocking(() -> new Reading(quota.millicores(), runQueue.runnablePerCore()), false)
-                .onSuccess(this::onReading);
+        vertx.executeBlocking(runQueue::runnablePerCore, false).onSuccess(this::onSample);
     }
 
     private long intervalNanos(boolean delayed) {
@@ -65,7 +67,12 @@ public final class CpuLimitWatch {
     }
 
     private void onReading(Reading reading) {
-        long limit = LongStream.of(reading.quotaMillicores, share.sample(reading.runnablePerCore, System.nanoTime()))
+        quotaMillicores = reading.quotaMillicores;
+        onSample(reading.runnablePerCore);
+    }
+
+    private void onSample(double runnablePerCore) {
+        long limit = LongStream.of(quotaMillicores, share.sample(runnablePerCore, System.nanoTime()))
                 .filter(each -> each > 0)
                 .min()
                 .orElse(0);
@@ -74,7 +81,7 @@ public final class CpuLimitWatch {
             onChange.run();
         }
         if (share.isUnsettled()) {
-            vertx.setTimer(CONFIRM_INTERVAL_MILLIS, fired -> check());
+            vertx.setTimer(CONFIRM_INTERVAL_MILLIS, fired -> confirm());
         }
     }
 }
