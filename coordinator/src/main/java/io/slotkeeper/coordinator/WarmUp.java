@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The warm-up normally runs during startup, which mostly waits for other processes. Later the coordinator may be the
  * leader and needs the CPU for lease renewals. A single coordinator that bootstraps a new cluster defers all rounds but
- * one: no primary holds a lease yet, and forming the cluster mostly waits for Redis.
+ * one: no primary holds a lease yet, and forming the cluster mostly waits for Redis. It does not defer them if its
+ * leases are short, because the rounds can last until those leases begin, and would then delay renewals too much.
  */
 final class WarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
@@ -39,8 +40,8 @@ final class WarmUp {
     }
 
     /** Starts the warm-up on a dedicated thread. */
-    static WarmUp start(int rounds, boolean bootstrapsAlone) {
-        return new WarmUp(rounds, bootstrapsAlone && Runtime.getRuntime().availableProcessors() > 1);
+    static WarmUp start(int rounds, boolean mayDefer) {
+        return new WarmUp(rounds, mayDefer && Runtime.getRuntime().availableProcessors() > 1);
     }
 
     /** Returns the part of the warm-up that must complete before the coordinator serves requests. */

@@ -68,10 +68,12 @@ final class HeldLease {
         return true;
     }
 
-    /** Returns a request for a peer lease if the lease is about to expire and a request is due. */
+    /** Returns a request for a peer lease if one is due, because the lease is about to expire or for a warm-up. */
     Optional<? extends LeaseEffect> requestPeerLeaseIfDue(NodeId node, String runId, long now) {
         boolean due = !hasLease || now - (expiryNanos - timing.askBeforeNanos()) >= 0;
-        return due ? peerLeases.requestIfDue(node, runId, timing, now) : Optional.empty();
+        return due || peerLeases.needsWarmUp(timing)
+                ? peerLeases.requestIfDue(node, runId, timing, now)
+                : Optional.empty();
     }
 
     void onPeerReply(LeaseEvent.PeerReplied reply) {

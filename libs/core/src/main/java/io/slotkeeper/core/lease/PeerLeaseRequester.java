@@ -22,6 +22,9 @@ final class PeerLeaseRequester {
     /** A short lease expires before TCP retransmits a lost packet, so only another round can make up for it. */
     private static final int SHORT_LEASE_ATTEMPTS = 3;
 
+    /** The number of rounds that fit into the first trial for a short lease. */
+    private static final int WARM_UP_ROUNDS = 10;
+
     private List<LeasePeer> peers = List.of();
     private List<NodeId> replicas = List.of();
     /**
@@ -72,6 +75,14 @@ final class PeerLeaseRequester {
     void reset() {
         asked = false;
         pending.clear();
+    }
+
+    /**
+     * Returns whether to request peer leases although the leader's renewals are on time. A JVM's first requests take
+     * longer than a short lease can wait, so they are made during its trial.
+     */
+    boolean needsWarmUp(LeaseTiming timing) {
+        return timing.isTrial() && round < WARM_UP_ROUNDS;
     }
 
     /** Starts a new round of requests to all peers, unless there are no peers or the last round is too recent. */

@@ -47,6 +47,7 @@ public final class ShortLeases {
         private final String shard;
         private final ShortLeaseTrial trial;
         private boolean eligible;
+        private boolean probesWarmedUp;
         /** The arrival time of the heartbeat after which the primary was last probed. */
         private long probedAfterNanos;
 
@@ -144,12 +145,30 @@ public final class ShortLeases {
         return primary != null && primary.eligible;
     }
 
-    /** Forgets former primaries, and probes the silent ones. */
+    /** Forgets former primaries, and probes the silent ones and at most one that is new on trial. */
     void tick() {
         primariesByAgent.entrySet().removeIf(entry -> shardOf(entry.getKey(), entry.getValue())
                 .isEmpty());
         primariesByAgent.forEach((agent, primary) ->
                 context.detector().session(agent).ifPresent(session -> probeIfSilent(primary, session)));
+        primariesByAgent.values().stream()
+                .filter(primary -> primary.eligible && !primary.probesWarmedUp)
+                .findFirst()
+                .ifPresent(this::warmUpProbes);
+    }
+
+    /**
+     * Probes a healthy primary while it still has a regular lease. On a busy host, a JVM's first probe stalls it for longer
+     * than a short lease. That would stop the leader and the peers at once, just when a renewal is late.
+     */
+    private void warmUpProbes(Primary primary) {
+        primary.probesWarmedUp = true;
+        ShardView view = viewOf(primary);
+        SilentNodeProbe.start(context, view, view.primary());
+    }
+
+    private ShardView viewOf(Primary primary) {
+        return context.view(context.state().map().shard(primary.shard).orElseThrow());
     }
 
     private Optional<Shard> shardOf(String agent, Primary primary) {
@@ -171,7 +190,7 @@ public final class ShortLeases {
             return;
         }
         primary.probedAfterNanos = session.receivedNanos();
-        ShardView view = context.view(context.state().map().shard(primary.shard).orElseThrow());
+        ShardView view = viewOf(primary);
         int connectMillis = (int) setting.renewWithinMillis();
         SilentNodeProbe.start(
                 context,

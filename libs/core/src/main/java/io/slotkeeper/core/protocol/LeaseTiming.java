@@ -91,6 +91,11 @@ public record LeaseTiming(long leaseMillis, long askBeforeMillis, long fenceWith
                 regular.driftPermille);
     }
 
+    /** Returns whether this is a {@link #trial} with faster heartbeats than a regular lease has. */
+    public boolean isTrial() {
+        return !isShort() && heartbeatMillis() < HEARTBEAT_MILLIS;
+    }
+
     /** Returns how long after a heartbeat the agent requests peer leases, unless a later heartbeat is acknowledged. */
     public long renewWithinMillis() {
         return leaseMillis - askBeforeMillis;

@@ -41,6 +41,20 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     }
 
     @Test
+    void aTrialWarmsUpPeerLeasesWithTenRounds() {
+        LeaseTiming trial = LeaseTiming.ofLease(250).trial();
+        probePrimary("x", 0);
+        long rounds = 0;
+        for (long now = 0; now < 20_000; now += 50) {
+            LeaseGrant grant = new LeaseGrant(1, "s1", now * 1_000_000, "x", trial, List.of(R2, R3));
+            rounds += step(new LeaseEvent.Granted(grant), now + 10).stream()
+                    .filter(LeaseEffect.RequestPeerLease.class::isInstance)
+                    .count();
+        }
+        assertThat(rounds).isEqualTo(10);
+    }
+
+    @Test
     void peerLeasesFromAllReplicasExtendTheLeaseFromTheRequest() {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);

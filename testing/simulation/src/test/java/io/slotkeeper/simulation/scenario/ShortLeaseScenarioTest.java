@@ -30,6 +30,13 @@ class ShortLeaseScenarioTest {
         assertThat(cluster.consensus().state().maintenance().leases()).isEmpty();
     }
 
+    @Test
+    void theTrialWarmsUpTheProbesOnce() {
+        awaitShortLease();
+        cluster.run(10_000);
+        assertThat(cluster.effects(Effect.Probe.class)).hasSize(1);
+    }
+
     /** The leader is idle after 40 s. The offsets cover the phases of its tick and of the heartbeats. */
     @ParameterizedTest
     @ValueSource(longs = {0, 20, 40, 60, 80, 40_000, 40_030, 40_070})
