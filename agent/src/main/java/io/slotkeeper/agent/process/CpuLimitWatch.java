@@ -15,8 +15,8 @@ public final class CpuLimitWatch {
     private static final long LIMITED_INTERVAL_NANOS = 1_000_000_000;
 
     /**
-     * The time between the samples that confirm a long run queue. They have their own timer, because a sample right after
-     * a heartbeat also counts the threads which that heartbeat has woken.
+     * The time between the samples that confirm a long run queue. They have their own timer, because a sample right
+     * after a heartbeat also counts the threads which that heartbeat has woken.
      */
     private static final long CONFIRM_INTERVAL_MILLIS = 20;
 

@@ -158,8 +158,8 @@ public final class ShortLeases {
     }
 
     /**
-     * Probes a healthy primary while it still has a regular lease. On a busy host, a JVM's first probe stalls it for longer
-     * than a short lease. That would stop the leader and the peers at once, just when a renewal is late.
+     * Probes a healthy primary while it still has a regular lease. On a busy host, a JVM's first probe stalls it for
+     * longer than a short lease. That would stop the leader and the peers at once, just when a renewal is late.
      */
     private void warmUpProbes(Primary primary) {
         primary.probesWarmedUp = true;
