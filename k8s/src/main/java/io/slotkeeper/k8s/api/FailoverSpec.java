@@ -21,7 +21,9 @@ import java.util.Objects;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FailoverSpec(
-        @JsonPropertyDescription("How long a primary may accept writes without a lease renewal, in milliseconds.")
+        @JsonPropertyDescription("How long a primary may accept writes without a lease renewal, in milliseconds."
+                + " The primary of a lost host is replaced after 1.3 s with 1000, and after 0.4 s with 250."
+                + " A value below 500 applies only while renewals are prompt, and 1000 applies otherwise.")
         @Min(250)
         @Max(60_000)
         @Default("1000")

@@ -438,7 +438,10 @@ spec:
                   leaseMillis:
                     default: 1000
                     description: "How long a primary may accept writes without a lease\
-                      \ renewal, in milliseconds. Default: 1000."
+                      \ renewal, in milliseconds. The primary of a lost host is replaced\
+                      \ after 1.3 s with 1000, and after 0.4 s with 250. A value below\
+                      \ 500 applies only while renewals are prompt, and 1000 applies\
+                      \ otherwise. Default: 1000."
                     maximum: 60000.0
                     minimum: 250.0
                     type: "integer"
