@@ -14,12 +14,19 @@ public final class CpuLimitWatch {
     private static final long MIN_INTERVAL_NANOS = 100_000_000;
     private static final long LIMITED_INTERVAL_NANOS = 1_000_000_000;
 
+    /**
+     * The time between the samples that confirm a long run queue. They have their own timer, because a sample right
+     * after a heartbeat also counts the threads which that heartbeat has woken.
+     */
+    private static final long CONFIRM_INTERVAL_MILLIS = 20;
+
     private final Vertx vertx;
     private final Runnable onChange;
     private final CpuQuota quota = new CpuQuota(Path.of("/"));
     private final RunQueue runQueue = new RunQueue(Path.of("/"));
     private final CpuShare share = new CpuShare();
     private long lastCheckNanos = System.nanoTime() - NORMAL_INTERVAL_NANOS;
+    private long quotaMillicores;
     private long millicores;
 
     private record Reading(long quotaMillicores, double runnablePerCore) {}
@@ -40,29 +47,41 @@ public final class CpuLimitWatch {
      * @param delayed whether the agent was just scheduled late, which may indicate a new limit or contention
      */
     public void checkIfDue(boolean delayed) {
-        long now = System.nanoTime();
-        if (now - lastCheckNanos >= intervalNanos(delayed)) {
-            lastCheckNanos = now;
+        if (System.nanoTime() - lastCheckNanos >= intervalNanos(delayed)) {
+            lastCheckNanos = System.nanoTime();
             vertx.executeBlocking(() -> new Reading(quota.millicores(), runQueue.runnablePerCore()), false)
                     .onSuccess(this::onReading);
         }
     }
 
+    private void confirm() {
+        lastCheckNanos = System.nanoTime();
+        vertx.executeBlocking(runQueue::runnablePerCore, false).onSuccess(this::onSample);
+    }
+
     private long intervalNanos(boolean delayed) {
-        if (share.isUnsettled() || (delayed && millicores == 0)) {
+        if (delayed && millicores == 0) {
             return MIN_INTERVAL_NANOS;
         }
         return delayed || share.isContended() ? LIMITED_INTERVAL_NANOS : NORMAL_INTERVAL_NANOS;
     }
 
     private void onReading(Reading reading) {
-        long limit = LongStream.of(reading.quotaMillicores, share.sample(reading.runnablePerCore, System.nanoTime()))
+        quotaMillicores = reading.quotaMillicores;
+        onSample(reading.runnablePerCore);
+    }
+
+    private void onSample(double runnablePerCore) {
+        long limit = LongStream.of(quotaMillicores, share.sample(runnablePerCore, System.nanoTime()))
                 .filter(each -> each > 0)
                 .min()
                 .orElse(0);
         if (limit != millicores) {
             millicores = limit;
             onChange.run();
+        }
+        if (share.isUnsettled()) {
+            vertx.setTimer(CONFIRM_INTERVAL_MILLIS, fired -> confirm());
         }
     }
 }
