@@ -10,9 +10,13 @@ import java.util.Optional;
  * A compact {@link AgentReport} that means "only the node's view of its peers has changed". All agents send one after a
  * node has failed or was promoted, so it must be cheap to read. Coordinators of 0.2.0 never receive it.
  */
-record PeerViewReport(BriefReport progress, long viewDigest, List<NodeId> disconnectedPeers) {
+public record PeerViewReport(BriefReport progress, long viewDigest, List<NodeId> disconnectedPeers) {
     /** Distinct from the formats of full and {@link BriefReport brief} reports. */
     static final int FORMAT = 129;
+
+    public PeerViewReport {
+        disconnectedPeers = List.copyOf(disconnectedPeers);
+    }
 
     /** Returns this form of a report, or empty if the report also differs from the previous one in other ways. */
     static Optional<PeerViewReport> of(AgentReport report, AgentReport previous) {
@@ -30,14 +34,14 @@ record PeerViewReport(BriefReport progress, long viewDigest, List<NodeId> discon
                 previous.nodeState().map(state -> state.withPeerView(viewDigest, disconnectedPeers))));
     }
 
-    byte[] encode() {
+    public byte[] encode() {
         BinaryOutput out =
                 new BinaryOutput().putByte(FORMAT).putBytes(progress.encode()).putLong(viewDigest);
         out.putList(disconnectedPeers, (list, peer) -> list.putText(peer.hex()));
         return out.toByteArray();
     }
 
-    static PeerViewReport decode(byte[] bytes) {
+    public static PeerViewReport decode(byte[] bytes) {
         return WireFormat.open(bytes, FORMAT, "peer view report").getWhole(PeerViewReport::readFrom);
     }
 

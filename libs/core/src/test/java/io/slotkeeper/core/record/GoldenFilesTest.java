@@ -20,6 +20,7 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.HeartbeatReader;
+import io.slotkeeper.core.protocol.PeerViewReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.SampleHeartbeats;
 import io.slotkeeper.core.protocol.SlotCommand;
@@ -164,6 +165,11 @@ class GoldenFilesTest {
                         new BriefReport(10, 123_456_789, 250, 4711, 3),
                         v -> ((BriefReport) v).encode(),
                         BriefReport::decode),
+                new Golden(
+                        "PeerViewReport",
+                        new PeerViewReport(new BriefReport(10, 123_456_789, 250, 4711, 3), 77, List.of(id(3))),
+                        v -> ((PeerViewReport) v).encode(),
+                        PeerViewReport::decode),
                 new Golden(
                         "CommandReply",
                         new CommandReply(77, CommandReply.Result.FAILED, "no", -1, 250, Map.of("moved", 5L), report),
