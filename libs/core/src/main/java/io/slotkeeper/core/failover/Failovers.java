@@ -6,6 +6,7 @@ import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.VersionSkew;
+import io.slotkeeper.core.context.ClusterScan;
 import io.slotkeeper.core.context.EventDeduplicator;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.decide.Decision;
@@ -46,6 +47,7 @@ public final class Failovers {
     private final FailoverPlanner planner;
     private final EventDeduplicator events;
     private final FreshReports freshReports;
+    private final ClusterScan<Double> silentHosts;
     private final Map<String, Long> lastFailoverNanos = new HashMap<>();
 
     private final FailoverBackoff backoff;
@@ -60,6 +62,7 @@ public final class Failovers {
         this.planner = new FailoverPlanner(context.options().failover());
         this.events = new EventDeduplicator(context);
         this.freshReports = new FreshReports(context, this::reconcile);
+        this.silentHosts = new ClusterScan<>(context, this::countSilentHosts);
         this.backoff = new FailoverBackoff(context);
         this.roleChanges = new RoleChanges(context, promotions, events, backoff);
         this.blockedReplicas = new BlockedReplicas(context);
@@ -176,7 +179,7 @@ public final class Failovers {
         return new GuardContext(
                 since,
                 new GuardContext.Leader(
-                        context.view(shard).primary().agentAlive() ? 0 : silentHosts(),
+                        context.view(shard).primary().agentAlive() ? 0 : silentHosts.get(),
                         context.lagMillis(),
                         leases.isLeadershipFresh()),
                 leases.leftMillis(shard.primary()),
@@ -209,8 +212,11 @@ public final class Failovers {
         return excluded;
     }
 
-    /** Returns the share of hosts on which all agents are lost. Only the guards for a silent primary use this value. */
-    private double silentHosts() {
+    /**
+     * Returns the share of hosts on which all agents are lost. It only selects the reason that is reported while a silent
+     * primary's lease lasts. Every shard asks for it when the leader has lost contact with all agents.
+     */
+    private double countSilentHosts() {
         Map<String, Boolean> silent = context.state().map().shards().stream()
                 .flatMap(Shard::nodes)
                 .map(context::observed)
