@@ -1,6 +1,7 @@
 package io.slotkeeper.core.plan;
 
 import io.slotkeeper.core.plan.MemoryLayout.Bin;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,20 +13,22 @@ final class LargeSlotPlacer {
             .thenComparingDouble(candidate -> candidate.to().level());
 
     private final MemoryLayout layout;
-    private final List<Integer> large;
+
+    /** The {@linkplain MemoryLayout#waterLevel common level}, kept current while shards are separated. */
+    private double water;
 
     /** A possible move, and the highest level that it leaves on its two shards once small slots have moved too. */
     private record Candidate(int slot, long bytes, Bin to, double level) {}
 
     LargeSlotPlacer(MemoryLayout layout) {
         this.layout = layout;
-        this.large = layout.largeSlots();
     }
 
     void place() {
-        large.forEach(this::moveIfItFits);
-        layout.descending(bin -> bin.level(bin.indivisibleBytes())).stream()
-                .filter(bin -> !bin.isDrained() && bin.indivisibleBytes() > 0)
+        layout.largeSlots().forEach(this::moveIfItFits);
+        water = layout.waterLevel();
+        layout.descending(bin -> bin.level(bin.indivisibleBytes()), 0).stream()
+                .filter(bin -> !bin.isDrained())
                 .forEach(this::separate);
     }
 
@@ -55,14 +58,14 @@ final class LargeSlotPlacer {
     private void separate(Bin from) {
         for (Optional<Candidate> next = bestMove(from); next.isPresent(); next = bestMove(from)) {
             layout.move(next.get().slot(), next.get().to());
+            water = layout.waterLevel();
         }
     }
 
     private Optional<Candidate> bestMove(Bin from) {
-        double water = layout.waterLevel();
         double worthwhile = from.level(from.indivisibleBytes() - layout.largeBytes());
-        List<Candidate> candidates = large.stream()
-                .filter(slot -> layout.owner(slot) == from && water < worthwhile)
+        List<Candidate> candidates = Arrays.stream(layout.slots(from, slot -> layout.isLarge(slot) && water < worthwhile))
+                .boxed()
                 .flatMap(slot -> layout.bins().stream()
                         .filter(to -> layout.canMove(slot, to))
                         .map(to -> new Candidate(slot, layout.bytes(slot), to, Math.max(water, levelAfter(slot, to))))
@@ -81,8 +84,8 @@ final class LargeSlotPlacer {
     private boolean leavesEnough(Candidate candidate) {
         Bin from = layout.owner(candidate.slot());
         layout.move(candidate.slot(), candidate.to());
-        double water = layout.waterLevel();
-        boolean enough = from.level(layout.target(from, water) + layout.largeBytes()) >= water;
+        double level = layout.waterLevel();
+        boolean enough = from.level(layout.target(from, level) + layout.largeBytes()) >= level;
         layout.move(candidate.slot(), from);
         return enough;
     }

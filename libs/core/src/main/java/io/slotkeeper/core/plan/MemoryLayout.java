@@ -151,10 +151,14 @@ final class MemoryLayout {
         return bins.stream().filter(bin -> !bin.isDrained()).toList();
     }
 
-    /** Returns all shards, the highest value first. */
-    List<Bin> descending(ToDoubleFunction<Bin> value) {
-        return bins.stream()
-                .sorted(Comparator.comparingDouble(value).reversed())
+    /** Returns the shards whose value is above the limit, the highest value first. */
+    List<Bin> descending(ToDoubleFunction<Bin> value, double limit) {
+        double[] values = bins.stream().mapToDouble(value).toArray();
+        return IntStream.range(0, values.length)
+                .filter(bin -> values[bin] > limit)
+                .boxed()
+                .sorted((one, other) -> Double.compare(values[other], values[one]))
+                .map(bins::get)
                 .toList();
     }
 
@@ -211,9 +215,11 @@ final class MemoryLayout {
     }
 
     void move(int slot, Bin to) {
-        count(slot, -1);
-        owner[slot] = to;
-        count(slot, 1);
+        if (owner[slot] != to) {
+            count(slot, -1);
+            owner[slot] = to;
+            count(slot, 1);
+        }
     }
 
     private void count(int slot, int sign) {
@@ -230,11 +236,16 @@ final class MemoryLayout {
 
     /** Returns the common level that the shards reach if only small slots move. */
     double waterLevel() {
+        long[] highest = bins.stream().mapToLong(this::highestTarget).toArray();
         double low = 0;
         double high = total / MIN_WEIGHT;
         for (int i = 0; i < BISECTIONS; i++) {
             double middle = (low + high) / 2;
-            if (bins.stream().mapToLong(bin -> target(bin, middle)).sum() <= total) {
+            long sum = 0;
+            for (int bin = 0; bin < highest.length; bin++) {
+                sum += target(bins.get(bin), middle, highest[bin]);
+            }
+            if (sum <= total) {
                 low = middle;
             } else {
                 high = middle;
@@ -245,7 +256,14 @@ final class MemoryLayout {
 
     /** Returns the size nearest to a level that a shard can reach if only small slots move. */
     long target(Bin bin, double level) {
-        long highest = bin.bytes + Math.min(total, room(bin));
+        return target(bin, level, highestTarget(bin));
+    }
+
+    private long highestTarget(Bin bin) {
+        return bin.bytes + Math.min(total, room(bin));
+    }
+
+    private static long target(Bin bin, double level, long highest) {
         return Math.max(bin.indivisibleBytes, Math.min(highest, (long) (level * bin.weight)));
     }
 

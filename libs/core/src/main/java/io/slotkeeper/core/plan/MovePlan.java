@@ -27,10 +27,10 @@ public record MovePlan(List<SlotMove> moves) {
         }
         List<SlotMove> moves = new ArrayList<>();
         for (Map.Entry<String, SlotSet> from : current.shards().entrySet()) {
+            SlotSet leaving = from.getValue().minus(desired.slots(from.getKey()));
             for (Map.Entry<String, SlotSet> to : desired.shards().entrySet()) {
-                SlotSet slots = from.getValue().intersect(to.getValue());
-                if (!from.getKey().equals(to.getKey()) && !slots.isEmpty()) {
-                    moves.add(new SlotMove(slots, from.getKey(), to.getKey()));
+                if (leaving.intersects(to.getValue())) {
+                    moves.add(new SlotMove(leaving.intersect(to.getValue()), from.getKey(), to.getKey()));
                 }
             }
         }

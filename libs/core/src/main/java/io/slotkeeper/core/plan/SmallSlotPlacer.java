@@ -18,15 +18,25 @@ final class SmallSlotPlacer {
 
     void place() {
         double water = layout.waterLevel();
-        for (Bin from : layout.descending(bin -> surplus(bin, water))) {
-            int[] slots = smallSlots(from);
-            for (Bin to : layout.descending(bin -> -surplus(bin, water))) {
-                long surplus = surplus(from, water);
-                long deficit = -surplus(to, water);
-                boolean matters = from.isDrained() || Math.max(surplus, deficit) > layout.largeBytes() / 2;
-                if (surplus > 0 && deficit > 0 && matters && moveRun(slots, to, Math.min(surplus, deficit))) {
-                    slots = smallSlots(from);
-                }
+        // A shard may gain a surplus by receiving a run.
+        for (Bin from : layout.descending(bin -> surplus(bin, water), Double.NEGATIVE_INFINITY)) {
+            if (surplus(from, water) > 0) {
+                giveAwaySurplus(from, water);
+            }
+        }
+    }
+
+    private void giveAwaySurplus(Bin from, double water) {
+        int[] slots = smallSlots(from);
+        for (Bin to : layout.descending(bin -> -surplus(bin, water), 0)) {
+            long surplus = surplus(from, water);
+            long deficit = -surplus(to, water);
+            if (surplus <= 0) {
+                return;
+            }
+            boolean matters = from.isDrained() || Math.max(surplus, deficit) > layout.largeBytes() / 2;
+            if (matters && moveRun(slots, to, Math.min(surplus, deficit))) {
+                slots = smallSlots(from);
             }
         }
     }

@@ -89,7 +89,7 @@ public final class SlotSet {
     }
 
     public boolean intersects(SlotSet other) {
-        return bits.intersects(other.bits);
+        return first < other.bits.length() && other.first < bits.length() && bits.intersects(other.bits);
     }
 
     public boolean containsAll(SlotSet other) {
