@@ -91,8 +91,10 @@ final class SimulatedAgent {
     /**
      * Sends a periodic heartbeat if one is due, and returns whether it did. Call this every {@link #BEAT_MILLIS}. The
      * interval is that of a real agent, rounded down to whole beats.
+     *
+     * @param lateMillis the time since this call was due
      */
-    boolean beat() {
+    boolean beat(long lateMillis) {
         beats++;
         dataDue |= beats % BEATS_PER_SECOND == 0;
         loadDue |= beats % BEATS_PER_LOAD == 0;
@@ -100,6 +102,7 @@ final class SimulatedAgent {
             return false;
         }
         send(dataDue, loadDue);
+        pacer.onHeartbeatSent(lateMillis, System.nanoTime());
         dataDue = false;
         loadDue = false;
         return true;

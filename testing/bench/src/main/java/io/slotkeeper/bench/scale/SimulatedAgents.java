@@ -85,8 +85,9 @@ final class SimulatedAgents implements Disposable, SimulatedAgent.Listener {
         long due = (System.nanoTime() - beganNanos) / (HEARTBEAT_MILLIS * 1_000_000 / TICKS_PER_HEARTBEAT);
         // Catch up on missed ticks, but send at most one heartbeat per agent.
         for (tick = Math.max(tick, due - TICKS_PER_HEARTBEAT); tick < due; tick++) {
+            long lateMillis = (due - 1 - tick) * HEARTBEAT_MILLIS / TICKS_PER_HEARTBEAT;
             for (int node = (int) (tick % TICKS_PER_HEARTBEAT); node < agents.size(); node += TICKS_PER_HEARTBEAT) {
-                if (agents.get(node).beat()) {
+                if (agents.get(node).beat(lateMillis)) {
                     reports.incrementAndGet();
                 }
             }
