@@ -1,5 +1,7 @@
 package io.slotkeeper.system;
 
+import io.slotkeeper.core.context.Introductions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -8,7 +10,17 @@ class ClusterSizesIT {
     @ParameterizedTest(name = "{0} shards with {1} replicas")
     @CsvSource({"1, 0", "5, 1"})
     void theClusterFormsServesAndPassesTheRedisCliCheck(int shards, int replicas) {
-        // Ten agents share one cold JVM, so on a busy machine their first lease renewals take seconds.
+        assertForms(shards, replicas);
+    }
+
+    /** No node is introduced to all others here, so the nodes must learn of the rest by gossip. */
+    @Test
+    void aClusterFormsWithMoreNodesThanEachOneMeets() {
+        assertForms(Introductions.MAX_PEERS_WHILE_FORMING / 2 + 4, 1);
+    }
+
+    private static void assertForms(int shards, int replicas) {
+        // The agents share one cold JVM, so on a busy machine their first lease renewals take seconds.
         SystemOptions options = SystemOptions.of("shape-" + shards + "x" + replicas, shards, replicas)
                 .inOneJvm()
                 .withCoordinatorFlags("--lease=10s");

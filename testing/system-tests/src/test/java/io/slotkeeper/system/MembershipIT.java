@@ -118,7 +118,7 @@ class MembershipIT {
                 NotifyOptions.NONE,
                 new ControlOptions(
                         defaults.desiredSize(),
-                        new DetectionSettings(HEARTBEAT_TIMEOUT_MILLIS, 0),
+                        new DetectionSettings(HEARTBEAT_TIMEOUT_MILLIS, 0, 50),
                         defaults.failover(),
                         defaults.leases(),
                         defaults.policies(),

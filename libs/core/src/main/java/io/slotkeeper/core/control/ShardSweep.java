@@ -27,15 +27,13 @@ import java.util.Map;
  * an agent is silent, or other primaries have forgotten its own   on every tick
  * it has changed, or a check has found it unhealthy               on every tick, for {@link IdleDetector#IDLE_AFTER_MILLIS}
  * any, after a record that may concern all shards                 the same
- * otherwise                                                       in turn, {@link #SHARDS_PER_TICK} on each tick
+ * otherwise                                                       in turn, {@code shardsPerTick} on each tick
  * </pre>
  *
  * <p>Each tick therefore checks all shards of a small cluster. With 500 shards a round takes one second, which is also
  * the check interval of an idle cluster. An instance belongs to one leadership.
  */
 final class ShardSweep {
-    static final int SHARDS_PER_TICK = 50;
-
     private final LoopContext context;
 
     /** The time of the last activity, by shard ID. A quiet shard has no entry. */
@@ -88,7 +86,7 @@ final class ShardSweep {
             position = 0;
             return all;
         }
-        int end = position + SHARDS_PER_TICK;
+        int end = position + context.options().detection().shardsPerTick();
         List<Shard> due = new ArrayList<>();
         int index = 0;
         for (Shard shard : all) {

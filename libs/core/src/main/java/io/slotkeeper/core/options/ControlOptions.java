@@ -9,7 +9,7 @@ import io.slotkeeper.core.protocol.LeaseTiming;
  * The configuration of the control loop.
  *
  * @param desiredSize the size of a new cluster. An existing cluster keeps the size in its log
- * @param detection the timeouts of failure detection
+ * @param detection the settings of failure detection
  * @param failover the conditions for automatic failovers
  * @param leaseSetting the configured lease and the related timeouts; must be the same on all coordinators
  * @param policies the behavior that operators can choose
@@ -54,6 +54,11 @@ public record ControlOptions(
      */
     public LeaseTiming leases() {
         return leaseSetting.regular();
+    }
+
+    /** Returns a copy with other detection settings. */
+    public ControlOptions withDetection(DetectionSettings other) {
+        return new ControlOptions(desiredSize, other, failover, leaseSetting, policies, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy with other failover settings. */

@@ -6,6 +6,7 @@ import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.Introductions;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.detect.DetectionSettings;
 import io.slotkeeper.core.fixture.LargeCluster;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ControlOptions;
@@ -18,8 +19,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LargeClusterTest {
+    private static final int SHARDS_PER_TICK = DetectionSettings.defaults().shardsPerTick();
+
     /** Enough for a round of three ticks. */
-    private static final int NODES = 2 * (2 * ShardSweep.SHARDS_PER_TICK + 10);
+    private static final int NODES = 2 * (2 * SHARDS_PER_TICK + 10);
 
     private final LargeCluster cluster = new LargeCluster(NODES);
 
@@ -87,7 +90,7 @@ class LargeClusterTest {
         Set<Shard> checked = new HashSet<>();
         do {
             Collection<Shard> due = sweep.next();
-            assertThat(due).contains(changed).hasSizeLessThanOrEqualTo(ShardSweep.SHARDS_PER_TICK + 1);
+            assertThat(due).contains(changed).hasSizeLessThanOrEqualTo(SHARDS_PER_TICK + 1);
             checked.addAll(due);
         } while (sweep.isRoundOpen());
 

@@ -8,7 +8,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.Test;
 
 class FailureDetectorTest {
-    private final FailureDetector detector = new FailureDetector(new DetectionSettings(1000, 10_000));
+    private final FailureDetector detector = new FailureDetector(new DetectionSettings(1000, 10_000, 50));
 
     @Test
     void agentIsAliveUntilTheSilenceTimeoutExpires() {
