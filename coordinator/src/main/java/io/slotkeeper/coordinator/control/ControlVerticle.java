@@ -55,7 +55,11 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
      */
     private static final long RECOVERY_MILLIS = 60;
 
-    private static final int TICKS_PER_OBSERVATION = 10;
+    private static final int TICKS_PER_SECOND = 10;
+
+    /** In a larger cluster, a tick or a lease round takes longer than the commit of an election. */
+    private static final int SMALL_CLUSTER_NODES = 200;
+
     private static final Logger LOG = LoggerFactory.getLogger(ControlVerticle.class);
 
     private final ControlLoop loop;
@@ -63,11 +67,16 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private final LeaderDrill leaderDrill;
     private final ControlMetrics metrics;
     private final ClusterLoad load;
+    private final ClusterSampler sampler;
     private final PendingResults requests = new PendingResults();
     private final Map<Long, PrimaryActivated> unpublished = new HashMap<>();
     private final HeartbeatQueue heartbeats = new HeartbeatQueue(new HeartbeatTarget());
     private DeferredOutput frames;
     private DeferredOutput logOutput;
+
+    /** The ticks and lease rounds, which wait for a promotion in a large cluster. */
+    private DeferredOutput routineWork;
+
     private final CommandSender commands;
     private NodeProber prober;
     private LeadershipCheck leadership;
@@ -85,6 +94,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         this.leaderDrill = leaderDrill;
         this.metrics = metrics;
         this.load = load;
+        this.sampler = new ClusterSampler(loop, ports, metrics, load);
         this.commands = new CommandSender(ports.transport(), this::step);
     }
 
@@ -92,11 +102,12 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     public Future<?> start() {
         frames = new DeferredOutput(vertx, PROMOTION_MILLIS);
         logOutput = new DeferredOutput(vertx, RECOVERY_MILLIS);
+        routineWork = new DeferredOutput(vertx, PROMOTION_MILLIS);
         prober = new NodeProber(vertx, this::step);
-        leadership = new LeadershipCheck(ports.transport(), ports, this::enqueue);
+        leadership = new LeadershipCheck(ports.transport(), ports, event -> routineWork.submit(() -> enqueue(event)));
         connectivity = new LeaderConnectivityMonitor(ports);
         lastTickNanos = System.nanoTime();
-        PeriodicTimer.start(vertx, TICK_MILLIS, () -> heartbeats.tick(this::tick));
+        PeriodicTimer.start(vertx, TICK_MILLIS, () -> routineWork.submit(() -> heartbeats.tick(this::tick)));
         ports.inbox().attach(context);
         leadership.serve();
         connectivity.serve();
@@ -145,12 +156,10 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         metrics.recordLoopLag(lagMillis);
         load.recordLoopDelay(lagMillis);
         step(new ControlEvent.Tick(lagMillis));
-        if (++ticks % TICKS_PER_OBSERVATION == 0) {
-            ClusterOverview overview = loop.overview(Clock.now());
-            metrics.observe(overview, load);
-            metrics.observe(loop.state().map());
-            connectivity.observe(overview, leading);
-            load.observe(overview, loop.state().history(), leading, ports.transport());
+        if (++ticks % TICKS_PER_SECOND == 0) {
+            connectivity.observe(
+                    loop.reachableAgents(Clock.now()), loop.state().map().nodeCount(), leading);
+            sampler.sampleIfDue(leading);
         }
     }
 
@@ -169,6 +178,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         frames.submit(() -> publishChange(event));
         if (endsElection(event)) {
             frames.release();
+            ports.inbox().put(routineWork::release);
         }
         perform(effects, false);
     }
@@ -311,6 +321,9 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         if (effect.record() instanceof PrimaryElected) {
             frames.hold();
             logOutput.hold();
+            if (loop.state().map().nodeCount() > SMALL_CLUSTER_NODES) {
+                routineWork.hold();
+            }
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 
 /**
- * Defers output that only reports decisions, such as slot map frames and log lines.
+ * Defers output that only reports decisions, such as slot map frames and log lines, or other work that can wait.
  *
  * <p>Output normally runs immediately and in order. It is held back for the few milliseconds in which a primary is
  * being replaced: a subscriber that is woken then would take CPU time from the promotion, and could only wait for it

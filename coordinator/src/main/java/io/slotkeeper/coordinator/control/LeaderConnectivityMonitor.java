@@ -2,8 +2,6 @@ package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.coordinator.Blocking;
 import io.slotkeeper.core.detect.LeaderConnectivityCheck;
-import io.slotkeeper.core.overview.ClusterOverview;
-import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
@@ -39,16 +37,17 @@ final class LeaderConnectivityMonitor {
                                 Integer.toString(reachableAgents).getBytes(StandardCharsets.US_ASCII)));
     }
 
-    /** Runs one round of the check. Called once per second. */
-    void observe(ClusterOverview overview, boolean leading) {
-        List<NodeStatus> members = overview.nodes().stream()
-                .filter(node -> node.shard().isPresent())
-                .toList();
-        reachableAgents = (int) members.stream().filter(NodeStatus::agentAlive).count();
-        if (leading && LeaderConnectivityCheck.isPoor(reachableAgents, members.size())) {
-            askOthers(members.size());
+    /**
+     * Runs one round of the check. Called once per second.
+     *
+     * @param reachable how many of the agents in the slot map this coordinator receives heartbeats from
+     */
+    void observe(int reachable, int agents, boolean leading) {
+        reachableAgents = reachable;
+        if (leading && LeaderConnectivityCheck.isPoor(reachableAgents, agents)) {
+            askOthers(agents);
         } else {
-            check.onRound(Map.of(), members.size());
+            check.onRound(Map.of(), agents);
         }
     }
 

@@ -65,7 +65,7 @@ public final class ClusterLoad {
     }
 
     /**
-     * Samples the cluster-wide metrics. Called once per second.
+     * Samples the cluster-wide metrics. Called once per second, and less often in a large cluster.
      *
      * @param isLeader whether this coordinator is the leader; the leader broadcasts the delay of its control loop
      */

@@ -276,6 +276,11 @@ public abstract sealed class ClusterModel permits LoopContext {
         return observer.observed(node, Optional.empty());
     }
 
+    /** Returns whether the node's agent is alive and reports on this node. Much cheaper than {@link #observed}. */
+    public boolean isReported(Node node) {
+        return sessionOf(node).isPresent() && detector.isAlive(node.agent(), now);
+    }
+
     /** Returns everything that is currently known about a shard. */
     public ShardView view(Shard shard) {
         ShardView known = views.get(shard.id());

@@ -8,6 +8,7 @@ import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.FailureDetector;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
@@ -70,6 +71,15 @@ public final class ControlLoop {
         return leadership.map(Leadership::overview).orElseGet(follower::overview);
     }
 
+    /** Returns how many nodes of the slot map have an agent that this coordinator receives heartbeats from. */
+    public int reachableAgents(Moment now) {
+        context.beginStep(now);
+        return (int) context.state().map().shards().stream()
+                .flatMap(Shard::nodes)
+                .filter(node -> context.isReported(node) || context.observed(node).agentAlive())
+                .count();
+    }
+
     /** Returns the progress of the current operation; empty if no operation is running. */
     public Optional<LiveProgress> progress(Moment now) {
         context.beginStep(now);
@@ -85,9 +95,14 @@ public final class ControlLoop {
                 .filter(shard -> report.process() != ProcessState.UP
                         || context.state().election(shard.id()).isPresent()
                         || context.isProposing(ProposalSubject.shard(shard.id()))
-                        || !context.observed(shard.primary()).isUp())
+                        || !isUp(shard.primary()))
                 .map(shard -> shard.nodes().toList())
                 .orElse(List.of());
+    }
+
+    private boolean isUp(Node node) {
+        return context.isReported(node)
+                && context.sessionOf(node).orElseThrow().report().process() == ProcessState.UP;
     }
 
     private void dispatch(ControlEvent event) {

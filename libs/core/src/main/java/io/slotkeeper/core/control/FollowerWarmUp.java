@@ -5,6 +5,7 @@ import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.LeaderNoOp;
 import io.slotkeeper.core.record.SlotMapRecord;
@@ -38,8 +39,7 @@ final class FollowerWarmUp {
     }
 
     void tick() {
-        List<Node> nodes = List.copyOf(context.state().nodes().values());
-        if (nodes.isEmpty()
+        if (context.state().nodes().isEmpty()
                 || !context.sendsCommands()
                 || context.term() == 0
                 || context.now().millisSince(lastNanos) < INTERVAL_MILLIS) {
@@ -49,9 +49,12 @@ final class FollowerWarmUp {
         // Probe primaries with silent agents, so that a follower's status is correct too: such a node may still be
         // serving.
         context.state().map().shards().stream()
-                .map(shard -> context.observed(shard.primary()))
+                .map(Shard::primary)
+                .filter(primary -> !context.isReported(primary))
+                .map(context::observed)
                 .filter(ObservedNode::agentLost)
                 .forEach(primary -> context.emit(new Effect.Probe(primary.node())));
+        List<Node> nodes = List.copyOf(context.state().nodes().values());
         turn = (turn + 1) % nodes.size();
         context.send(
                 nodes.get(turn),

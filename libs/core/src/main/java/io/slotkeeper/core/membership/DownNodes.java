@@ -1,6 +1,7 @@
 package io.slotkeeper.core.membership;
 
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.SilentNodeProbe;
 import io.slotkeeper.core.map.Node;
@@ -59,11 +60,12 @@ public final class DownNodes {
     }
 
     private void update(Shard shard) {
-        shard.replicas().forEach(replica -> probeIfAgentLost(shard, replica));
-        if (shard.nodes().anyMatch(node -> isDown(shard, node) != isListed(node))) {
-            List<NodeId> down = shard.nodes()
+        ShardView view = context.view(shard);
+        view.replicas().forEach(replica -> probeIfAgentLost(shard, replica));
+        if (view.anyNode(node -> isDown(shard, node) != isListed(node.node()))) {
+            List<NodeId> down = view.nodes()
                     .filter(node -> isDown(shard, node))
-                    .map(Node::id)
+                    .map(ObservedNode::id)
                     .toList();
             context.propose(new DownNodesChanged(shard.id(), down));
         }
@@ -73,8 +75,8 @@ public final class DownNodes {
         return context.state().map().isDown(node);
     }
 
-    private boolean isDown(Shard shard, Node node) {
-        ObservedNode observed = context.observed(node);
+    private boolean isDown(Shard shard, ObservedNode observed) {
+        Node node = observed.node();
         if (observed.agentAlive()) {
             return observed.isDown() || observed.isIn(ProcessState.HUNG);
         }
@@ -88,9 +90,9 @@ public final class DownNodes {
         return shard.nodes().allMatch(node -> context.observed(node).agentLost());
     }
 
-    private void probeIfAgentLost(Shard shard, Node replica) {
+    private void probeIfAgentLost(Shard shard, ObservedNode replica) {
         NodeId id = replica.id();
-        if (!context.observed(replica).agentLost()) {
+        if (!replica.agentLost()) {
             probeFailed.remove(id);
             probedNanos.remove(id);
         } else if (!probedNanos.containsKey(id)
@@ -102,7 +104,7 @@ public final class DownNodes {
                     .ifPresent(witness -> SilentNodeProbe.ask(
                             context,
                             witness,
-                            replica,
+                            replica.node(),
                             found -> probeFailed.put(id, found == Presence.NOBODY || found == Presence.ANOTHER)));
         }
     }

@@ -63,9 +63,7 @@ final class ExternalSlotChanges {
     }
 
     void tick() {
-        boolean differs = context.state().map().shards().stream().anyMatch(shard -> context.view(shard)
-                .primary()
-                .reportedState()
+        boolean differs = context.state().map().shards().stream().anyMatch(shard -> context.reportedState(shard.primary())
                 .filter(nodeState -> !nodeState.slots().equals(shard.slots()))
                 .isPresent());
         List<Shard> observed = differs ? observeShards().orElse(List.of()) : List.of();

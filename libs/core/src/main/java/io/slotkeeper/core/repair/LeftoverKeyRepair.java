@@ -73,7 +73,7 @@ final class LeftoverKeyRepair {
 
     void tick(Collection<Shard> shards) {
         for (Shard shard : shards) {
-            ObservedNode primary = context.observed(shard.primary());
+            ObservedNode primary = context.view(shard).primary();
             if (primary.isUpAs(NodeRole.PRIMARY)) {
                 observe(shard, primary.reportedState().orElseThrow());
             }

@@ -22,6 +22,7 @@ import io.slotkeeper.core.record.OperationStarted;
 import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.repair.OrphanSlotTracker.Orphan;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -82,9 +83,13 @@ final class OrphanSlotRepair {
         this.orphans = new OrphanSlotTracker(context);
     }
 
-    /** Tracks open slots. This also runs during a maintenance pause, when they are not repaired. */
-    void track() {
-        orphans.refresh();
+    /**
+     * Tracks open slots. This also runs during a maintenance pause, when they are not repaired.
+     *
+     * @param due the shards that are due for a check, including all that have changed recently
+     */
+    void track(Collection<Shard> due) {
+        orphans.refresh(due);
     }
 
     void tick() {

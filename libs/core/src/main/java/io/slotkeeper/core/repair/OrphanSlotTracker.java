@@ -9,6 +9,7 @@ import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -60,8 +61,12 @@ final class OrphanSlotTracker {
         this.context = context;
     }
 
-    /** Reads the slot states of all primaries again. */
-    void refresh() {
+    /** Reads the slot states of all primaries again, if there are orphans or one of the given shards has open slots. */
+    void refresh(Collection<Shard> due) {
+        if (bySlot.isEmpty() && due.stream().allMatch(shard -> openSlotsOf(shard).isEmpty())) {
+            context.manualMigrations(Map.of());
+            return;
+        }
         bySlot.values().forEach(this::followOwner);
         SlotSet open = SlotSet.empty();
         for (Shard shard : context.state().map().shards()) {

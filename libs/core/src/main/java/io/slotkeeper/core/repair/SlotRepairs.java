@@ -37,7 +37,7 @@ public final class SlotRepairs {
     public void tick(Collection<Shard> shards, boolean comparesViews) {
         // These two track the nodes during a maintenance pause too.
         leftoverKeys.tick(shards);
-        orphanSlots.track();
+        orphanSlots.track(shards);
         offer(SlotRepair.END_STALE_IMPORT, shards, view -> StaleSlotStates.endStaleImports(context, view.primary()));
         if (!context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
             orphanSlots.tick();
