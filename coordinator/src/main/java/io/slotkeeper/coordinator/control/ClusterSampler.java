@@ -5,8 +5,8 @@ import io.slotkeeper.core.control.ControlLoop;
 import io.slotkeeper.core.overview.ClusterOverview;
 
 /**
- * Copies the cluster's status into the metrics and the trend of the last hour. That examines every node, so the interval
- * grows from one second to five with the size of the cluster. Runs on the control loop's context.
+ * Copies the cluster's status into the metrics and the trend of the last hour. That examines every node, so the
+ * interval grows from one second to five with the size of the cluster. Runs on the control loop's context.
  */
 final class ClusterSampler {
     private static final int NODES_PER_SECOND = 200;

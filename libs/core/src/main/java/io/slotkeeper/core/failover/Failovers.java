@@ -213,8 +213,8 @@ public final class Failovers {
     }
 
     /**
-     * Returns the share of hosts on which all agents are lost. It only selects the reason that is reported while a silent
-     * primary's lease lasts. Every shard asks for it when the leader has lost contact with all agents.
+     * Returns the share of hosts on which all agents are lost. It only selects the reason that is reported while a
+     * silent primary's lease lasts. Every shard asks for it when the leader has lost contact with all agents.
      */
     private double countSilentHosts() {
         Map<String, Boolean> silent = context.state().map().shards().stream()

@@ -64,7 +64,10 @@ final class LargeSlotPlacer {
 
     private Optional<Candidate> bestMove(Bin from) {
         double worthwhile = from.level(from.indivisibleBytes() - layout.largeBytes());
-        List<Candidate> candidates = Arrays.stream(layout.slots(from, slot -> layout.isLarge(slot) && water < worthwhile))
+        if (water >= worthwhile) {
+            return Optional.empty();
+        }
+        List<Candidate> candidates = Arrays.stream(layout.slots(from, layout::isLarge))
                 .boxed()
                 .flatMap(slot -> layout.bins().stream()
                         .filter(to -> layout.canMove(slot, to))

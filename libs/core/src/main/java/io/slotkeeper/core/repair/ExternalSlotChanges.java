@@ -63,9 +63,10 @@ final class ExternalSlotChanges {
     }
 
     void tick() {
-        boolean differs = context.state().map().shards().stream().anyMatch(shard -> context.reportedState(shard.primary())
-                .filter(nodeState -> !nodeState.slots().equals(shard.slots()))
-                .isPresent());
+        boolean differs = context.state().map().shards().stream()
+                .anyMatch(shard -> context.reportedState(shard.primary())
+                        .filter(nodeState -> !nodeState.slots().equals(shard.slots()))
+                        .isPresent());
         List<Shard> observed = differs ? observeShards().orElse(List.of()) : List.of();
         if (!observed.equals(lastObserved)) {
             lastObserved = observed;
