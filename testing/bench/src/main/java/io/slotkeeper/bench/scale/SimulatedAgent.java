@@ -57,6 +57,9 @@ final class SimulatedAgent {
     private boolean dataDue;
     private boolean loadDue;
 
+    /** Whether the last grant was valid when it arrived. A new primary gets its peers in an expired one. */
+    private boolean leaseWasValid;
+
     /** Receives the events that a real agent would act on. */
     interface Listener {
 
@@ -169,11 +172,14 @@ final class SimulatedAgent {
     }
 
     private void onLeaseGranted(LeaseGrant grant) {
-        lease.filter(last -> last.runId().equals(grant.runId()))
-                .filter(last ->
-                        System.nanoTime() - last.sentNanos() > last.timing().leaseNanos())
+        lease.filter(last -> leaseWasValid && last.runId().equals(grant.runId()) && isExpired(last))
                 .ifPresent(over -> listener.onLateLease());
         lease = Optional.of(grant);
+        leaseWasValid = !isExpired(grant);
+    }
+
+    private static boolean isExpired(LeaseGrant grant) {
+        return System.nanoTime() - grant.sentNanos() > grant.timing().leaseNanos();
     }
 
     private CommandReply execute(GuardedCommand command) {
