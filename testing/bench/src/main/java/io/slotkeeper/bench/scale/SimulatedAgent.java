@@ -57,6 +57,9 @@ final class SimulatedAgent {
     private boolean dataDue;
     private boolean loadDue;
 
+    /** Whether the last grant was valid when it arrived. A new primary gets its peers in an expired one. */
+    private boolean leaseWasValid;
+
     /** Receives the events that a real agent would act on. */
     interface Listener {
 
@@ -91,8 +94,10 @@ final class SimulatedAgent {
     /**
      * Sends a periodic heartbeat if one is due, and returns whether it did. Call this every {@link #BEAT_MILLIS}. The
      * interval is that of a real agent, rounded down to whole beats.
+     *
+     * @param lateMillis the time since this call was due
      */
-    boolean beat() {
+    boolean beat(long lateMillis) {
         beats++;
         dataDue |= beats % BEATS_PER_SECOND == 0;
         loadDue |= beats % BEATS_PER_LOAD == 0;
@@ -100,6 +105,7 @@ final class SimulatedAgent {
             return false;
         }
         send(dataDue, loadDue);
+        pacer.onHeartbeatSent(lateMillis, System.nanoTime());
         dataDue = false;
         loadDue = false;
         return true;
@@ -166,11 +172,14 @@ final class SimulatedAgent {
     }
 
     private void onLeaseGranted(LeaseGrant grant) {
-        lease.filter(last -> last.runId().equals(grant.runId()))
-                .filter(last ->
-                        System.nanoTime() - last.sentNanos() > last.timing().leaseNanos())
+        lease.filter(last -> leaseWasValid && last.runId().equals(grant.runId()) && isExpired(last))
                 .ifPresent(over -> listener.onLateLease());
         lease = Optional.of(grant);
+        leaseWasValid = !isExpired(grant);
+    }
+
+    private static boolean isExpired(LeaseGrant grant) {
+        return System.nanoTime() - grant.sentNanos() > grant.timing().leaseNanos();
     }
 
     private CommandReply execute(GuardedCommand command) {
