@@ -76,7 +76,8 @@ public final class ControlLoop {
         context.beginStep(now);
         return (int) context.state().map().shards().stream()
                 .flatMap(Shard::nodes)
-                .filter(node -> context.isReported(node) || context.observed(node).agentAlive())
+                .filter(node ->
+                        context.isReported(node) || context.observed(node).agentAlive())
                 .count();
     }
 

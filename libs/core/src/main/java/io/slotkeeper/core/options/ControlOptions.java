@@ -86,13 +86,11 @@ public record ControlOptions(
 
     /** Returns a copy with another number of JIT warm-up rounds. */
     public ControlOptions withWarmUpRounds(int rounds) {
-        return new ControlOptions(
-                desiredSize, detection, failover, leaseSetting, policies, adopt, rounds, migration);
+        return new ControlOptions(desiredSize, detection, failover, leaseSetting, policies, adopt, rounds, migration);
     }
 
     /** Returns a copy with other limits for slot migrations. */
     public ControlOptions withMigration(MigrationOptions other) {
-        return new ControlOptions(
-                desiredSize, detection, failover, leaseSetting, policies, adopt, warmUpRounds, other);
+        return new ControlOptions(desiredSize, detection, failover, leaseSetting, policies, adopt, warmUpRounds, other);
     }
 }

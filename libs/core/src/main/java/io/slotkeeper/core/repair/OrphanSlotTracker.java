@@ -63,7 +63,8 @@ final class OrphanSlotTracker {
 
     /** Reads the slot states of all primaries again, if there are orphans or one of the given shards has open slots. */
     void refresh(Collection<Shard> due) {
-        if (bySlot.isEmpty() && due.stream().allMatch(shard -> openSlotsOf(shard).isEmpty())) {
+        if (bySlot.isEmpty()
+                && due.stream().allMatch(shard -> openSlotsOf(shard).isEmpty())) {
             context.manualMigrations(Map.of());
             return;
         }

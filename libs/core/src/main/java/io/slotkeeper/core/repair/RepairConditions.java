@@ -63,9 +63,10 @@ final class RepairConditions {
     }
 
     static AgentCommand meetAll(RepairCase c) {
-        return new AgentCommand.Meet(c.context().introductions().peersFor(c.shard().shard()).stream()
-                .map(Endpoint::of)
-                .toList());
+        return new AgentCommand.Meet(
+                c.context().introductions().peersFor(c.shard().shard()).stream()
+                        .map(Endpoint::of)
+                        .toList());
     }
 
     /**

@@ -34,8 +34,10 @@ class HeartbeatPacerTest {
     void theShortProbeTimeoutAppliesOnlyAfterThirtyIdleSeconds() {
         report(1, ProcessState.UP);
 
-        assertThat(pacer.probeTimeoutMillis(LeaseTiming.defaults(), 30_000_000_000L)).isEmpty();
-        assertThat(pacer.probeTimeoutMillis(LeaseTiming.defaults(), 30_001_000_000L)).hasValue(50);
+        assertThat(pacer.probeTimeoutMillis(LeaseTiming.defaults(), 30_000_000_000L))
+                .isEmpty();
+        assertThat(pacer.probeTimeoutMillis(LeaseTiming.defaults(), 30_001_000_000L))
+                .hasValue(50);
     }
 
     @Test
