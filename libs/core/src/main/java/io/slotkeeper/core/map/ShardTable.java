@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -78,7 +78,7 @@ record ShardTable(
             changed.forEach(shard -> next.set(positions.get(shard.id()), shard));
             return new ShardTable(List.copyOf(next), positions, nodePositions, owners, lostNodes);
         }
-        SortedMap<String, Shard> next = new TreeMap<>(ShardIdOrder.INSTANCE);
+        NavigableMap<String, Shard> next = new TreeMap<>(ShardIdOrder.INSTANCE);
         sorted.forEach(shard -> next.put(shard.id(), shard));
         removed.forEach(next::remove);
         changed.forEach(shard -> next.put(shard.id(), shard));

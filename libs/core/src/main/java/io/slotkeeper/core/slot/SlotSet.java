@@ -150,7 +150,7 @@ public final class SlotSet {
     public boolean equals(Object other) {
         return other instanceof SlotSet that
                 && first == that.first
-                && (isRange && that.isRange ? bits.length() == that.bits.length() : bits.equals(that.bits));
+                && ((isRange && that.isRange) ? bits.length() == that.bits.length() : bits.equals(that.bits));
     }
 
     @Override
