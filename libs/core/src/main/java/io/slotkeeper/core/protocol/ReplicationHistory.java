@@ -129,7 +129,20 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
     private boolean isOfLaterPrimary(ReplicationHistory other) {
         long mine = newestElection();
         long theirs = other.newestElection();
-        return mine > theirs || (mine == theirs && survivedElection > other.survivedElection);
+        boolean later = mine > theirs || (mine == theirs && survivedElection > other.survivedElection);
+        return election() > theirs || (later && includesOwnWritesIn(other));
+    }
+
+    /**
+     * Returns whether this data has all that the other data received from this primary. Surviving an election gives up
+     * only the candidate's writes. The primary can lack some of its own if it has restarted from an old file.
+     */
+    private boolean includesOwnWritesIn(ReplicationHistory other) {
+        return other.points.stream()
+                .filter(theirs -> theirs.election <= election())
+                .reduce((earlier, later) -> later)
+                .map(newest -> points.stream().anyMatch(point -> point.includes(newest)))
+                .orElse(true);
     }
 
     /**

@@ -81,6 +81,17 @@ class ReplicationHistoryTest {
         assertThat(ReplicationHistory.parse("")).isEqualTo(ReplicationHistory.NONE);
     }
 
+    @Test
+    void survivingAnElectionGivesUpOnlyTheCandidatesWrites() {
+        ReplicationHistory backup = ReplicationHistory.NONE.advancedTo(A, 100, 1);
+        ReplicationHistory current = backup.advancedTo(A, 300, 1);
+        ReplicationHistory candidate = current.advancedTo(B, 400, 2);
+
+        assertThat(current.withSurvivedElection(2).covers(candidate)).isTrue();
+        assertThat(backup.withSurvivedElection(2).covers(current)).isFalse();
+        assertThat(backup.withSurvivedElection(2).covers(candidate)).isFalse();
+    }
+
     /**
      * Data that covers a replica's data must contain all writes before the replica's last marker, except those that an
      * election discarded.
