@@ -7,6 +7,7 @@ import io.slotkeeper.system.MigrationIT.Pair;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.SlotData;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -50,13 +51,16 @@ class ConfirmedMoveIT implements PrintLogs.Source {
 
             Await.asserted(SystemCluster.SOON, () -> assertThat(waitingFor(id))
                     .contains("no replica of shard " + pair.to() + " is in sync"));
-            int lastSlot = MigrationIT.slots().get(MigrationIT.slots().size() - 1);
-            Await.throughout(Duration.ofSeconds(1), () -> assertThat(cluster.owns(pair.from(), lastSlot))
-                    .isTrue());
+            // Batches run in any order, and a small one may have moved before the replicas stopped.
+            List<Integer> kept = movingSlotsOf(pair.from());
+            assertThat(kept).isNotEmpty();
+            Await.throughout(Duration.ofSeconds(1), () -> assertThat(movingSlotsOf(pair.from()))
+                    .isEqualTo(kept));
 
             cluster.replicas(pair.to())
                     .forEach(replica -> cluster.server(replica).sigcont());
-            Await.until(SystemCluster.SOON, () -> waitingFor(id), () -> cluster.owns(pair.to(), lastSlot));
+            Await.until(SystemCluster.SOON, () -> waitingFor(id), () -> movingSlotsOf(pair.from())
+                    .isEmpty());
             cluster.server(primary).kill9();
             Await.until(SystemCluster.SOON, () -> "the failover", () -> !cluster.primary(pair.to())
                     .equals(primary));
@@ -82,6 +86,13 @@ class ConfirmedMoveIT implements PrintLogs.Source {
     private void awaitInSync(String shard, int members) {
         Await.asserted(SystemCluster.SOON, () -> assertThat(cluster.shard(shard).path("inSync"))
                 .hasSize(members));
+    }
+
+    private List<Integer> movingSlotsOf(String shard) {
+        JsonNode entry = cluster.shard(shard);
+        return MigrationIT.slots().stream()
+                .filter(slot -> ClusterRestView.inSlots(entry, slot))
+                .toList();
     }
 
     private String waitingFor(long id) {
