@@ -1,5 +1,7 @@
 package io.slotkeeper.system;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.slotkeeper.core.context.Introductions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -7,6 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Forms clusters of further sizes. The other tests cover 1x1, 1x2, 2x1 and 3x1 (shards x replicas). */
 class ClusterSizesIT {
+    private static final String LARGE = "slotkeeper.large-cluster";
+
     @ParameterizedTest(name = "{0} shards with {1} replicas")
     @CsvSource({"1, 0", "5, 1"})
     void theClusterFormsServesAndPassesTheRedisCliCheck(int shards, int replicas) {
@@ -16,6 +20,9 @@ class ClusterSizesIT {
     /** No node is introduced to all others here, so the nodes must learn of the rest by gossip. */
     @Test
     void aClusterFormsWithMoreNodesThanEachOneMeets() {
+        assumeTrue(
+                Boolean.getBoolean(LARGE),
+                "40 servers and agents need two cores to themselves; run this test alone, with -D" + LARGE + "=true");
         assertForms(Introductions.MAX_PEERS_WHILE_FORMING / 2 + 4, 1);
     }
 
