@@ -310,6 +310,14 @@ final class RepairConditions {
                                         .noneMatch(replica -> mayLoseDataByFullSync(c, replica))));
     }
 
+    /**
+     * Returns whether a node of a forming shard is still fenced. That fence must end before the node gets slots:
+     * afterwards it ends only under a lease, and it blocks the full syncs without which the shard gets none.
+     */
+    static boolean hasBootFence(RepairCase c) {
+        return c.isForming() && c.reported().fenced() && c.reported().slots().isEmpty();
+    }
+
     /** Returns whether the shard has no data to protect: it is forming, or its slots went to other shards. */
     private static boolean hasNothingToLose(RepairCase c) {
         return c.isForming() || c.shard().shard().slots().isEmpty();

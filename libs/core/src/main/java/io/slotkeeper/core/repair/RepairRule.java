@@ -84,7 +84,7 @@ enum RepairRule {
             "BOOT_FENCE_LIFTED",
             "is still fenced by its boot guard",
             "{node} was fenced by its boot guard. The fence is lifted.",
-            c -> c.isForming() && c.reported().fenced() && c.reported().slots().isEmpty(),
+            RepairConditions::hasBootFence,
             c -> new AgentCommand.Unfence()),
     REQUIRE_REPLICAS(
             "WRITE_SAFETY",
@@ -98,6 +98,7 @@ enum RepairRule {
             "{node} was assigned the slots that are planned for it.",
             c -> c.isForming()
                     && c.isPrimaryOfMap()
+                    && !RepairConditions.hasBootFence(c)
                     && !c.reported().slots().equals(c.shard().shard().slots()),
             c -> new SlotCommand.AssignSlots(c.shard().shard().slots(), c.formationEpoch())),
     RECLAIM(

@@ -6,6 +6,7 @@ import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
@@ -36,6 +37,18 @@ class BootGuardScenarioTest {
         fresh.run(3000);
         assertThat(fresh.log().state().history())
                 .noneMatch(entry -> entry.code().contains("FENCE"));
+    }
+
+    @Test
+    void aNodeGetsItsSlotsOnlyAfterItsBootFenceIsLifted() {
+        StagedCluster fresh = StagedCluster.unformed(2, 1);
+        fresh.redis().nodes().forEach(node -> node.fenced = true);
+        fresh.agents().forEach(agent -> agent.scheduleReaction(CommandType.UNFENCE, Reaction.FAIL));
+
+        assertThat(fresh.runUntil(() -> fresh.redis().nodes().stream().anyMatch(node -> !node.slots.isEmpty()), 10_000))
+                .isTrue();
+        assertThat(fresh.redis().nodes()).noneMatch(node -> node.isFenced() && !node.slots.isEmpty());
+        assertThat(fresh.runUntil(fresh::isReady, 10_000)).isTrue();
     }
 
     @Test
