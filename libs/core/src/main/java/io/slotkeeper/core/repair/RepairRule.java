@@ -24,7 +24,8 @@ import java.util.function.Predicate;
  * LIFT_BOOT_FENCE   a forming shard, which gets no lease, has a node      lift the fence
  *                   without slots that is fenced since its start
  * REQUIRE_REPLICAS  its writes need more or fewer replicas than decided   set min-replicas-to-write
- * ASSIGN_SLOTS      the primary of a forming shard lacks its slots        assign the slots
+ * ASSIGN_SLOTS      the primary of a forming shard lacks its slots, and   assign the slots
+ *                   its boot fence is lifted
  * RECLAIM           the primary has lacked slots for a while that no      assign the slots
  *                   other node owns
  * RENOUNCE          as for YIELD, but the primary could become this       give up the slots only
