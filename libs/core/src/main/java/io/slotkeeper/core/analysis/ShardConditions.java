@@ -157,7 +157,12 @@ public final class ShardConditions {
      * primary.
      */
     static boolean primaryUnreachable(ShardView view) {
-        return isCutOff(view) && !view.anyReplica(replica -> maySeePrimary(view, replica));
+        return isCutOff(view) && !replicaMaySeePrimary(view);
+    }
+
+    /** Returns whether the agent of any replica has reached the primary, or its probe is still awaited. */
+    public static boolean replicaMaySeePrimary(ShardView view) {
+        return view.anyReplica(replica -> maySeePrimary(view, replica));
     }
 
     /**

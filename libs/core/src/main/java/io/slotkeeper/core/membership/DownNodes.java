@@ -1,6 +1,7 @@
 package io.slotkeeper.core.membership;
 
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.SilentNodeProbe;
@@ -24,6 +25,7 @@ import java.util.Optional;
  *
  * <pre>
  * the node's agent is alive                            down if the process is down or hung
+ * a primary that a replica's agent may still reach     up
  * the leader's own probe has a result                  down if the probe failed
  * a replica that another agent of the shard has probed down if the probe failed
  * a replica of a shard whose agents are all lost       down if its primary is listed as down
@@ -62,9 +64,9 @@ public final class DownNodes {
     private void update(Shard shard) {
         ShardView view = context.view(shard);
         view.replicas().forEach(replica -> probeIfAgentLost(shard, replica));
-        if (view.anyNode(node -> isDown(shard, node) != isListed(node.node()))) {
+        if (view.anyNode(node -> isDown(view, node) != isListed(node.node()))) {
             List<NodeId> down = view.nodes()
-                    .filter(node -> isDown(shard, node))
+                    .filter(node -> isDown(view, node))
                     .map(ObservedNode::id)
                     .toList();
             context.propose(new DownNodesChanged(shard.id(), down));
@@ -75,10 +77,14 @@ public final class DownNodes {
         return context.state().map().isDown(node);
     }
 
-    private boolean isDown(Shard shard, ObservedNode observed) {
+    private boolean isDown(ShardView view, ObservedNode observed) {
+        Shard shard = view.shard();
         Node node = observed.node();
         if (observed.agentAlive()) {
             return observed.isDown() || observed.isIn(ProcessState.HUNG);
+        }
+        if (node.equals(shard.primary()) && ShardConditions.replicaMaySeePrimary(view)) {
+            return false;
         }
         return observed.reachable()
                 .map(reached -> !reached)

@@ -54,6 +54,14 @@ class DownNodesScenarioTest {
     }
 
     @Test
+    void aPrimaryThatOnlyTheLeaderCannotReachIsNotDown() {
+        cluster.isolateFromCoordinators(primary);
+
+        assertThat(cluster.runUntil(() -> isDown(primary), 10_000)).isFalse();
+        assertThat(cluster.write(primary, 1)).isTrue();
+    }
+
+    @Test
     void aPrimaryThatFailsTheLeadersProbeIsDown() {
         cluster.replicasOf("s1").forEach(cluster::crash);
         primary.stop();
