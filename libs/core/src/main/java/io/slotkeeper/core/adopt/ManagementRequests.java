@@ -28,6 +28,9 @@ import java.util.stream.Stream;
 final class ManagementRequests {
     private static final long TIMEOUT_MILLIS = 3000;
 
+    /** How often an adoption is checked before it is refused because the slot map changes during each check. */
+    private static final int ADOPTION_CHECKS = 3;
+
     private final LoopContext context;
     private final Declarations declarations;
     private final ModeChanges changes;
@@ -49,7 +52,7 @@ final class ManagementRequests {
         boolean dryRun = request.dryRun();
         switch (request.wish()) {
             case OBSERVE -> pendingRegistrations.await(() -> observe(requestId, dryRun));
-            case ADOPT -> pendingRegistrations.await(() -> adopt(requestId, dryRun));
+            case ADOPT -> pendingRegistrations.await(() -> adopt(requestId, dryRun, ADOPTION_CHECKS));
             case RELEASE -> release(requestId, dryRun);
         }
     }
@@ -104,7 +107,7 @@ final class ManagementRequests {
         }
     }
 
-    private void adopt(long requestId, boolean dryRun) {
+    private void adopt(long requestId, boolean dryRun, int checksLeft) {
         if (changes.mode() != ManagementMode.OBSERVING
                 && !(changes.mode() == ManagementMode.IN_CHARGE && changes.isEmpty())) {
             context.refuse(
@@ -139,6 +142,8 @@ final class ManagementRequests {
                                 + ManagementTexts.takeOver(observedNodes)
                                 + agreement.map(CommonNodeConfig::text).orElse("");
                         change(requestId, dryRun, ManagementMode.TAKING_OVER, shards, "ADOPT_REQUESTED", text);
+                    } else if (checksLeft > 1) {
+                        adopt(requestId, dryRun, checksLeft - 1);
                     } else {
                         refuseAdoption(requestId, List.of("The cluster changed during the check; try again."), "");
                     }

@@ -15,6 +15,7 @@ import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.ManagementAction;
+import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -205,6 +206,28 @@ class DeclarationScenarioTest {
                         "Left unmanaged (different between nodes, or not manageable): setting maxmemory"));
         running.run(5000);
         assertThat(declaredIn(running).values()).containsOnlyKeys("user:app");
+    }
+
+    @Test
+    void anAdoptionIsCheckedAgainIfTheMapChangesWhileTheSettingsAreRead() {
+        StagedCluster running = StagedCluster.unmanaged(1, 1);
+        running.agents().forEach(agent -> agent.reportCondition(condition(agent).withDeclared(0, "", Map.of())));
+        running.requestManagement(ManagementAction.OBSERVE, false);
+        running.run(2000);
+        FakeAgent replica = running.replicasOf("s1").get(0);
+        long version = running.map().version();
+
+        running.primaryOf("s1").scheduleReaction(CommandType.DISCLOSE, Reaction.LOST);
+        long id = running.requestManagement(ManagementAction.ADOPT, false);
+        running.run(100);
+        running.stopProcess(replica);
+        assertThat(running.runUntil(() -> running.map().version() > version, 1500))
+                .isTrue();
+        running.hang(replica, false);
+        assertThat(running.managementAnswer(id)).isEmpty();
+        running.run(5000);
+
+        assertThat(running.managementAnswer(id)).containsInstanceOf(ManagementResult.Accepted.class);
     }
 
     /** An adoption right after startup cannot list the users yet. They become managed users later. */
