@@ -22,6 +22,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -160,8 +161,25 @@ public final class Formation {
     private static boolean isConfigured(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
                 && !view.anyNode(node -> !node.isUp() || !reports(node, ReportedNodeState::configured))
-                && !view.anyReplica(replica ->
-                        !replica.follows(view.primary().id()) || !reports(replica, ReportedNodeState::synced));
+                && !view.anyReplica(replica -> !isAttached(replica, view.primary()));
+    }
+
+    private static boolean isAttached(ObservedNode replica, ObservedNode primary) {
+        return awaitsLease(primary)
+                ? reports(replica, state -> state.primary().equals(Optional.of(primary.id())))
+                : replica.follows(primary.id()) && reports(replica, ReportedNodeState::synced);
+    }
+
+    /**
+     * Returns whether a cluster primary has restarted with its slots. Its fence blocks full syncs and ends only under a
+     * lease, which only a formed shard gets. Its replicas therefore sync after the shard has formed.
+     */
+    private static boolean awaitsLease(ObservedNode primary) {
+        return reports(
+                primary,
+                state -> state.fenced()
+                        && !state.isStandalone()
+                        && !state.slots().isEmpty());
     }
 
     private boolean knowsAllOwners(ShardView view) {

@@ -311,8 +311,8 @@ final class RepairConditions {
     }
 
     /**
-     * Returns whether a node of a forming shard is still fenced. That fence must end before the node gets slots:
-     * afterwards it ends only under a lease, and it blocks the full syncs without which the shard gets none.
+     * Returns whether a node of a forming shard is still fenced. That fence should end before the node gets slots:
+     * afterwards it ends only under a lease, and blocks full syncs until then.
      */
     static boolean hasBootFence(RepairCase c) {
         return c.isForming() && c.reported().fenced() && c.reported().slots().isEmpty();

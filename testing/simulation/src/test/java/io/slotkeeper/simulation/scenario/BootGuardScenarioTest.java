@@ -10,6 +10,7 @@ import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,27 @@ class BootGuardScenarioTest {
                 .isTrue();
         assertThat(fresh.redis().nodes()).noneMatch(node -> node.isFenced() && !node.slots.isEmpty());
         assertThat(fresh.runUntil(fresh::isReady, 10_000)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10, 50, 400})
+    void aClusterFormsAlthoughAPrimaryRestartsAfterItGotItsSlots(int afterMillis) {
+        StagedCluster fresh = StagedCluster.unformed(2, 1);
+        fresh.redis().useBootGuard();
+        Predicate<FakeAgent> hasSlots = agent -> !agent.node().slots.isEmpty();
+        assertThat(fresh.runUntil(() -> fresh.agents().stream().anyMatch(hasSlots), 10_000))
+                .isTrue();
+        FakeAgent restarting =
+                fresh.agents().stream().filter(hasSlots).findFirst().orElseThrow();
+        fresh.run(afterMillis);
+
+        fresh.crash(restarting);
+        fresh.start(restarting, false);
+
+        fresh.run(20_000);
+        assertThat(fresh.isReady()).isTrue();
+        assertThat(fresh.isHealthy()).isTrue();
+        assertThat(fresh.redis().nodes()).noneMatch(FakeNode::isFenced);
     }
 
     @Test
