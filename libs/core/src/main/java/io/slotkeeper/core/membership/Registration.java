@@ -20,9 +20,11 @@ import io.slotkeeper.core.record.ExternalAddressChanged;
 import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.record.RecordType;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Registers new nodes in the Raft log, records unusable nodes in the history, and dismisses agents whose name or node
@@ -32,7 +34,14 @@ public final class Registration {
     private static final long DISMISS_TIMEOUT_MILLIS = 1000;
     private static final long SURVEY_INTERVAL_MILLIS = 5000;
 
+    /**
+     * Limits how many registrations wait for their commit. A lease round waits behind all committed records, so a
+     * thousand agents that start together would otherwise delay it by seconds.
+     */
+    private static final int MAX_PENDING = 16;
+
     private final LoopContext context;
+    private final Set<String> pendingSubjects = new HashSet<>();
     private final Map<String, NodeProblem> recordedProblems = new HashMap<>();
     private final Map<String, Long> dismissed = new HashMap<>();
     /** When the node of each agent was last checked for membership in another cluster, by agent name. */
@@ -138,7 +147,17 @@ public final class Registration {
             survey(report, node);
             return;
         }
-        context.propose(new NodeRegistered(node, context.now().epochMillis()));
+        propose(node);
+    }
+
+    /** Proposes a registration, unless too many are pending. The agent's next heartbeat then tries again. */
+    private void propose(Node node) {
+        pendingSubjects.removeIf(subject -> !context.isProposing(subject));
+        if (pendingSubjects.size() < MAX_PENDING) {
+            NodeRegistered record = new NodeRegistered(node, context.now().epochMillis());
+            pendingSubjects.add(record.subject());
+            context.propose(record);
+        }
     }
 
     private void dismissSecondAgent(AgentIdentity self, Node node, Node known) {
@@ -163,7 +182,7 @@ public final class Registration {
         if (sameServer.isPresent()) {
             dismissSecondAgent(report.identity(), node, sameServer.get());
         } else if (context.isReadable(RecordType.GROUP_CHANGED)) {
-            context.propose(new NodeRegistered(node, context.now().epochMillis()));
+            propose(node);
         }
     }
 
@@ -204,7 +223,7 @@ public final class Registration {
                     }
                     boolean foreign = outcome.stats().getOrDefault(AgentCommand.CheckMembers.KNOWN, 1L) == 0;
                     if (!foreign) {
-                        context.propose(new NodeRegistered(node, context.now().epochMillis()));
+                        propose(node);
                     } else if (context.markForeign(agent, node.id())) {
                         context.recordEvent(
                                 Level.ERROR,

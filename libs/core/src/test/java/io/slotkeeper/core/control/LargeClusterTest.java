@@ -2,6 +2,7 @@ package io.slotkeeper.core.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.context.Introductions;
 import io.slotkeeper.core.context.LoopContext;
@@ -12,6 +13,8 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Collection;
 import java.util.HashSet;
@@ -43,6 +46,19 @@ class LargeClusterTest {
                         .mapToLong(meet -> meet.peers().size())
                         .sum())
                 .isLessThan(4L * Introductions.MAX_PEERS_WHILE_FORMING * NODES);
+    }
+
+    @Test
+    void agentsThatStartTogetherRegisterAFewAtATime() {
+        cluster.runUntil(() -> cluster.loop().state().initialized());
+
+        long proposals = cluster.reports()
+                .map(report -> new ControlEvent.HeartbeatReceived(Heartbeat.of(FeatureLevel.LATEST, report)))
+                .flatMap(event -> cluster.loop().step(event, cluster.now()).stream())
+                .filter(Effect.Propose.class::isInstance)
+                .count();
+
+        assertThat(proposals).isBetween(1L, 16L);
     }
 
     @Test
