@@ -6,6 +6,7 @@ import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ClusterState;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,18 +20,22 @@ public record Eligibility(ClusterState state) {
         state.maintenance().membership().joining().forEach(node -> excluded.put(node, Exclusion.JOINING));
         return excluded;
     }
+
     /**
-     * Like {@link #notPromotable()}, but a joining replica may replace a primary that has restarted without its data. That primary
-     * gets no lease with which to admit the replica, and the election fences it by command.
+     * Like {@link #notPromotable()}, but a joining replica may replace a primary whose own agent reports its failure. That primary
+     * gets no lease with which to admit the replica, and the election does not rely on the expiry of a lease.
      */
     public Map<NodeId, Exclusion> notPromotable(ShardView view) {
         Map<NodeId, Exclusion> excluded = notPromotable();
-        if (excluded.containsValue(Exclusion.JOINING)
-                && view.primary().isUp()
-                && ShardConditions.restartedEmpty(view)) {
+        if (excluded.containsValue(Exclusion.JOINING) && isFailureReported(view)) {
             excluded.values().removeIf(Exclusion.JOINING::equals);
         }
         return excluded;
+    }
+
+    private static boolean isFailureReported(ShardView view) {
+        return view.primary().agentAlive()
+                && (!view.primary().isUpAs(NodeRole.PRIMARY) || ShardConditions.restartedEmpty(view));
     }
 
     /** Returns whether a node has priority 0, according to the log or to a report that the log does not reflect yet. */
@@ -38,11 +43,13 @@ public record Eligibility(ClusterState state) {
         return node.priority() == 0
                 || state.maintenance().replicaRoles().standbys().contains(node.id());
     }
+
     /** Returns whether a primary can get a peer lease without this replica, and may therefore outlast its promotion. */
     public boolean isOutsidePeerLease(NodeId replica) {
         return state.maintenance().replicaRoles().standbys().contains(replica)
                 || state.maintenance().membership().joining().contains(replica);
     }
+
     /** Like {@link #notPromotable(ShardView)}, but also excludes the shard's standbys and the replicas that may lack confirmed writes. */
     public Map<NodeId, Exclusion> notPromotableAutomatically(ShardView view) {
         Map<NodeId, Exclusion> excluded = notPromotable(view);

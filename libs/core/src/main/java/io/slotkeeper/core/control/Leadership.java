@@ -302,6 +302,7 @@ final class Leadership {
      */
     void onApplied(SlotMapRecord record, ApplyOutcome outcome, ClusterState before) {
         idleDetector.onApplied(record, outcome);
+        replicaDuties.onApplied(record);
         promotions.onApplied(record, outcome);
         failovers.onApplied(record, before);
         context.onApplied(record, outcome);

@@ -4,6 +4,7 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.lease.StrictWrites;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.ReplicaAdmission;
+import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.replication.InSyncSets;
 import io.slotkeeper.core.replication.Standbys;
 
@@ -21,6 +22,10 @@ final class ReplicaDuties {
         this.strictWrites = new StrictWrites(context);
         this.standbys = new Standbys(context);
         this.admission = new ReplicaAdmission(context);
+    }
+
+    void onApplied(SlotMapRecord record) {
+        admission.onApplied(record);
     }
 
     void reconcile(Shard shard) {

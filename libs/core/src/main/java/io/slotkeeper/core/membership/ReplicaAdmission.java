@@ -6,36 +6,66 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.record.ReplicasAdmitted;
+import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.record.StandbyChanged;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Makes a newly joined replica eligible for promotion once the primary's agent reports it as a peer. Until then, the
  * primary requests peer leases only from the other replicas, and could keep serving after the new replica was promoted
  * ({@code docs/safety.md}, A6).
+ *
+ * <p>The report must arrive at least one lease after the replica joined. A replica that was a peer before, such as a former
+ * standby, is also listed in reports from before the primary's agent dropped it.
  */
 public final class ReplicaAdmission {
     private final LoopContext context;
+    /** When this leader first saw each node as joining. */
+    private final Map<NodeId, Long> joiningSinceNanos = new HashMap<>();
 
     public ReplicaAdmission(LoopContext context) {
         this.context = context;
     }
 
+    /** Makes a node wait again whenever it rejoins. */
+    public void onApplied(SlotMapRecord record) {
+        joiningSinceNanos.keySet().retainAll(joining());
+        if (record instanceof StandbyChanged changed) {
+            joiningSinceNanos.remove(changed.node());
+        }
+    }
+
     public void reconcile(Shard shard) {
-        if (context.state().maintenance().membership().joining().isEmpty()) {
+        if (joining().isEmpty()) {
             return;
         }
-        List<NodeId> replicas = shard.replicas().stream().map(Node::id).toList();
-        List<NodeId> joining = replicas.stream()
-                .filter(context.state().maintenance().membership().joining()::contains)
+        List<NodeId> admitted = shard.replicas().stream()
+                .map(Node::id)
+                .filter(joining()::contains)
+                .filter(node -> isAcknowledged(shard, node))
                 .toList();
+        if (!admitted.isEmpty()) {
+            context.propose(new ReplicasAdmitted(shard.id(), admitted));
+        }
+    }
+
+    private Set<NodeId> joining() {
+        return context.state().maintenance().membership().joining();
+    }
+
+    private boolean isAcknowledged(Shard shard, NodeId node) {
+        long sinceNanos =
+                joiningSinceNanos.computeIfAbsent(node, first -> context.now().nanos());
         long expected = ViewDigest.ofNodes(context.state().maintenance().replicaRoles().promotable(shard).stream()
                 .map(Node::id)
                 .toList());
-        boolean acknowledged = context.sessionOf(shard.primary())
+        return context.sessionOf(shard.primary())
+                .filter(session -> session.receivedNanos() - sinceNanos
+                        >= context.leaseOf(shard.id()).leaseNanos())
                 .filter(session -> session.report().guardStatus().peersDigest() == expected)
                 .isPresent();
-        if (acknowledged && !joining.isEmpty()) {
-            context.propose(new ReplicasAdmitted(shard.id(), joining));
-        }
     }
 }

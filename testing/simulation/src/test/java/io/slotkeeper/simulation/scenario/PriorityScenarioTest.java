@@ -3,8 +3,11 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -116,6 +119,61 @@ class PriorityScenarioTest {
 
         shard.request(ElectionKind.FAILOVER, Optional.of("a3"), Optional.empty(), true);
         shard.awaitPrimary("a3");
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void formerStandbyReplacesACrashedPrimary(boolean standalone) {
+        ConfirmedCluster shard = withStandbyAhead(standalone);
+        shard.crash("a1");
+        shard.run(2000);
+        assertThat(shard.isServing()).isFalse();
+
+        shard.agent("a3").priority(100);
+        shard.awaitPrimary("a3");
+    }
+
+    /** The primary's agent has never listed the node as a peer, so the primary may be running on a peer lease without it. */
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void formerStandbyDoesNotReplaceASilentPrimary(boolean standalone) {
+        ConfirmedCluster shard = withStandbyAhead(standalone);
+        shard.cluster.isolate(shard.agent("a1"));
+        shard.agent("a3").priority(100);
+        shard.run(10_000);
+
+        assertThat(shard.primary()).isEqualTo("a1");
+    }
+
+    /** The primary's last heartbeat may still list the node as a peer, although the primary has dropped it since. */
+    @Test
+    void anOldHeartbeatDoesNotAdmitAFormerStandby() {
+        for (int millis = 0; millis <= 600; millis += 20) {
+            StagedCluster cluster = StagedCluster.formed(1, 2);
+            FakeAgent primary = cluster.primaryOf("s1");
+            FakeAgent remote = cluster.replicasOf("s1").get(1);
+            remote.priority(0);
+            cluster.run(millis);
+            for (FakeAgent local : List.of(primary, cluster.replicasOf("s1").get(0))) {
+                cluster.isolateFromCoordinators(local);
+                cluster.network().cutBothWays(local.name(), remote.name());
+            }
+            remote.priority(100);
+            cluster.run(10_000);
+
+            assertThat(cluster.agents().stream().filter(cluster::acceptsWrites))
+                    .as("writable nodes after a partition at %d ms", millis)
+                    .hasSizeLessThan(2);
+        }
+    }
+
+    private static ConfirmedCluster withStandbyAhead(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+        shard.agent("a3").priority(0);
+        shard.run(2000);
+        shard.stall("a2", true);
+        shard.run(200);
+        return shard;
     }
 
     @ParameterizedTest(name = "standalone: {0}")

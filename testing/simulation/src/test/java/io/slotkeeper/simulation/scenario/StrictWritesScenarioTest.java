@@ -80,6 +80,15 @@ class StrictWritesScenarioTest {
     }
 
     @Test
+    void writesDoNotDependOnAStandby() {
+        StagedCluster cluster = strict(1, 1);
+
+        cluster.replicasOf("s1").get(0).priority(0);
+
+        awaitRequiredReplicas(cluster, "s1", 0);
+    }
+
+    @Test
     void leaseModeLeavesTheSettingAlone() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         cluster.primaryOf("s1").node().requireReplicas(1);
