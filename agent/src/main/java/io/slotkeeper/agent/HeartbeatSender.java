@@ -166,7 +166,14 @@ final class HeartbeatSender {
                         .orElseGet(() -> new NodeCondition(
                                 options.name(), report.identity().instance(), Collections.emptySortedMap()))
                         .withReplication(options.priority().orElse(facts.priority()), facts.acknowledgingReplicas()))
+                .map(this::withKnownNodes)
                 .or(() -> condition);
+    }
+
+    private NodeCondition withKnownNodes(NodeCondition facts) {
+        return node.clusterNodes()
+                .map(nodes -> facts.withKnownNodes(nodes.knownNodesDigest()))
+                .orElse(facts);
     }
 
     /**

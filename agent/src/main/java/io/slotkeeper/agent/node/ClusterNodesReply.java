@@ -80,6 +80,14 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
         return (int) lines.stream().filter(ClusterNodeLine::known).count();
     }
 
+    /** Returns a digest of the nodes that {@link #knownNodes()} counts. */
+    public long knownNodesDigest() {
+        return ViewDigest.ofNodes(lines.stream()
+                .filter(ClusterNodeLine::known)
+                .map(ClusterNodeLine::id)
+                .toList());
+    }
+
     /** Returns the conditions that should be temporary: IMPORTING or MIGRATING slots, and unreachable nodes. */
     public TopologyAnomalies anomalies() {
         return new TopologyAnomalies(

@@ -7,6 +7,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
 import io.slotkeeper.core.protocol.TopologyAnomalies;
+import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,17 @@ class ClusterNodesReplyTest {
             a72dd260067b52263ef543c6852186a6abd2313b 127.0.0.1:26301@36301 myself,slave 193b3f140399b86e981003af75a21b70158940a1 0 0 1 connected
             193b3f140399b86e981003af75a21b70158940a1 127.0.0.1:26300@36300 master,fail? - 1795311045575 1795311048587 1 connected 0-100 200
             """;
+
+    @Test
+    void theDigestOfKnownNodesOmitsHandshakes() {
+        NodeId primary = new NodeId("193b3f140399b86e981003af75a21b70158940a1");
+        NodeId replica = new NodeId("a72dd260067b52263ef543c6852186a6abd2313b");
+
+        assertThat(ClusterNodesReply.parse(HANDSHAKE_62).knownNodesDigest())
+                .isEqualTo(ViewDigest.ofNodes(List.of(primary)));
+        assertThat(ClusterNodesReply.parse(REPLICA_62).knownNodesDigest())
+                .isEqualTo(ViewDigest.ofNodes(List.of(primary, replica)));
+    }
 
     @Test
     void openMigrationsAreNotOwnership() {

@@ -4,7 +4,9 @@ import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,6 +28,9 @@ public final class Introductions {
     private final ClusterModel model;
     private final ClusterScan<Boolean> slotsAssigned;
     private final ClusterScan<Long> memberCount;
+    private long mapDigest;
+    /** The slot map version from which {@link #mapDigest} was computed. */
+    private long digestedVersion = -1;
 
     Introductions(ClusterModel model) {
         this.model = model;
@@ -54,6 +59,17 @@ public final class Introductions {
     /** Returns how many nodes a node of the shard should know now, including itself. */
     public long countFor(Shard shard) {
         return shard.state() == ShardState.LOST ? nodesOf(shard).count() : memberCount.get();
+    }
+
+    /** Returns the {@link ViewDigest#ofNodes digest} of all nodes in the slot map. */
+    public long digestOfMap() {
+        SlotMap map = model.state().map();
+        if (map.version() != digestedVersion) {
+            digestedVersion = map.version();
+            mapDigest = ViewDigest.ofNodes(
+                    map.shards().stream().flatMap(Shard::nodes).map(Node::id).toList());
+        }
+        return mapDigest;
     }
 
     /**

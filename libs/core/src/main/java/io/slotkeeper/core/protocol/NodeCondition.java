@@ -36,6 +36,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String IMPORT_RUNNING = "import-running";
     private static final String PRIORITY = "priority";
     private static final String REPLICAS = "replicas";
+    private static final String KNOWN_NODES = "known-nodes";
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
 
     public NodeCondition {
@@ -174,6 +175,19 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return value != null && COUNT.matcher(value).matches()
                 ? OptionalInt.of(Integer.parseInt(value))
                 : OptionalInt.empty();
+    }
+
+    /** Returns a copy with the {@link ViewDigest#ofNodes digest} of the nodes that a cluster node knows, including itself. */
+    public NodeCondition withKnownNodes(long digest) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(KNOWN_NODES, Long.toHexString(digest));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns whether the digest of {@link #withKnownNodes} differs from this one. Agents of release 0.2 report none. */
+    public boolean knowsOtherNodesThan(long digest) {
+        String reported = facts.get(KNOWN_NODES);
+        return reported != null && !reported.equals(Long.toHexString(digest));
     }
 
     /** Returns the import of {@link #withImport}. Agents of release 0.2 do not report it. */

@@ -113,7 +113,23 @@ final class RepairConditions {
      * enters the map before any node meets it.
      */
     static boolean knowsNonMembers(RepairCase c) {
-        return !c.isForming() && (c.reported().knownNodes() > c.expectedNodes() || hasDisconnectedNonMembers(c));
+        return !c.isForming()
+                && (c.reported().knownNodes() > c.expectedNodes()
+                        || hasDisconnectedNonMembers(c)
+                        || knowsNonMemberInsteadOfMember(c));
+    }
+
+    /**
+     * Returns whether the node knows the right number of nodes, but not the right ones. That happens if a node is removed
+     * while a former primary is forgotten. The count then shows neither the extra node nor the missing one.
+     */
+    private static boolean knowsNonMemberInsteadOfMember(RepairCase c) {
+        return c.reported().knownNodes() == c.context().state().map().nodeCount()
+                && c.observed()
+                        .condition()
+                        .filter(condition -> condition.knowsOtherNodesThan(
+                                c.context().introductions().digestOfMap()))
+                        .isPresent();
     }
 
     /**

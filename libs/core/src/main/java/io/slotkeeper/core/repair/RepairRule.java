@@ -47,8 +47,8 @@ import java.util.function.Predicate;
  *                   are up according to their agents                      addresses
  * TAKE_SLOTS        the primary lacks slots that were reassigned to its   take the slots
  *                   shard from a lost shard
- * FORGET            for a while, the node has known more nodes than the   forget the extra nodes
- *                   map has, or a disconnected node outside the map
+ * FORGET            for a while, the node has known a node outside the    forget the extra nodes
+ *                   map
  * FOLLOW            a replica replicates from another node, or from none  CLUSTER REPLICATE
  * REPLICATE         the same in a group; see {@link ReplicateCondition}   REPLICAOF
  * MEET_PRIMARY      FOLLOW has failed, and the node knows fewer nodes     meet the primary

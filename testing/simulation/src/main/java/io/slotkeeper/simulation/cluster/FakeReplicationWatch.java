@@ -1,8 +1,11 @@
 package io.slotkeeper.simulation.cluster;
 
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.simulation.redis.FakeAcknowledgments;
 import io.slotkeeper.simulation.redis.FakeNode;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -17,6 +20,8 @@ final class FakeReplicationWatch {
     private int resumes;
     private long countedNanos = Long.MIN_VALUE / 2;
     private int replicas;
+    private List<NodeId> digested = List.of();
+    private long digest;
 
     FakeReplicationWatch(FakeCluster cluster, FakeAgent agent) {
         this.cluster = cluster;
@@ -63,7 +68,21 @@ final class FakeReplicationWatch {
     }
 
     NodeCondition condition(int priority) {
-        return new NodeCondition(agent.name(), agent.identity().instance(), new TreeMap<>())
+        NodeCondition condition = new NodeCondition(
+                        agent.name(), agent.identity().instance(), new TreeMap<>())
                 .withReplication(priority, replicas);
+        return agent.node().isStandalone() ? condition : condition.withKnownNodes(knownNodesDigest());
+    }
+
+    private long knownNodesDigest() {
+        List<NodeId> known = cluster.redis().nodes().stream()
+                .filter(other -> !other.addressTaken && agent.node().known.contains(other.id))
+                .map(FakeNode::id)
+                .toList();
+        if (!known.equals(digested)) {
+            digested = known;
+            digest = ViewDigest.ofNodes(known);
+        }
+        return digest;
     }
 }

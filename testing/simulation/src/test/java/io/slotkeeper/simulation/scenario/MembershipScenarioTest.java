@@ -106,6 +106,26 @@ class MembershipScenarioTest {
     }
 
     @Test
+    void aRemovedNodeDoesNotHideAForgottenMember() {
+        StagedCluster cluster = StagedCluster.formed(2, 1);
+        cluster.agents().forEach(agent -> agent.priority(100));
+        FakeAgent forgotten = cluster.replicasOf("s1").get(0);
+        NodeId removed = cluster.addNode().id();
+        for (FakeAgent agent : cluster.agents()) {
+            if (!agent.equals(forgotten)) {
+                agent.node().known.remove(forgotten.node().id());
+                agent.node().known.add(removed);
+            }
+        }
+
+        cluster.run(10_000);
+
+        assertThat(cluster.agents()).allSatisfy(agent -> assertThat(agent.node().known)
+                .contains(forgotten.node().id())
+                .doesNotContain(removed));
+    }
+
+    @Test
     void aNewShardNeedsOnlyAsManyNamedNodesAsTheSmallestShard() {
         StagedCluster cluster = StagedCluster.formed(2, 1);
         String leaving = cluster.replicasOf("s1").get(0).name();
