@@ -168,5 +168,27 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <dependencies>
+        <!-- Only sets the build order. The tests of both modules start many JVMs, and would starve each other. -->
+        <dependency>
+          <groupId>io.slotkeeper</groupId>
+          <artifactId>slotkeeper-system-tests</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
 
