@@ -2,10 +2,12 @@ package io.slotkeeper.bench.faults;
 
 import io.slotkeeper.bench.cluster.BenchFailure;
 import io.slotkeeper.bench.cluster.LeaseWatch;
+import io.slotkeeper.bench.cluster.Polls;
 import io.slotkeeper.bench.cluster.Site;
 import io.slotkeeper.bench.cluster.SlotOwner;
 import io.slotkeeper.bench.report.Distribution;
 import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.core.decide.FailoverSettings;
 import io.slotkeeper.local.RedisProcessException;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.WriteLoad;
@@ -36,7 +38,7 @@ import redis.clients.jedis.exceptions.JedisException;
  *   <li>Inject the fault.
  *   <li>Stop the clock at the OK for a write that was sent after the fault and accepted by a node other than the old
  *       primary. If several shards are hit, the slowest counts.
- *   <li>Undo the fault.
+ *   <li>Undo the fault, and let {@code failover-min-interval} pass, which would otherwise delay the next round's failover.
  * </ol>
  *
  * <p>Not thread-safe.
@@ -55,6 +57,8 @@ record FaultRun(
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(100);
     private static final Duration WRITES_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration BETWEEN_ROUNDS =
+            Duration.ofMillis(FailoverSettings.defaults().minIntervalMillis());
     private static final int WARM_WRITES = 500;
     private static final int WRITERS = 2;
     private static final int SLOTS_PER_SHARD = 4;
@@ -72,6 +76,7 @@ record FaultRun(
                 Optional<Long> recovery = runRound(kind, round, rounds, losses::add);
                 recovery.ifPresent(recoveries::add);
                 unrecovered += recovery.isPresent() ? 0 : 1;
+                Polls.pause(BETWEEN_ROUNDS);
             }
         } catch (BenchFailure | RedisProcessException | CommandFailure | JedisException | NetworkException e) {
             failure = Optional.of(e.getMessage() + " " + target.outputTail());
