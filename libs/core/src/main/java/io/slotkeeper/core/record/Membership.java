@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /**
  * The nodes that are joining or leaving shards. Immutable.
  *
- * @param joining new replicas that may not be peers of their primary's lease yet. They are not promoted
+ * @param joining new replicas that may not be peers of their primary's lease yet. They do not automatically
+ *     replace a silent primary
  * @param retired nodes that the operator removed from the cluster. They are emptied once they respond, and are reused
  *     only if a request names them
  * @param returned nodes of a shard that was abandoned before it was formed. They are emptied as well, and become spares
