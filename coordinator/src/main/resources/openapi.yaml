@@ -1201,6 +1201,7 @@ components:
         inSync: {type: boolean, description: Whether the replica is in the in-sync set. Present only if its shard protects confirmed writes}
         priority: {type: integer, minimum: 0, description: 'Promotion priority. A lower number is preferred, and 0 is never promoted automatically'}
         drained: {type: boolean, description: 'The node is drained for a restart, and is not promoted until then'}
+        removed: {type: boolean, description: 'The spare was removed from its shard, and is used again only by a request that names it'}
         serverVersion: {type: [string, 'null']}
         offset: {type: [integer, 'null'], format: int64}
         keys: {type: [integer, 'null'], format: int64}

@@ -11,6 +11,7 @@ import io.slotkeeper.bus.line.PeriodicTimer;
 import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
@@ -25,6 +26,7 @@ import io.vertx.core.Vertx;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Sends heartbeats to all coordinators. Runs on the agent's event loop.
@@ -45,6 +47,7 @@ final class HeartbeatSender {
     private final LeaseGuard guard;
     private Optional<PeriodicTimer> ticker = Optional.empty();
     private boolean stopped;
+    private int sentApplyErrors;
     private Optional<DataReport> data = Optional.empty();
     private Optional<NodeLoad> load = Optional.empty();
     private Optional<NodeCondition> condition = Optional.empty();
@@ -112,7 +115,10 @@ final class HeartbeatSender {
 
     private boolean isUnchangedSince(NodeState before) {
         NodeState now = node.state();
-        boolean same = now.process() == before.process() && now.problem() == before.problem();
+        boolean same = now.process() == before.process()
+                && now.problem() == before.problem()
+                && now.contactLoss() == before.contactLoss()
+                && node.applyErrors() == sentApplyErrors;
         return same
                 && now.nodeState()
                         .map(nodeState -> before.nodeState()
@@ -139,7 +145,9 @@ final class HeartbeatSender {
         if (stopped) {
             return;
         }
-        lastSentState = Optional.of(node.state());
+        NodeState state = node.state();
+        lastSentState = Optional.of(state);
+        sentApplyErrors = node.applyErrors();
         AgentReport report = reporter.report();
         schedule.onReportSent(report);
         sender.send(new Heartbeat(
@@ -147,7 +155,7 @@ final class HeartbeatSender {
                 report,
                 Optional.of(guard.leaseStatus()),
                 data,
-                conditionWithReplication(report),
+                currentCondition(report, state.contactLoss()),
                 outsideReport(),
                 load,
                 capabilities(report),
@@ -160,14 +168,18 @@ final class HeartbeatSender {
      * Adds the facts that come from the probes. They are in every heartbeat that has a node state, so that the leader
      * never takes a node with priority 0 for a candidate.
      */
-    private Optional<NodeCondition> conditionWithReplication(AgentReport report) {
-        return node.replicationFacts()
-                .map(facts -> condition
-                        .orElseGet(() -> new NodeCondition(
-                                options.name(), report.identity().instance(), Collections.emptySortedMap()))
-                        .withReplication(options.priority().orElse(facts.priority()), facts.acknowledgingReplicas()))
+    private Optional<NodeCondition> currentCondition(AgentReport report, ContactLoss loss) {
+        Supplier<NodeCondition> base = () -> condition.orElseGet(
+                () -> new NodeCondition(options.name(), report.identity().instance(), Collections.emptySortedMap()));
+        Optional<NodeCondition> current = node.replicationFacts()
+                .map(facts -> base.get()
+                        .withReplication(options.priority().orElse(facts.priority()), facts.acknowledgingReplicas())
+                        .withStream(facts.responsiveReplicas(), facts.applyErrors()))
                 .map(this::withKnownNodes)
                 .or(() -> condition);
+        return loss == ContactLoss.NONE
+                ? current
+                : Optional.of(current.orElseGet(base).withContactLoss(loss));
     }
 
     private NodeCondition withKnownNodes(NodeCondition facts) {

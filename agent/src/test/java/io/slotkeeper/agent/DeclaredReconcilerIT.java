@@ -9,6 +9,7 @@ import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
@@ -41,7 +42,12 @@ class DeclaredReconcilerIT {
     @BeforeEach
     void passNodeStateToReconciler() {
         NodeState state = new NodeState(
-                ProcessState.UP, 0, 0, NodeProblem.NONE, Optional.of(harness.awaitState(0, nodeState -> true)));
+                ProcessState.UP,
+                0,
+                0,
+                NodeProblem.NONE,
+                Optional.of(harness.awaitState(0, nodeState -> true)),
+                ContactLoss.NONE);
         call(() -> {
             reconciler.onStateRead(state);
             return Future.succeededFuture();

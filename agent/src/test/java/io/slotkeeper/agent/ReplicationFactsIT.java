@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,32 @@ class ReplicationFactsIT {
             server.command("CONFIG", "SET", "replica-priority", "2147483647");
             harness.awaitCondition(
                     0, condition -> condition.priority().equals(OptionalInt.of(AgentOptions.MAX_PRIORITY)));
+        }
+    }
+
+    @Test
+    void aReplicaReportsTheCommandsThatItCannotApply() {
+        AtomicInteger databases = new AtomicInteger(16);
+        try (GroupHarness group = GroupHarness.formed(
+                        RedisBinary.find(), 2, server -> server.withLine("databases " + databases.getAndSet(4)));
+                RedisProbe primary =
+                        new RedisProbe(group.harness.redis.server(0).address())) {
+            group.harness.awaitCondition(
+                    0, condition -> condition.responsiveReplicas().equals(OptionalInt.of(1)));
+            NodeCondition before = group.harness.awaitCondition(1, condition -> true);
+            assertThat(before.settings()).containsEntry("databases", "4");
+            assertThat(before.applyErrors()).isZero();
+
+            primary.command("SELECT", "9");
+            primary.command("SET", "key", "value");
+
+            group.harness.awaitCondition(1, condition -> condition.applyErrors() > 0);
+
+            group.harness.redis.server(1).sigstop();
+            group.harness.awaitCondition(
+                    0,
+                    condition -> condition.responsiveReplicas().equals(OptionalInt.of(0))
+                            && condition.connectedReplicas().equals(OptionalInt.of(1)));
         }
     }
 

@@ -37,7 +37,6 @@ class GroupChangeIT {
     private final Map<String, Integer> seeds = new TreeMap<>();
     private final Map<String, String> peers = new TreeMap<>();
     private final Map<String, Coordinator> running = new TreeMap<>();
-    private boolean allowRollback;
 
     @TempDir
     Path directory;
@@ -50,12 +49,7 @@ class GroupChangeIT {
     @Test
     void aGroupGrowsToThreeMovesAMemberAndShrinksToOne() throws Exception {
         reserve("c1");
-        allowRollback = true;
-        run(start("c1", "c1"));
-        assertThat(change("c1", "POST", "", add("c2", "127.0.0.1:1")))
-                .contains("restart them without --allow-rollback", "c1");
-        stop("c1");
-        allowRollback = false;
+
         run(start("c1", "c1"));
         assertThat(change("c1", "POST", "", add("c2", "127.0.0.1:1"))).contains("COORDINATOR_NOT_READY");
         assertThat(change("c1", "DELETE", "/c1", "")).contains("the only coordinator");
@@ -118,7 +112,7 @@ class GroupChangeIT {
                 0,
                 "",
                 Replacement.NEVER,
-                allowRollback,
+                false,
                 DrillPermission.NONE,
                 AccessOptions.OPEN,
                 Optional.empty(),

@@ -9,7 +9,6 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.core.lease.HistoryMarker;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -29,11 +28,11 @@ final class ReleaseHandler implements CommandHandler<AgentCommand.Release> {
 
     @Override
     public Future<Outcome> handle(AgentCommand.Release command, Permit permit) {
-        if (node.state().process() != ProcessState.GONE && !node.isViewFresh()) {
+        if (!node.state().mayBeDown() && !node.isViewFresh()) {
             return Future.succeededFuture(Outcome.failed("the node is not serving commands: BUSY or LOADING"));
         }
         boolean checked = writeGuard.mayAllowSync(permit.guard());
-        boolean down = node.state().process() == ProcessState.GONE;
+        boolean down = node.state().mayBeDown();
         if (down || checked) {
             writeGuard.onReleased();
             settings.managed(false);

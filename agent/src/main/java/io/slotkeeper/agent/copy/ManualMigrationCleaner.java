@@ -83,8 +83,8 @@ public final class ManualMigrationCleaner {
                 .otherwise(silent -> "which does not respond")
                 .compose(obstacle -> obstacle.isEmpty()
                         ? Future.succeededFuture()
-                        : Future.failedFuture(MoveProblem.MOVED_BY_HAND.message(
-                                "slots " + slots + " are being migrated manually to " + address + ", " + obstacle)));
+                        : Future.failedFuture(MoveProblem.MOVED_BY_HAND.message("slots " + slots.abbreviated()
+                                + " are being migrated manually to " + address + ", " + obstacle)));
     }
 
     private static Future<Long> keys(NetSocket socket, SlotSet slots) {

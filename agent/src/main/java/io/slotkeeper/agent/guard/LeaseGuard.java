@@ -131,7 +131,8 @@ public final class LeaseGuard implements WriteGuard {
     /** Called when the node's state may have changed. */
     public void onStateRead() {
         NodeState state = node.state();
-        if (state.process() == ProcessState.GONE) {
+        if (state.mayBeDown()) {
+            // If the process is running after all, it needs a new lease.
             step(new LeaseEvent.NodeDown());
         } else if (state.process() == ProcessState.UP && node.isViewFresh()) {
             state.nodeState().ifPresent(this::onNodeView);

@@ -37,7 +37,9 @@ final class ConditionQueries {
             NodeRequests.INFO_KEYSPACE,
             NodeRequests.configGet("bind"),
             NodeRequests.configGet("protected-mode"),
-            NodeRequests.configGet("*port"));
+            NodeRequests.configGet("*port"),
+            NodeRequests.configGet("*databases"),
+            NodeRequests.configGet("proto-max-bulk-len"));
 
     /** The queries for ACL users and function libraries, which neither replication nor gossip spreads to all nodes. */
     static final List<Request> LOCAL_CONFIG =
@@ -103,6 +105,13 @@ final class ConditionQueries {
     /** Returns the other settings from those replies that affect which connections are accepted. */
     static String admission(List<NodeReply> replies) {
         return setting(replies.get(8)) + new TreeMap<>(replies.get(9).fields());
+    }
+
+    /** Returns the settings from those replies that decide which of its primary's commands a replica can apply. */
+    static Map<String, String> replicationSettings(List<NodeReply> replies) {
+        Map<String, String> settings = new TreeMap<>(replies.get(10).fields());
+        settings.putAll(replies.get(11).fields());
+        return settings;
     }
 
     private static String setting(NodeReply reply) {

@@ -103,7 +103,7 @@ public final class ConditionReporter {
         }
         imports.check(now.nodeState())
                 .compose(checked -> node.run(ConditionQueries.OBSTACLES))
-                .onSuccess(replies -> publish(server, obstacle(server, replies)))
+                .onSuccess(replies -> publish(server, replies))
                 .onComplete(done -> checking = false);
     }
 
@@ -127,10 +127,12 @@ public final class ConditionReporter {
         return ConditionQueries.obstacle(replies).or(admission::obstacle).or(() -> paused);
     }
 
-    private void publish(ServerProcess server, Optional<WriteObstacle> obstacle) {
+    private void publish(ServerProcess server, List<NodeReply> replies) {
+        Optional<WriteObstacle> obstacle = obstacle(server, replies);
         AgentIdentity self = identity.get();
         listener.accept(declared.addTo(NodeCondition.of(self.name(), self.instance(), obstacle, users, libraries)
                 .withUserRules(userRules)
+                .withSettings(ConditionQueries.replicationSettings(replies))
                 .withImport(imports.found(System.nanoTime()))
                 .withProcess(server.release(), boot.guard())));
     }

@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -16,14 +17,18 @@ public enum ServingRole {
     NONE;
 
     /**
-     * Derives the role. A node that is only slow keeps its role, because closing its connections would not help.
+     * Derives the role. A node that is only slow keeps its role, because closing its connections would not help. So does
+     * one that may only be hidden from its agent, until the leader has it killed.
      *
      * @param mayWrite whether the agent's lease lets the node accept writes, and the agent is not fencing it
      */
     public static ServingRole of(NodeState state, boolean mayWrite) {
         boolean running = state.process() == ProcessState.UP
                 || state.process() == ProcessState.SILENT
-                || state.process() == ProcessState.BUSY;
+                || state.process() == ProcessState.BUSY
+                || (state.process() == ProcessState.HUNG
+                        && state.contactLoss() == ContactLoss.NO_REPLY
+                        && state.downMicros() == 0);
         if (!running || state.problem() != NodeProblem.NONE || state.nodeState().isEmpty()) {
             return NONE;
         }

@@ -10,8 +10,10 @@ import javax.net.ssl.SSLException;
 
 /** The reason why a connection attempt to the node failed. */
 public enum ConnectFailure {
-    /** No process listens at the address, so the server is down. */
+    /** The connection was refused, because nothing listens or by a firewall. */
     REFUSED,
+    /** The Unix socket does not exist. The server removes it when it shuts down, but so can anyone else. */
+    NO_SOCKET,
     /** The connection was established, but no reply arrived. */
     NO_ANSWER,
     /** The server is Redis, but has reached {@code maxclients} for the moment. */
@@ -42,9 +44,8 @@ public enum ConnectFailure {
             if (cause instanceof ConnectException && text.contains("refused")) {
                 return REFUSED;
             }
-            // Redis removes its Unix socket on a clean shutdown.
             if (unixSocket && cause instanceof IOException && text.contains("no such file")) {
-                return REFUSED;
+                return NO_SOCKET;
             }
             if (cause instanceof NodeLostException && cause.getCause() == null) {
                 // The remote end read the PING and closed the connection, as a proxy without a backend does.

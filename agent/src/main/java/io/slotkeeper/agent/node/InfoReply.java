@@ -19,6 +19,9 @@ public final class InfoReply {
     /** This field is present only while {@code min-replicas-to-write} and {@code min-replicas-max-lag} are set. */
     private static final String GOOD_REPLICAS_FIELD = "min_slaves_good_slaves";
 
+    /** A replica acknowledges once a second, even when idle, and the server measures the lag in whole seconds. */
+    private static final long RESPONSIVE_LAG_SECONDS = 2;
+
     private static final Pattern ACKED_OFFSET = Pattern.compile("offset=([0-9]{1,18})");
     private static final Pattern LAG = Pattern.compile("lag=([0-9]{1,18})");
 
@@ -186,6 +189,13 @@ public final class InfoReply {
                 .mapToObj(i -> text("slave" + i))
                 .filter(replica -> !replica.contains("type=rdb-channel"))
                 .filter(replica -> !isMigrationReader(replica) || !replica.contains("offset=0,"))
+                .count();
+    }
+
+    /** Returns the number of online replicas whose acknowledgments arrive. A link that drops packets stays online for a minute. */
+    int responsiveReplicas() {
+        return (int) online().map(LAG::matcher)
+                .filter(lag -> lag.find() && Long.parseLong(lag.group(1)) <= RESPONSIVE_LAG_SECONDS)
                 .count();
     }
 

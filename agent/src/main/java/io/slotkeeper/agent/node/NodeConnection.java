@@ -8,7 +8,6 @@ import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +23,7 @@ import java.util.Optional;
  *                                                         because a dying process may accept and reset a connection
  * connecting  another failure later                       connecting, after the retry interval
  * connecting  no reply within answerTimeout               connecting, after the retry interval
- * open        the connection breaks                       connecting immediately: a refusal shows that the process is down
+ * open        the connection breaks                       connecting immediately
  * open        it breaks, and the process is known dead    connecting, after 50 ms
  * </pre>
  *
@@ -36,15 +35,14 @@ public final class NodeConnection implements NodeCommands {
         /** Called when the connection is open. Only {@code PING} has been sent on it. */
         void onConnected();
 
-        /** Called when the open connection breaks. The next attempt is already running or scheduled. */
+        /** Called when the open connection breaks. Another attempt follows. */
         void onDisconnected();
 
         /** Called when a connection attempt fails. Another attempt follows. */
         void onConnectFailed(ConnectFailure failure, Throwable cause);
 
         /**
-         * Returns whether the server process is known to be dead, in which case a refused connection would add no
-         * information.
+         * Returns whether the server process is known to be dead. Called after {@link #onDisconnected}.
          */
         default boolean isKnownDead() {
             return false;
@@ -77,7 +75,6 @@ public final class NodeConnection implements NodeCommands {
     /** Incremented on every transition, so that callbacks from an earlier state can be ignored. */
     private long generation;
 
-    private long connectingSince;
     /** The {@link System#nanoTime()} at which an open connection last broke; 0 if none has. */
     private long brokenAt;
 
@@ -124,9 +121,9 @@ public final class NodeConnection implements NodeCommands {
         return connection != null;
     }
 
-    /** Returns the {@link System#nanoTime()} at which the pending attempt started; 0 if no attempt is pending. */
-    public long connectingSince() {
-        return connectingSince;
+    /** Returns the open connection; empty while there is none. */
+    Optional<Pipeline> pipeline() {
+        return Optional.ofNullable(connection);
     }
 
     /**
@@ -165,7 +162,7 @@ public final class NodeConnection implements NodeCommands {
             return;
         }
         long current = ++generation;
-        connectingSince = System.nanoTime();
+
         long timer = vertx.setTimer(timing.answerTimeout().toMillis(), id -> {
             if (generation == current) {
                 discardClient();
@@ -199,7 +196,7 @@ public final class NodeConnection implements NodeCommands {
             return;
         }
         long current = ++generation;
-        connectingSince = 0;
+
         connection = ping.connection;
         connection.onClose(() -> onClosed(current));
         listener.onConnected();
@@ -210,20 +207,15 @@ public final class NodeConnection implements NodeCommands {
             resetState();
             brokenAt = System.nanoTime();
             inconclusiveAttempts = 0;
-            if (listener.isKnownDead()) {
-                reconnectAfter(FAILOVER_MILLIS);
-                listener.onDisconnected();
-                return;
-            }
-            // Reconnect before notifying the listener, because a refused connection is what shows that the process is
-            // down.
-            Optional<IOException> refusal =
-                    listener.needsConnection() ? ClosedPort.probeRefusal(address) : Optional.empty();
-            if (refusal.isEmpty()) {
-                connect();
-            }
+            long current = generation;
             listener.onDisconnected();
-            refusal.ifPresent(cause -> attemptFailed(ConnectFailure.REFUSED, cause));
+            if (generation == current) {
+                if (listener.isKnownDead()) {
+                    reconnectAfter(FAILOVER_MILLIS);
+                } else {
+                    connect();
+                }
+            }
         }
     }
 
@@ -243,7 +235,7 @@ public final class NodeConnection implements NodeCommands {
             return timing.heartbeat().toMillis();
         }
         long brokenNanos = brokenAt == 0 ? Long.MAX_VALUE : System.nanoTime() - brokenAt;
-        if (failure == ConnectFailure.REFUSED) {
+        if (failure == ConnectFailure.REFUSED || failure == ConnectFailure.NO_SOCKET) {
             return Math.max(timing.reconnect().toMillis(), FAILOVER_MILLIS - brokenNanos / 1_000_000);
         }
         boolean justBroke = brokenNanos < JUST_BROKEN_NANOS;
@@ -256,7 +248,6 @@ public final class NodeConnection implements NodeCommands {
     private void resetState() {
         generation++;
         connection = null;
-        connectingSince = 0;
     }
 
     private void reconnectAfter(long millis) {

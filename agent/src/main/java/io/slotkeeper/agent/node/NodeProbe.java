@@ -40,6 +40,7 @@ public final class NodeProbe {
     private final TopologyProbe topology;
     private final ProbeRequests requests;
     private InfoReply replication = InfoReply.parse("");
+    private final ApplyErrors applyErrors = new ApplyErrors();
     private final ProcessStart start = new ProcessStart();
     private Optional<ServerProcess> process = Optional.empty();
     private Optional<NodeProblem> unusable = Optional.empty();
@@ -186,7 +187,12 @@ public final class NodeProbe {
     }
 
     ReplicationFacts replicationFacts() {
-        return new ReplicationFacts(priority, replication.acknowledgingReplicas());
+        return new ReplicationFacts(
+                priority, replication.acknowledgingReplicas(), replication.responsiveReplicas(), applyErrors());
+    }
+
+    int applyErrors() {
+        return replication.isReplica() ? applyErrors.count() : 0;
     }
 
     /** Returns the server process; empty until it has answered a complete probe. */
@@ -263,8 +269,12 @@ public final class NodeProbe {
             return ProbeOutcome.unusable(unusable.get(), false);
         }
         replication = InfoReply.parse(replies.get(0).text());
+        boolean newProcess = !start.server().text("run_id").equals(knownRunId);
         if (!details.isEmpty()) {
             recordStartupRole();
+        }
+        if (!replication.synced()) {
+            applyErrors.onDataReplaced();
         }
         holdsStartupData &= !replication.hasReplicatedData();
         keys = Keyspace.parse(replies.get(1).text()).keys();
@@ -274,6 +284,7 @@ public final class NodeProbe {
             requests.settings(replies).forEach(reply -> reportedSettings.putAll(reply.fields()));
             topology.readFull(requests.fullTopology(replies), start.server(), reportedSettings);
             readConfig(reportedSettings);
+            applyErrors.onStats(InfoReply.parse(requests.stats(replies).text()), newProcess);
         }
         if (!details.isEmpty()) {
             mayNeedSyncBlock = mayOverwriteReplicas() || hasInheritedGuard();

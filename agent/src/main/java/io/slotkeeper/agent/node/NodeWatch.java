@@ -4,6 +4,7 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.AgentTiming;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.agent.process.ProcessLiveness;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,8 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * event                                                        process state
- * the connection is refused                                    GONE
- * the connection breaks, or fails for another reason           UNKNOWN
+ * there is no connection                                       see {@link Disconnection}
  * the process is exiting, or is saving its RDB before exit     GONE
  * the process has exited                                       same as for a broken connection
  * a probe is answered                                          UP, or LOADING if the node replies with -LOADING
@@ -68,6 +69,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final ShutdownFence shutdown;
     private final NodeProcess osProcess;
     private final ProcessExitWatch exitWatch;
+    private final ServerPort port;
     private final Listener listener;
     private final Deque<Long> pendingProbes = new ArrayDeque<>();
     private final SilenceTracker silence;
@@ -76,7 +78,10 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private ProcessState process = ProcessState.UNKNOWN;
 
     private Optional<ReportedNodeState> nodeState = Optional.empty();
-    private Optional<Long> brokenAt = Optional.empty();
+    private Optional<Disconnection> disconnection = Optional.empty();
+
+    /** Since when the process has been gone without interruption, by either kind of evidence. */
+    private OptionalLong goneSinceNanos = OptionalLong.empty();
 
     /** The time at which the most recently completed probe was sent. */
     private long lastProbeSentAt;
@@ -103,12 +108,14 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.osProcess = new NodeProcess(vertx, options.timing(), this::onExitAlarm);
         this.shutdown = new ShutdownFence(this, settings, mode::fence, osProcess, this::server);
         this.exitWatch = new ProcessExitWatch(vertx, shutdown::checkLiveness, this::onProcessExit);
+        this.port = new ServerPort(options.redis(), options.announced());
         this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
     }
 
     /** Starts connecting to the node, and retries indefinitely. */
     public void start() {
         probe = new NodeProbe(settings, mode.newProbe());
+        disconnection = Optional.of(new Disconnection(System.nanoTime()));
         connection.open();
     }
 
@@ -122,18 +129,44 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     public NodeState state() {
         long now = System.nanoTime();
         long silent = silentNanos(now);
-        if (exitWatch.isExiting(now)) {
-            long down = Math.max(silent, exitWatch.nanosSinceCheck(now));
-            return new NodeState(
-                    ProcessState.GONE, Math.max(1, down / 1000), silent / 1000, problems.problem(), nodeState);
+        if (isGone(now)) {
+            return state(ProcessState.GONE, Math.max(1000, now - goneSinceNanos.orElse(now)), silent, ContactLoss.NONE);
         }
-        boolean hangs = silent >= timing.hangAfter().toNanos();
-        return new NodeState(
-                hangs ? classifySilence(silent, now) : process,
-                brokenAt.map(at -> Math.max(1, (now - at) / 1000)).orElse(0L),
-                silent / 1000,
-                problems.problem(),
-                nodeState);
+        if (isDisconnected(Disconnection.Status.REFUSING)) {
+            return state(ProcessState.UNKNOWN, 0, silent, ContactLoss.REFUSED);
+        }
+        long hangNanos = timing.hangAfter().toNanos();
+        ProcessState current = silent >= hangNanos ? classifySilence(silent, now) : process;
+        // Report the loss early, so that the probes of other hosts are in when the node counts as silent.
+        boolean noReply = silent >= hangNanos / 2 && !silence.isBusy();
+        return state(
+                current,
+                current == ProcessState.HUNG ? osProcess.frozenNanos() : 0,
+                silent,
+                noReply ? ContactLoss.NO_REPLY : ContactLoss.NONE);
+    }
+
+    private NodeState state(ProcessState current, long downNanos, long silentNanos, ContactLoss loss) {
+        return new NodeState(current, downNanos / 1000, silentNanos / 1000, problems.problem(), nodeState, loss);
+    }
+
+    private boolean isGone(long now) {
+        return exitWatch.isExiting(now) || isDisconnected(Disconnection.Status.GONE);
+    }
+
+    private boolean isDisconnected(Disconnection.Status status) {
+        return disconnection.isPresent() && disconnection.get().status() == status;
+    }
+
+    /** Checks the process and its port if there is no connection. */
+    private void checkEvidence(long now) {
+        disconnection.ifPresent(current -> {
+            current.onEvidence(osProcess.checkEvidence(() -> port.check(current.lastFailure())), now);
+            if (current.status() != Disconnection.Status.SILENT) {
+                silence.onSilenceEnded();
+            }
+        });
+        goneSinceNanos = isGone(now) ? OptionalLong.of(goneSinceNanos.orElse(now)) : OptionalLong.empty();
     }
 
     private ProcessState classifySilence(long silent, long now) {
@@ -179,13 +212,19 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     public Future<Void> tick() {
         long now = System.nanoTime();
         silence.markRunning(now);
+        checkEvidence(now);
+        if (disconnection.isPresent()) {
+            watchProcess(now);
+            listener.onStateRead();
+            return Future.succeededFuture();
+        }
         if (!pendingProbes.isEmpty()) {
             exitWatch.checkProcess(now);
             replaceIfDead(now);
             watchProcess(now);
             return Future.succeededFuture();
         }
-        if (!connection.isOpen() || (problems.problem() != NodeProblem.NONE && !schedule.isRetryDue(now))) {
+        if (problems.problem() != NodeProblem.NONE && !schedule.isRetryDue(now)) {
             return Future.succeededFuture();
         }
         Future<Void> done = identified && problems.problem() == NodeProblem.NONE
@@ -224,7 +263,6 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             schedule.scheduleEarlyProbe();
         }
         viewFresh = outcome.complete();
-        brokenAt = Optional.empty();
         answered = true;
         if (probeReplies.stream().anyMatch(reply -> reply.isError("BUSY"))) {
             silence.onBusyReply(lastProbeSentAt);
@@ -260,7 +298,12 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         problems.onConnected();
         process = ProcessState.UNKNOWN;
         answered = false;
+        disconnection = Optional.empty();
+        goneSinceNanos = OptionalLong.empty();
         identify();
+        // This follows the login, which identify() sends. If the connection breaks, onDisconnected() handles that.
+        connection.pipeline().ifPresent(open -> open.run(ServerPort.CLIENT_INFO)
+                .onSuccess(reply -> port.onConnected(open.localAddress(), open.remoteAddress(), reply)));
     }
 
     private void identify() {
@@ -273,7 +316,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     @Override
     public boolean isKnownDead() {
-        return exitWatch.isExiting(System.nanoTime());
+        return isGone(System.nanoTime());
     }
 
     @Override
@@ -281,24 +324,22 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         exitWatch.onDisconnected();
         silence.clearBusy();
         process = ProcessState.UNKNOWN;
-        if (brokenAt.isEmpty()) {
-            brokenAt = Optional.of(System.nanoTime());
-        }
+        long now = System.nanoTime();
+        disconnection = Optional.of(new Disconnection(now));
+        checkEvidence(now);
         if (!answered && nodeState.isEmpty()) {
             problems.onProblem(NodeProblem.NOT_REDIS);
+        }
+        if (isGone(now)) {
+            listener.onStateRead();
         }
         LOG.debug("The connection to the node at {} broke", options.redis());
     }
 
     @Override
     public void onConnectFailed(ConnectFailure failure, Throwable cause) {
-        process = failure == ConnectFailure.REFUSED ? ProcessState.GONE : ProcessState.UNKNOWN;
-        if (failure != ConnectFailure.NO_ANSWER && failure != ConnectFailure.OTHER) {
-            silence.onSilenceEnded();
-        }
-        if (brokenAt.isEmpty()) {
-            brokenAt = Optional.of(System.nanoTime());
-        }
+        disconnection.orElseThrow().onConnectFailed(failure);
+        checkEvidence(System.nanoTime());
 
         // A server that has already proved to be Redis may also reject a connection, for example when it has too many
         // clients.
@@ -371,9 +412,18 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         return nodeState.map(known -> probe.replicationFacts());
     }
 
+    /** Returns {@link ReplicationFacts#applyErrors}, more cheaply. */
+    public int applyErrors() {
+        return probe.applyErrors();
+    }
+
     private long silentNanos(long now) {
-        long since =
-                silence.silentSince(pendingProbes.isEmpty() ? connection.connectingSince() : pendingProbes.getFirst());
+        if (isDisconnected(Disconnection.Status.GONE) || isDisconnected(Disconnection.Status.REJECTING)) {
+            return 0;
+        }
+        long since = silence.silentSince(disconnection
+                .map(Disconnection::sinceNanos)
+                .orElseGet(() -> pendingProbes.isEmpty() ? 0 : pendingProbes.getFirst()));
         return since == 0 ? 0 : silence.measureNanos(since, now);
     }
 
@@ -385,6 +435,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         if (liveness == ProcessLiveness.EXITED) {
             connection.onProcessExited();
         } else {
+            checkEvidence(System.nanoTime());
             listener.onStateRead();
         }
     }

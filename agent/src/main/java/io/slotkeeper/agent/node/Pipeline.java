@@ -8,6 +8,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import java.net.ProtocolException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -163,5 +164,13 @@ final class Pipeline implements NodeCommands {
         } catch (RuntimeException e) {
             LOG.error("Failed to handle a reply from the node at {}", address, e);
         }
+    }
+
+    SocketAddress localAddress() {
+        return socket.localAddress();
+    }
+
+    SocketAddress remoteAddress() {
+        return socket.remoteAddress();
     }
 }

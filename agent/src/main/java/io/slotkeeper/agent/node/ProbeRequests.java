@@ -5,10 +5,11 @@ import java.util.List;
 
 /**
  * The requests of a probe, and the positions of their replies. The order is: role and keys, the driver's light requests,
- * its full requests, the settings, and the process details. Each depth is a prefix of that list. Immutable.
+ * its full requests, the statistics, the settings, and the process details. Each depth is a prefix of that list. Immutable.
  */
 final class ProbeRequests {
     private static final List<Request> LIGHT = List.of(NodeRequests.INFO_REPLICATION, NodeRequests.INFO_KEYSPACE);
+    private static final Request STATS = NodeRequests.of("INFO", "stats");
     private static final List<Request> SETTINGS =
             List.of(NodeRequests.configGet("min-replicas-*"), NodeRequests.configGet("repl*"));
     private static final List<Request> PROCESS = List.of(
@@ -27,6 +28,7 @@ final class ProbeRequests {
         all.addAll(topology.lightRequests());
         lightEnd = all.size();
         all.addAll(topology.fullRequests());
+        all.add(STATS);
         settingsStart = all.size();
         all.addAll(SETTINGS);
         all.add(topology.settingsRequest());
@@ -48,7 +50,11 @@ final class ProbeRequests {
     }
 
     List<NodeReply> fullTopology(List<NodeReply> replies) {
-        return replies.subList(lightEnd, settingsStart);
+        return replies.subList(lightEnd, settingsStart - 1);
+    }
+
+    NodeReply stats(List<NodeReply> replies) {
+        return replies.get(settingsStart - 1);
     }
 
     /** Returns the replies with the settings. The last one answers {@link TopologyProbe#settingsRequest}. */

@@ -81,11 +81,6 @@ final class ProcessExitWatch {
 
     /** Returns whether a recent check found the address held by a process that will never execute another command. */
     boolean isExiting(long now) {
-        return exitingSeenNanos.isPresent() && nanosSinceCheck(now) < VALID_NANOS;
-    }
-
-    /** Returns the nanoseconds since the process was last seen exiting; 0 if it was not. */
-    long nanosSinceCheck(long now) {
-        return now - exitingSeenNanos.orElse(now);
+        return exitingSeenNanos.isPresent() && now - exitingSeenNanos.getAsLong() < VALID_NANOS;
     }
 }

@@ -9,8 +9,10 @@ import java.util.Map;
  *
  * @param priority the server's {@code replica-priority}
  * @param acknowledgingReplicas the number of connected replicas that can answer {@code WAIT}
+ * @param responsiveReplicas the number of replicas that are in fact sending acknowledgments
+ * @param applyErrors see {@link ApplyErrors}
  */
-public record ReplicationFacts(int priority, int acknowledgingReplicas) {
+public record ReplicationFacts(int priority, int acknowledgingReplicas, int responsiveReplicas, int applyErrors) {
     /** Returns the priority among a server's settings, or the default if they lack it. */
     static int priorityIn(Map<String, String> settings) {
         String value = settings.getOrDefault("replica-priority", "");

@@ -73,4 +73,9 @@ final class HangDetector {
         boolean stuck = last.get().isStuck() && now - stuckSinceNanos >= hangAfterNanos / 2;
         return stuck ? ProcessState.HUNG : ProcessState.BUSY;
     }
+
+    /** Returns how long the process has been stuck without using CPU time, if the last sample still holds; 0 if it is not stuck. */
+    long frozenNanos(long now) {
+        return last.filter(ProcessStat::isStuck).isPresent() ? now - stuckSinceNanos : 0;
+    }
 }

@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.process;
 
 import io.slotkeeper.agent.AgentTiming;
+import io.slotkeeper.core.detect.ProcessEvidence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * listens on that port. The second check is needed because the title can be disabled, and the uptime is wrong after the
  * wall clock has been set.
  *
- * <p>Runs on the agent's event loop and reads files on a worker thread.
+ * <p>Runs on the agent's event loop and reads files on a worker thread, except in {@link #checkEvidence}.
  */
 public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
@@ -230,6 +232,35 @@ public final class NodeProcess {
             return vertx.executeBlocking(
                     () -> inspection.inspect(new ProcessFiles(pid, PROC.resolve(Long.toString(pid)))), false);
         });
+    }
+
+    /**
+     * Combines the state of the process with what its port shows. Reads one file in {@code /proc} on the calling thread,
+     * because that takes less time than a switch to a worker, and a failover waits for the result.
+     */
+    public ProcessEvidence checkEvidence(Supplier<ProcessEvidence> port) {
+        if (found.isEmpty()) {
+            return port.get();
+        }
+        return switch (livenessOf(found.get())) {
+            case RUNNING -> ProcessEvidence.ALIVE;
+            // The port stays open until the process has exited, so no other can have it.
+            case EXITING -> ProcessEvidence.EXITED;
+            case EXITED -> {
+                ProcessEvidence evidence = ProcessEvidence.EXITED.and(port.get());
+                if (evidence == ProcessEvidence.ALIVE) {
+                    // Another process has the port. Killing the one that has exited would not fence it.
+                    found = Optional.empty();
+                    hangDetector.reset();
+                }
+                yield evidence;
+            }
+        };
+    }
+
+    /** Returns how long the process has been frozen, in nanoseconds; 0 if it is not, or cannot be seen. */
+    public long frozenNanos() {
+        return hangDetector.frozenNanos(System.nanoTime());
     }
 
     /** Resets hang detection because the node has replied. */

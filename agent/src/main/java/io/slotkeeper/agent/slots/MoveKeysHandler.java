@@ -79,7 +79,7 @@ public final class MoveKeysHandler implements CommandHandler<SlotCommand.MoveKey
     }
 
     private static Future<Outcome> otherDatabasesFailure(OtherDatabases others) {
-        String reason = "slots " + others.slots()
+        String reason = "slots " + others.slots().abbreviated()
                 + " have keys in databases other than 0, which only a manual MIGRATE can move to the target";
         return Future.succeededFuture(Outcome.failed(MoveProblem.OTHER_DATABASES.message(reason)));
     }

@@ -13,6 +13,7 @@ import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.resp.RespWriter;
@@ -43,7 +44,7 @@ class PromotionWarmUpTest {
 
         @Override
         public NodeState state() {
-            return new NodeState(ProcessState.UP, 0, 0, NodeProblem.NONE, Optional.empty());
+            return new NodeState(ProcessState.UP, 0, 0, NodeProblem.NONE, Optional.empty(), ContactLoss.NONE);
         }
 
         @Override

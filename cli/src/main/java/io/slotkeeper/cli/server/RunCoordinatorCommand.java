@@ -115,9 +115,7 @@ public final class RunCoordinatorCommand extends ServerCommand {
             fallbackValue = "true",
             description =
                     "Keeps the Raft log readable by the previous release, so that the coordinators can be"
-                            + " downgraded. While any coordinator has this flag, these are unavailable: managed"
-                            + " users, settings and functions, adaptive leases, external addresses, down nodes in the slot"
-                            + " map, disconnecting Sentinel clients, confirmed writes, adding or moving coordinators, and the protection of slot migrations against double failures.")
+                            + " downgraded. Set it when you upgrade a coordinator: once all run this release without the flag, they commit the new feature level, and the flag has no effect.")
     boolean allowRollback;
 
     @Option(

@@ -84,6 +84,7 @@ public final class ApiJson {
                 .put("reportAgeMillis", status.reportAgeMillis())
                 .put("lagBytes", status.lagBytes())
                 .put("drained", status.drained())
+                .put("removed", status.removed())
                 .put("priority", status.priority());
         status.shard()
                 .map(shard -> map.inSyncSets().get(shard))

@@ -61,14 +61,20 @@ class GoldenDataDirectoryIT {
 
     @BeforeEach
     void copyDataDirectory() throws IOException {
-        group = new LogGroup(directory, 1, ConsensusTuning.DEFAULT);
-        Path source = GOLDEN.resolve("data-dir");
+        group = copy(GOLDEN, directory);
+    }
+
+    /** Returns a group of one coordinator, whose data directory is a copy of the golden one. */
+    static LogGroup copy(Path golden, Path directory) throws IOException {
+        LogGroup group = new LogGroup(directory, 1, ConsensusTuning.DEFAULT);
+        Path source = golden.resolve("data-dir");
         Path target = group.options("c1").dataDir();
         try (Stream<Path> files = Files.walk(source)) {
             for (Path file : files.toList()) {
                 Files.copy(file, target.resolve(source.relativize(file)));
             }
         }
+        return group;
     }
 
     @AfterEach
@@ -78,12 +84,14 @@ class GoldenDataDirectoryIT {
 
     @Test
     void replayReachesTheStateThatTheOldReleaseHad() throws IOException {
-        Path backup = GOLDEN.resolve("coordinator-backup.json");
+        assertEqualsBackup(open().state(), GOLDEN);
+    }
+
+    static void assertEqualsBackup(ClusterState state, Path golden) throws IOException {
+        Path backup = golden.resolve("coordinator-backup.json");
         byte[] snapshot =
                 new ObjectMapper().readTree(backup.toFile()).path("backup").binaryValue();
         ClusterState expected = LogBackup.read(backup, snapshot);
-
-        ClusterState state = open().state();
 
         // History texts are generated during replay, so a later release may word them differently.
         assertThat(state.history())
@@ -208,6 +216,7 @@ class GoldenDataDirectoryIT {
                 state.electedEpochs(),
                 List.of(),
                 state.nextSequence(),
-                state.maintenance());
+                state.maintenance(),
+                state.featureLevel());
     }
 }

@@ -61,7 +61,7 @@ class LeadershipCheckTest {
 
     @Test
     void allowingRollbackCapsTheFeatureLevel() {
-        replies("c2", "7 1");
+        replies("c2", "7 " + FeatureLevel.LATEST);
         assertThat(check(FeatureLevel.ROLLBACK, new Leader(7, true), "c1", "c2"))
                 .isEqualTo(new ControlEvent.LeadershipConfirmed(3, FeatureLevel.ROLLBACK));
     }

@@ -63,8 +63,8 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
     }
 
     private static String alreadyOwnedMessage(ClusterNodeLine owner) {
-        return "node " + owner.id().abbreviated() + " owns some of these slots (" + owner.slots()
-                + "); only slots without an owner can be assigned";
+        return "node " + owner.id().abbreviated() + " owns some of these slots ("
+                + owner.slots().abbreviated() + "); only slots without an owner can be assigned";
     }
 
     private Future<Outcome> assign(SlotCommand.AssignSlots command, SlotSet missing, ReportedNodeState nodeState) {

@@ -76,8 +76,8 @@ final class ClusterPromotion implements Promotion {
         return awaitSlotGossip(command)
                 .compose(foreignSlots -> foreignSlots.isEmpty()
                         ? refreshIfNeeded(command).map(Optional.<String>empty())
-                        : Future.succeededFuture(Optional.of("the node has not learned yet that slots " + foreignSlots
-                                + " belong to another shard")));
+                        : Future.succeededFuture(Optional.of("the node has not learned yet that slots "
+                                + foreignSlots.abbreviated() + " belong to another shard")));
     }
 
     /**
@@ -95,7 +95,8 @@ final class ClusterPromotion implements Promotion {
     @Override
     public Optional<String> obstacle(AgentCommand.Promote command) {
         return bringsNoSlots(takeover(command))
-                ? Optional.of("the node has not learned yet that slots " + command.slots() + " belong to its primary")
+                ? Optional.of("the node has not learned yet that slots "
+                        + command.slots().abbreviated() + " belong to its primary")
                 : Optional.empty();
     }
 
@@ -326,7 +327,7 @@ final class ClusterPromotion implements Promotion {
             return Outcome.DONE;
         }
         boolean primary = nodeState.filter(v -> v.role() == NodeRole.PRIMARY).isPresent();
-        String state = primary ? "it owns none of the slots " + slots : "it is not a primary";
+        String state = primary ? "it owns none of the slots " + slots.abbreviated() : "it is not a primary";
         return Outcome.failed("the node was not promoted: " + (error.isEmpty() ? state : error + "; " + state));
     }
 }

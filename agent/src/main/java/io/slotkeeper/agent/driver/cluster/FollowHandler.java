@@ -153,7 +153,8 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
         if (nodeState.get().role() == NodeRole.PRIMARY
                 && !nodeState.get().slots().isEmpty()) {
             return Optional.of("the node is a primary and owns slots "
-                    + nodeState.get().slots() + "; a primary can become a replica only without slots and keys");
+                    + nodeState.get().slots().abbreviated()
+                    + "; a primary can become a replica only without slots and keys");
         }
         if (nodeState.get().role() == NodeRole.PRIMARY && nodeState.get().keys() > 0) {
             return Optional.of("the node is a primary and holds "

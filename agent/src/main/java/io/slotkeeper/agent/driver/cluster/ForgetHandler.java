@@ -77,7 +77,7 @@ final class ForgetHandler implements CommandHandler<AgentCommand.Forget> {
 
     private static String names(List<ClusterNodeLine> lines) {
         return lines.stream()
-                .map(line -> line.id().abbreviated() + " (" + line.slots() + ")")
+                .map(line -> line.id().abbreviated() + " (" + line.slots().abbreviated() + ")")
                 .collect(Collectors.joining(", "));
     }
 }

@@ -32,7 +32,7 @@ final class ManagementTexts {
 
     static String shards(List<Shard> shards) {
         return shards.stream()
-                .map(shard -> shard.id() + ": slots " + shard.slots() + ", primary "
+                .map(shard -> shard.id() + ": slots " + shard.slots().abbreviated() + ", primary "
                         + shard.primary().address() + ", " + replicas(shard.replicas()))
                 .collect(Collectors.joining("; ", "", "."));
     }

@@ -28,6 +28,7 @@ import java.util.function.Predicate;
  * PRIMARY_PARTITIONED      no heartbeats; a replica's agent reaches it, but the leader does not   wait and promote
  * PRIMARY_REFUSES_WRITES   the primary rejects writes or clients, for example on a full disk      switch over
  * AGENT_LOST               an agent sends no heartbeats, and no row above explains it             alert
+ * NODE_HIDDEN              a node is running, but its own agent cannot reach it                   alert
  * SPLIT_CLAIM              a node other than the primary claims slots of the shard                reconcile
  * WRONG_PRIMARY            a replica replicates from the wrong node, or from none                 reconcile
  * OPEN_SLOT                slots are IMPORTING or MIGRATING without an operation                  reconcile
@@ -35,6 +36,7 @@ import java.util.function.Predicate;
  * NODE_UNUSABLE            a node responds, but its agent cannot work with it                     alert
  * COPY_WITHHELD            the primary and a replica may each have writes that the other lacks    alert
  * REPLICA_REFUSES_WRITES   a replica would reject writes or clients if it were promoted           alert
+ * REPLICA_DIVERGED         a replica has failed to apply commands of its primary                  alert
  * REPLICA_DOWN             a replica is down or unresponsive, or another node has its address     alert
  * REPLICA_CUT_OFF          a replica is up, but has received no replication data for seconds      alert
  * SHARD_WITHOUT_REPLICA    no replica is up                                                       alert
@@ -49,12 +51,12 @@ public enum AnalysisCode {
     PRIMARY_RESTARTED_EMPTY(FENCE_AND_PROMOTE, ShardConditions::restartedEmpty, FindingMessages::restartedEmpty),
     PRIMARY_LOADING(FENCE_AND_PROMOTE, ShardConditions::loading, FindingMessages::primaryLoading),
     PRIMARY_HUNG(FENCE_AND_PROMOTE, view -> view.primary().isIn(ProcessState.HUNG), FindingMessages::primaryHung),
-    PRIMARY_BUSY(
-            ALERT, view -> view.primary().isIn(ProcessState.BUSY, ProcessState.SILENT), FindingMessages::primaryBusy),
+    PRIMARY_BUSY(ALERT, ShardConditions::primaryBusy, FindingMessages::primaryBusy),
     PRIMARY_UNREACHABLE(WAIT_AND_PROMOTE, ShardConditions::primaryUnreachable, FindingMessages::primaryUnreachable),
     PRIMARY_PARTITIONED(WAIT_AND_PROMOTE, ShardConditions::primaryPartitioned, FindingMessages::primaryPartitioned),
     PRIMARY_REFUSES_WRITES(SWITCH_OVER, ShardConditions::refusesWrites, FindingMessages::refusesWrites),
     AGENT_LOST(ALERT, ShardConditions::agentLost, FindingMessages::agentLost),
+    NODE_HIDDEN(ALERT, view -> view.anyNode(ObservedNode::isHidden), FindingMessages::nodeHidden),
     SPLIT_CLAIM(RECONCILE, ShardConditions::splitClaim, FindingMessages::splitClaim),
     WRONG_PRIMARY(RECONCILE, ShardConditions::wrongPrimary, FindingMessages::wrongPrimary),
     OPEN_SLOT(RECONCILE, view -> !view.orphanedSlots().isEmpty(), FindingMessages::openSlot),
@@ -63,6 +65,7 @@ public enum AnalysisCode {
     COPY_WITHHELD(ALERT, ShardConditions::fullSyncWithheld, FindingMessages::fullSyncWithheld),
     REPLICA_REFUSES_WRITES(
             ALERT, view -> view.anyReplica(r -> r.obstacle().isPresent()), FindingMessages::replicaRefusesWrites),
+    REPLICA_DIVERGED(ALERT, view -> view.anyReplica(ObservedNode::hasDiverged), FindingMessages::replicaDiverged),
     REPLICA_DOWN(ALERT, ShardConditions::replicaDown, FindingMessages::replicaDown),
     REPLICA_CUT_OFF(ALERT, ShardConditions::replicaCutOff, FindingMessages::replicaCutOff),
     SHARD_WITHOUT_REPLICA(ALERT, ShardConditions::withoutReplica, FindingMessages::withoutReplica),

@@ -53,6 +53,9 @@ public final class ConfirmedWrites {
         if (candidate.id().equals(view.primary().id())) {
             return doubtAboutPrimary();
         }
+        if (candidate.hasDiverged()) {
+            return Optional.of("it has failed to apply commands of its primary");
+        }
         long position = positionOf(candidate);
         if (position < checkpoint.offset()) {
             return Optional.of(

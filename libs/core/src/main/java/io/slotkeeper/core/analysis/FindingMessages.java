@@ -35,7 +35,9 @@ final class FindingMessages {
         return "Primary " + view.primary().name() + " is down: "
                 + (view.primary().isReplacedAtAddress()
                         ? "a different node answers at its address."
-                        : "its process has exited or is shutting down.");
+                        : view.primary().crossCheck() == CrossCheck.UNREACHABLE
+                                ? "it refuses its agent's connections, and no other host reaches it."
+                                : "its process has exited or is shutting down.");
     }
 
     static String primaryKilled(ShardView view) {
@@ -174,6 +176,23 @@ final class FindingMessages {
                         .collect(Collectors.joining());
     }
 
+    static String nodeHidden(ShardView view) {
+        return view.nodes()
+                        .filter(ObservedNode::isHidden)
+                        .map(
+                                node -> node.name()
+                                        + " is running, but its agent cannot reach it, so it cannot be fenced, promoted or repaired.")
+                        .collect(Collectors.joining(" "))
+                + " Check the firewall on that host, the server's bind and port settings, and the agent's --redis.";
+    }
+
+    static String replicaDiverged(ShardView view) {
+        return names(view, ObservedNode::hasDiverged) + " failed to apply commands of primary "
+                + view.primary().name()
+                + ", so it lacks writes and is not promoted. Its log names the commands; the usual causes are fewer databases, a missing"
+                + " module and a renamed command. Correct the cause, then empty it with `slotkeeper remove-replica` and add it again.";
+    }
+
     static String wrongPrimary(ShardView view) {
         return names(view, replica -> ShardConditions.followsWrongPrimary(view, replica)) + " should replicate from "
                 + view.primary().name() + " but does not."
@@ -195,13 +214,13 @@ final class FindingMessages {
     }
 
     static String openSlot(ShardView view) {
-        return "Slots " + view.orphanedSlots()
+        return "Slots " + view.orphanedSlots().abbreviated()
                 + " are in the IMPORTING or MIGRATING state on a node of the shard, but no operation is migrating them.";
     }
 
     static String foreignChange(ShardView view) {
-        return view.primary().name() + " and the slot map disagree about slots " + view.foreignSlots()
-                + ", which were moved outside Slotkeeper.";
+        return view.primary().name() + " and the slot map disagree about slots "
+                + view.foreignSlots().abbreviated() + ", which were moved outside Slotkeeper.";
     }
 
     static String nodeUnusable(ShardView view) {

@@ -4,6 +4,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -36,6 +37,7 @@ import java.util.OptionalInt;
  * @param killReason the reason why the agent killed the last known process, or {@link KillReason#NONE}
  * @param addressTaken this coordinator's last probe found a different server at the node's address
  * @param agentMoved the agent has moved to another address, where it finds a different node or none
+ * @param crossCheck what other hosts have found out, if the agent cannot reach the node
  */
 public record ObservedNode(
         Node node,
@@ -50,7 +52,8 @@ public record ObservedNode(
         Optional<NodeCondition> condition,
         KillReason killReason,
         boolean addressTaken,
-        boolean agentMoved) {
+        boolean agentMoved,
+        CrossCheck crossCheck) {
     /** A broken replication link normally reconnects within a second. */
     private static final long CUT_OFF_AFTER_MILLIS = 3000;
 
@@ -85,7 +88,8 @@ public record ObservedNode(
                 Optional.empty(),
                 KillReason.NONE,
                 false,
-                false);
+                false,
+                CrossCheck.NOT_NEEDED);
     }
 
     public NodeId id() {
@@ -168,11 +172,36 @@ public record ObservedNode(
                 && report.get().identity().isAtAddressOf(node);
     }
 
-    /** Returns whether a live agent reports the process in one of these states. */
+    /** Returns the state in the last report, corrected by the {@link CrossCheck}. */
+    public ProcessState process() {
+        if (report.isEmpty()) {
+            return ProcessState.UNKNOWN;
+        }
+        return crossCheck == CrossCheck.NOT_NEEDED
+                ? report.get().process()
+                : crossCheck.correct(report.get(), contactLoss());
+    }
+
+    private ContactLoss contactLoss() {
+        return condition.map(NodeCondition::contactLoss).orElse(ContactLoss.NONE);
+    }
+
+    /** Returns whether the node is running, although its agent cannot reach it. */
+    public boolean isHidden() {
+        return crossCheck == CrossCheck.ALIVE && isIn(ProcessState.SILENT);
+    }
+
+    /** Returns whether this replica has failed to apply commands of its primary, and so lacks writes despite its offset. */
+    public boolean hasDiverged() {
+        return condition.filter(facts -> facts.applyErrors() > 0).isPresent();
+    }
+
+    /** Returns whether a live agent reports the process in one of these states, and no other host contradicts it. */
     public boolean isIn(ProcessState... states) {
         if (agentAlive && report.isPresent()) {
+            ProcessState current = process();
             for (ProcessState state : states) {
-                if (report.get().process() == state) {
+                if (current == state) {
                     return true;
                 }
             }
@@ -197,6 +226,13 @@ public record ObservedNode(
     public boolean isGuarded() {
         return !agentMoved
                 && report.filter(r -> !r.guardStatus().enforcesLease()).isEmpty();
+    }
+
+    /** Like {@link #isGuarded}, but the agent must also have been able to reach the node, or to kill it. */
+    public boolean stopsWithoutLease() {
+        return isGuarded()
+                && (contactLoss() == ContactLoss.NONE
+                        || report.filter(r -> r.guardStatus().canKill()).isPresent());
     }
 
     /** Returns whether this replica has received no replication data for longer than a normal reconnect takes. */

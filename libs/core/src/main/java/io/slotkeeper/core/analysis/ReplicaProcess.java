@@ -46,8 +46,7 @@ public record ReplicaProcess(NodeId node, String runId, String replicationId, St
         return isAbsent(replica)
                 && replica.report()
                         .filter(report -> report.identity().instance().equals(agentInstance))
-                        .filter(report -> report.sentNanos() - agentNanos
-                                <= 1000 * Math.max(report.downMicros(), report.silentMicros()))
+                        .filter(report -> report.sentNanos() - agentNanos <= 1000 * report.downMicros())
                         .isPresent();
     }
 
@@ -61,7 +60,9 @@ public record ReplicaProcess(NodeId node, String runId, String replicationId, St
                 && !(runId.equals(current.runId) && replicationId.equals(current.replicationId));
     }
 
+    /** Needs evidence about the process. A replica that only does not answer its agent may still answer {@code WAIT}. */
     private static boolean isAbsent(ObservedNode replica) {
-        return replica.isIn(ProcessState.GONE, ProcessState.HUNG, ProcessState.SILENT);
+        return replica.isIn(ProcessState.GONE, ProcessState.HUNG)
+                && replica.report().orElseThrow().downMicros() > 0;
     }
 }

@@ -36,7 +36,7 @@ public final class ServingCheck {
                     + view.shard().state().label() + ".");
         }
         ObservedNode primary = view.primary();
-        if (primary.agentLost()) {
+        if (primary.agentLost() || primary.isHidden()) {
             return withoutAgent(view, continuity);
         }
         Optional<String> unavailability = unavailability(primary);
@@ -56,7 +56,8 @@ public final class ServingCheck {
         String restart = continuity == ProcessContinuity.RESTARTED ? " has restarted" : " may have restarted";
         return mayHaveRestarted(view, continuity)
                 ? Optional.of("Primary " + primary.name() + restart
-                        + " while its agent is down, so its data is unverified and may be old or empty.")
+                        + (primary.agentLost() ? " while its agent is down" : " while its agent cannot reach it")
+                        + ", so its data is unverified and may be old or empty.")
                 : Optional.empty();
     }
 
@@ -67,7 +68,8 @@ public final class ServingCheck {
     private static boolean mayHaveRestarted(ShardView view, ProcessContinuity continuity) {
         boolean wasDown = view.primary()
                 .report()
-                .filter(last -> last.process() == ProcessState.GONE)
+                .filter(last ->
+                        last.process() == ProcessState.GONE && !view.primary().isHidden())
                 .isPresent();
         if (continuity == ProcessContinuity.RESTARTED || wasDown) {
             return true;

@@ -170,7 +170,7 @@ public final class ShardConditions {
      * match, because it would keep accepting writes.
      */
     static boolean primaryPartitioned(ShardView view) {
-        return isCutOff(view) && view.primary().isGuarded() && replicaSeesPrimary(view);
+        return isCutOff(view) && view.primary().stopsWithoutLease() && replicaSeesPrimary(view);
     }
 
     /** Returns whether the agent of any replica has reached the primary. */
@@ -212,6 +212,11 @@ public final class ShardConditions {
     static boolean refusesWrites(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
                 && view.primary().obstacle().isPresent();
+    }
+
+    static boolean primaryBusy(ShardView view) {
+        return view.primary().isIn(ProcessState.BUSY, ProcessState.SILENT)
+                && !view.primary().isHidden();
     }
 
     static boolean agentLost(ShardView view) {
@@ -305,7 +310,8 @@ public final class ShardConditions {
 
     static boolean isUnavailable(ObservedNode replica) {
         return replica.isReplacedAtAddress()
-                || replica.isIn(ProcessState.GONE, ProcessState.SILENT, ProcessState.BUSY, ProcessState.HUNG);
+                || replica.isIn(ProcessState.GONE)
+                || (replica.isBlocked() && !replica.isHidden());
     }
 
     /**

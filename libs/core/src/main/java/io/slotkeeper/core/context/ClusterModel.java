@@ -48,6 +48,7 @@ public abstract sealed class ClusterModel permits LoopContext {
     private final ForgetBlacklist forgetBlacklist = new ForgetBlacklist();
     private final BrokenLinks brokenLinks = new BrokenLinks();
     private final ProbeResults probeResults = new ProbeResults();
+    private final CrossChecks crossChecks = new CrossChecks(this, probeResults);
     private final NodeObserver observer = new NodeObserver(this, probeResults, brokenLinks);
     private final ReportTranslator translator = new ReportTranslator(this);
     private final UnreportedRestarts restarts = new UnreportedRestarts();
@@ -104,6 +105,10 @@ public abstract sealed class ClusterModel permits LoopContext {
     /** Returns the latest heartbeats, which hold the sections that agents send in addition to the node report. */
     public AgentHeartbeats heartbeats() {
         return heartbeats;
+    }
+
+    public CrossChecks crossChecks() {
+        return crossChecks;
     }
 
     public ClaimTable claims() {

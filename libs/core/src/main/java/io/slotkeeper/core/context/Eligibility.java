@@ -22,13 +22,18 @@ public record Eligibility(ClusterState state) {
     }
 
     /**
-     * Like {@link #notPromotable()}, but a joining replica may replace a primary whose own agent reports its failure. That primary
+     * Like {@link #notPromotable()}, but also excludes diverged replicas. A joining replica may replace a primary whose own agent reports its failure. That primary
      * gets no lease with which to admit the replica, and the election does not rely on the expiry of a lease.
      */
     public Map<NodeId, Exclusion> notPromotable(ShardView view) {
         Map<NodeId, Exclusion> excluded = notPromotable();
         if (excluded.containsValue(Exclusion.JOINING) && isFailureReported(view)) {
             excluded.values().removeIf(Exclusion.JOINING::equals);
+        }
+        for (ObservedNode replica : view.replicas()) {
+            if (replica.hasDiverged()) {
+                excluded.putIfAbsent(replica.id(), Exclusion.DIVERGED);
+            }
         }
         return excluded;
     }

@@ -19,6 +19,7 @@ import io.slotkeeper.core.record.GenerationStarted;
 import io.slotkeeper.core.record.RecordType;
 import io.slotkeeper.core.record.SlotMapRecord;
 import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,14 +42,13 @@ public final class LoopContext extends ClusterModel {
     private final Set<String> pendingProposals = new HashSet<>();
     private final PendingRequests requests = new PendingRequests();
     private final Introductions introductions = new Introductions(this);
+    private final FeatureGate features = new FeatureGate(this);
     private List<Effect> effects = new ArrayList<>();
     private long nextNumber = 1;
 
     private Optional<ActiveMigrations> moves = Optional.empty();
     private List<SlotMove> leftoverKeys = List.of();
     private Map<String, SlotSet> manualMigrations = Map.of();
-    /** The highest feature level that all coordinators support. Records of a higher level are not proposed. */
-    private int readableLevel;
 
     private long lagMillis;
     private long laggedNanos;
@@ -150,16 +150,13 @@ public final class LoopContext extends ClusterModel {
         return now().millisSince(laggedNanos) <= options().detection().silenceAfterMillis() ? lagMillis : 0;
     }
 
-    /** Sets the highest feature level that all coordinators are known to support. */
-    public void readableLevel(int level) {
-        readableLevel = level;
+    public FeatureGate features() {
+        return features;
     }
 
     /** Returns whether all coordinators are known to be able to read records of this type. */
     public boolean isReadable(RecordType type) {
-        // A new leader may never have learned its predecessor's feature level. COPY_END_CHANGED is safe anyway: the
-        // predecessor has already logged where a copy ended, so it knew that all coordinators can read this type.
-        return type.level() <= readableLevel || type == RecordType.COPY_END_CHANGED;
+        return features.isReadable(type);
     }
 
     public void emit(Effect effect) {
@@ -180,7 +177,11 @@ public final class LoopContext extends ClusterModel {
      * record with the same subject is still pending, or if some coordinator cannot read the record.
      */
     public boolean propose(SlotMapRecord record) {
-        if (!leader() || !isReadable(record.type()) || !pendingProposals.add(record.subject())) {
+        if (!isReadable(record.type())) {
+            features.onWithheld(record.type());
+            return false;
+        }
+        if (!leader() || !pendingProposals.add(record.subject())) {
             return false;
         }
         emit(new Effect.Propose(record));
@@ -234,8 +235,16 @@ public final class LoopContext extends ClusterModel {
         if (propose(record)) {
             requests.await(requestId, record.subject(), callback);
         } else {
-            refuse(requestId, RefusalCode.OPERATION_IN_PROGRESS, "a conflicting change is being committed; try again");
+            emit(new Effect.Answer(requestId, whyNotProposed(record)));
         }
+    }
+
+    /** Returns the refusal for a request whose record {@link #propose} has declined. */
+    public Result.Refused whyNotProposed(SlotMapRecord record) {
+        return isReadable(record.type())
+                ? new Result.Refused(
+                        RefusalCode.OPERATION_IN_PROGRESS, "a conflicting change is being committed; try again")
+                : new Result.Refused(RefusalCode.WRONG_STATE, FeatureGate.REMEDY);
     }
 
     /**

@@ -1,11 +1,14 @@
 package io.slotkeeper.core.context;
 
+import io.slotkeeper.core.analysis.CrossCheck;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 
@@ -59,6 +62,7 @@ final class NodeObserver {
                 abandoned || (!alive && model.detector().isLost(node.agent(), model.leaderSinceNanos(), model.now()));
         Optional<DataReport> data =
                 model.heartbeats().dataOf(node, session).map(report -> withOutlivedElection(node, report));
+        Optional<NodeCondition> condition = session.flatMap(model.heartbeats()::conditionOf);
         return new ObservedNode(
                 node,
                 session.map(AgentSession::report),
@@ -69,10 +73,21 @@ final class NodeObserver {
                 brokenLinks.outageMillis(node.id()),
                 data,
                 data.isEmpty() && alive && isDataAwaited(session.get()),
-                session.flatMap(model.heartbeats()::conditionOf),
+                condition,
                 model.heartbeats().killReason(node, session),
                 probeResults.isAddressTakenOver(node.id(), model.now()),
-                abandoned);
+                abandoned,
+                alive ? crossCheck(node, session.get().report(), condition) : CrossCheck.NOT_NEEDED);
+    }
+
+    private CrossCheck crossCheck(Node node, AgentReport report, Optional<NodeCondition> condition) {
+        return report.process() == ProcessState.UP && report.silentMicros() == 0
+                ? CrossCheck.NOT_NEEDED
+                : model.crossChecks()
+                        .resultFor(
+                                node,
+                                report,
+                                condition.map(NodeCondition::contactLoss).orElse(ContactLoss.NONE));
     }
 
     /**

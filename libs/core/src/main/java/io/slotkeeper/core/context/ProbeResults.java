@@ -99,6 +99,15 @@ final class ProbeResults {
                         : probe.found == Presence.ITSELF);
     }
 
+    boolean isProbedSince(NodeId node, long nanos) {
+        return probes.containsKey(node) && probes.get(node).atNanos - nanos >= 0;
+    }
+
+    boolean isProbedSince(NodeId from, NodeId to, long nanos) {
+        PeerProbe probe = peerProbes.get(new Direction(from, to));
+        return probe != null && probe.atNanos - nanos >= 0;
+    }
+
     /** Returns whether this coordinator has recently found a different server at the node's address. */
     boolean isAddressTakenOver(NodeId node, Moment now) {
         return Optional.ofNullable(probes.get(node))

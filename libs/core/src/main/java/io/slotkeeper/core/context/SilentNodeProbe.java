@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Probes a node whose agent has stopped sending heartbeats. The leader has no Redis password, so the other agents of
+ * Probes a node whose agent has stopped sending heartbeats, or cannot reach it. The leader has no Redis password, so the other agents of
  * the shard probe the node too; see {@link ProbeResults}.
  */
 public final class SilentNodeProbe {

@@ -141,7 +141,7 @@ public final class ControlLoop {
     /** Handles the events that concern the leadership. */
     private void dispatchLeadership(ControlEvent event) {
         if (event instanceof ControlEvent.LeadershipConfirmed confirmed) {
-            context.readableLevel(confirmed.featureLevel());
+            context.features().onAnnounced(confirmed.featureLevel()).ifPresent(context::propose);
             leadership.ifPresent(leader -> leader.onLeadershipConfirmed(confirmed.round()));
         } else if (event instanceof ControlEvent.LeadershipUnconfirmed unconfirmed) {
             leadership.ifPresent(leader -> leader.onLeadershipUnconfirmed(unconfirmed.round()));

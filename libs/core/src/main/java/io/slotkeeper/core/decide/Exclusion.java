@@ -20,6 +20,7 @@ public enum Exclusion {
     JOINING("it has just joined, and the primary's agent has not acknowledged it yet"),
     STANDBY("it has priority 0, so it is promoted only by a request that names it"),
     MAY_LACK_CONFIRMED_WRITES("it may lack confirmed writes"),
+    DIVERGED("it has failed to apply commands of its primary"),
     FAILED_RECENTLY("its promotion failed a moment ago");
 
     private final String text;

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
  * 7 REPLICA_AWAITED      see {@link PendingReplicas}
  * </pre>
  *
- * <p>Guard 3 exists because missing heartbeats can be the leader's own fault. A refused connection that the agent
- * observes on the node's own host needs no such check.
+ * <p>Guard 3 exists because missing heartbeats can be the leader's own fault. An exit that the agent reports needs no
+ * such check.
  */
 public record FailoverPlanner(FailoverSettings settings) {
     /** Returns the decision for a shard. The findings must be sorted with the most urgent first. */

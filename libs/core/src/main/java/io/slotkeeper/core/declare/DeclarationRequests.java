@@ -1,6 +1,7 @@
 package io.slotkeeper.core.declare;
 
 import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.context.FeatureGate;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.map.Node;
@@ -83,10 +84,7 @@ final class DeclarationRequests {
         }
         return context.isReadable(RecordType.DECLARATION_CHANGED)
                 ? Optional.empty()
-                : Optional.of(
-                        new Result.Refused(
-                                RefusalCode.WRONG_STATE,
-                                "a coordinator runs an earlier release, runs with --allow-rollback, or has not reported its version; upgrade and start all coordinators without --allow-rollback first"));
+                : Optional.of(new Result.Refused(RefusalCode.WRONG_STATE, FeatureGate.REMEDY));
     }
 
     private Optional<String> groupSettingError(MaintenanceRequest.Declare request) {

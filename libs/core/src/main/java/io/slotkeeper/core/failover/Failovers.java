@@ -44,6 +44,7 @@ public final class Failovers {
     private final Leases leases;
     private final RoleChanges roleChanges;
     private final PrimaryProbes primaryProbes;
+    private final CrossCheckProbes crossCheckProbes;
     private final FailoverPlanner planner;
     private final EventDeduplicator events;
     private final FreshReports freshReports;
@@ -58,6 +59,7 @@ public final class Failovers {
         this.leases = leases;
 
         this.primaryProbes = new PrimaryProbes(context);
+        this.crossCheckProbes = new CrossCheckProbes(context);
         this.promotions = promotions;
         this.planner = new FailoverPlanner(context.options().failover());
         this.events = new EventDeduplicator(context);
@@ -73,6 +75,7 @@ public final class Failovers {
         List<Finding> findings = ShardAnalyzer.analyze(view);
         events.update(shard.id(), findings, shard.state() == ShardState.ACTIVE);
         primaryProbes.reconcile(view);
+        crossCheckProbes.reconcile(view);
         if (!context.isManaging(shard)) {
             events.onObservedDecision(shard.id(), decide(view, findings));
             return;

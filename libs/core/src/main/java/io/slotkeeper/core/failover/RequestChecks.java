@@ -173,7 +173,7 @@ final class RequestChecks {
             return Optional.of(prefix
                     + "the current leader has not received a heartbeat from its agent yet; try again in a few seconds");
         }
-        if (!primary.isGuarded() && ShardConditions.replicaSeesPrimary(view)) {
+        if (!primary.stopsWithoutLease() && ShardConditions.replicaSeesPrimary(view)) {
             return Optional.of(
                     prefix
                             + "no agent enforces its lease, and its replicas can still reach it; stop the node, so that a replica takes over");

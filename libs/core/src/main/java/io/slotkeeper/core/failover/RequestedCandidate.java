@@ -91,7 +91,9 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
     private ReplicaRanking ranking() {
         Map<NodeId, Exclusion> excluded = context.eligibility().notPromotable(view);
         if (request.force()) {
-            excluded.values().removeIf(Exclusion.JOINING::equals);
+            excluded.values()
+                    .removeIf(exclusion ->
+                            exclusion == Exclusion.JOINING || (exclusion == Exclusion.DIVERGED && !isSwitchover()));
         }
         if (request.to().isEmpty() && request.zone().isEmpty()) {
             view.replicas().stream()
@@ -136,6 +138,11 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
                             + " no part in the lease of "
                             + view.primary().name()
                             + ", which keeps accepting writes if it is only cut off; make sure that it has stopped"));
+        }
+        if (candidate.hasDiverged()) {
+            risks.add(new Risk(
+                    RefusalCode.REPLICA_NOT_IN_SYNC,
+                    "the writes that " + candidate.name() + " has failed to apply are lost"));
         }
         ConfirmedWrites.doubt(view, candidate)
                 .ifPresent(doubt -> risks.add(new Risk(
@@ -188,7 +195,7 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
             case STANDBY -> RefusalCode.NO_ELIGIBLE_REPLICA;
             case MAY_LACK_CONFIRMED_WRITES -> RefusalCode.CONFIRMED_WRITES_AT_RISK;
             case DRAINED -> RefusalCode.NODE_DRAINED;
-            case NOT_A_REPLICA, FOLLOWS_ANOTHER, NOT_SYNCED, CUT_OFF, LAGGING, FORMER_HOLDS_MORE, JOINING ->
+            case NOT_A_REPLICA, FOLLOWS_ANOTHER, NOT_SYNCED, CUT_OFF, LAGGING, FORMER_HOLDS_MORE, JOINING, DIVERGED ->
                 RefusalCode.REPLICA_NOT_IN_SYNC;
         };
     }

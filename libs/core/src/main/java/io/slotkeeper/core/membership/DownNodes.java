@@ -12,7 +12,6 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.record.DownNodesChanged;
-import io.slotkeeper.core.record.RecordType;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -51,9 +50,7 @@ public final class DownNodes {
 
     /** Updates the list for the given shards. */
     public void tick(Collection<Shard> shards) {
-        if (context.isReadable(RecordType.DOWN_NODES_CHANGED)) {
-            shards.stream().filter(this::isSettled).forEach(this::update);
-        }
+        shards.stream().filter(this::isSettled).forEach(this::update);
     }
 
     private boolean isSettled(Shard shard) {

@@ -111,7 +111,6 @@ public final class Registration {
         Address known = context.state().map().externalAddresses().get(report.agent());
         if (context.leader()
                 && !report.address().equals(Optional.ofNullable(known))
-                && context.isReadable(RecordType.OUTSIDE_ADDRESS_CHANGED)
                 && context.state().nodeOfAgent(report.agent()).isPresent()) {
             context.propose(new ExternalAddressChanged(
                     report.agent(), report.address(), context.now().epochMillis()));
@@ -183,6 +182,8 @@ public final class Registration {
             dismissSecondAgent(report.identity(), node, sameServer.get());
         } else if (context.isReadable(RecordType.GROUP_CHANGED)) {
             propose(node);
+        } else {
+            context.features().onWithheld(RecordType.GROUP_CHANGED);
         }
     }
 

@@ -78,6 +78,7 @@ final class ManualMigrations {
 
     /** Returns, as a clause, why slots that are being migrated to a third shard have to wait. */
     static String reason(SlotMove move, SlotSet slots) {
-        return "slots " + slots + " of shard " + move.from() + " are being migrated manually to another shard";
+        return "slots " + slots.abbreviated() + " of shard " + move.from()
+                + " are being migrated manually to another shard";
     }
 }

@@ -2,10 +2,12 @@ package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.context.FeatureGate;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.record.RecordType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
  * USERS_DIFFER           an ACL user is missing on a node, or has other permissions or passwords there
  * FUNCTIONS_DIFFER       two shards have different versions of a function library
  * DECLARATION_NOT_TAKEN  a node rejects a managed user or setting
+ * CHANGES_WITHHELD       the coordinators' feature level is too low for a change that the leader has decided
  * </pre>
  *
  * <p>This class also records the {@link ServerWarnings}, {@link ImportWarnings}, {@link GroupWarnings} and
@@ -94,12 +97,25 @@ public final class ClusterWarnings {
                         WarningScope.all(context.state())
                                 .flatMap(scope -> warnings(scope).map(scope::label)),
                         new GroupWarnings(context).current(),
-                        protectionWarnings.current())
+                        protectionWarnings.current(),
+                        withheldChanges().stream())
                 .flatMap(Function.identity())
                 .forEach(found -> texts.merge(found.code(), found.text(), (first, second) -> first + " " + second));
         return texts.entrySet().stream()
                 .map(entry -> new ShardStatus.Finding(entry.getKey(), entry.getValue()))
                 .toList();
+    }
+
+    /** A new leader needs a moment to hear from all coordinators. */
+    private Optional<ShardStatus.Finding> withheldChanges() {
+        List<RecordType> types = context.features().withheld();
+        return types.isEmpty() || !context.leader() || context.millisInRole() < MIN_DURATION_MILLIS
+                ? Optional.empty()
+                : Optional.of(new ShardStatus.Finding(
+                        "CHANGES_WITHHELD",
+                        "The leader cannot commit "
+                                + types.stream().map(RecordType::name).collect(Collectors.joining(", ")) + ", because "
+                                + FeatureGate.REMEDY + "."));
     }
 
     private Stream<ShardStatus.Finding> warnings(WarningScope scope) {

@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param note a short description of a problem or an action in progress; empty if the node is healthy
  * @param groupReport what the agent reports about the node's group and its Sentinels; absent in cluster mode
  * @param priority the promotion priority. A lower number is preferred, and 0 means never automatically
+ * @param removed the operator has removed this spare from its shard, so it is used again only by a request that names it
  */
 public record NodeStatus(
         String agent,
@@ -41,7 +42,8 @@ public record NodeStatus(
         boolean drained,
         String note,
         Optional<GroupReport> groupReport,
-        int priority) {
+        int priority,
+        boolean removed) {
     /** Creates the status of a node in cluster mode that has the default priority. */
     public NodeStatus(
             String agent,
@@ -70,7 +72,8 @@ public record NodeStatus(
                 drained,
                 note,
                 Optional.empty(),
-                NodeCondition.DEFAULT_PRIORITY);
+                NodeCondition.DEFAULT_PRIORITY,
+                false);
     }
 
     /** Creates the status of a node that has the default priority. */
@@ -102,7 +105,8 @@ public record NodeStatus(
                 drained,
                 note,
                 groupReport,
-                NodeCondition.DEFAULT_PRIORITY);
+                NodeCondition.DEFAULT_PRIORITY,
+                false);
     }
 
     /** Returns the node's group: the one in the map, or else the one that its agent names. Empty in cluster mode. */

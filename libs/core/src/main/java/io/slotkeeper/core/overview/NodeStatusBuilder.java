@@ -4,6 +4,7 @@ import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.GroupMembership;
@@ -43,9 +44,22 @@ final class NodeStatusBuilder {
         context.detector().sessions().stream()
                 .filter(s -> !known.contains(s.report().identity().name()))
                 .filter(s -> context.now().millisSince(s.receivedNanos()) < HIDE_AFTER_MILLIS)
+                .filter(s -> !isRemovedAndDown(s))
                 .forEach(session -> all.add(unregistered(session)));
         all.sort(Comparator.comparing(NodeStatus::agent, NaturalOrder.INSTANCE));
         return all;
+    }
+
+    private boolean isRemovedAndDown(AgentSession session) {
+        AgentReport report = session.report();
+        return report.nodeState().filter(state -> isRemoved(state.id())).isPresent()
+                && (report.process() == ProcessState.GONE
+                        || !context.detector().isAlive(report.identity().name(), context.now()));
+    }
+
+    private boolean isRemoved(NodeId node) {
+        return context.state().maintenance().membership().retired().contains(node)
+                && context.state().map().shardOf(node).isEmpty();
     }
 
     private NodeStatus registered(Node node, boolean gathering) {
@@ -53,10 +67,7 @@ final class NodeStatusBuilder {
         ObservedNode observed = context.observed(node);
         ProcessState process = observed.isReplacedAtAddress()
                 ? ProcessState.GONE
-                : observed.report()
-                        .filter(report -> !observed.agentLost())
-                        .map(AgentReport::process)
-                        .orElse(ProcessState.UNKNOWN);
+                : observed.agentLost() ? ProcessState.UNKNOWN : observed.process();
         NodeProblem problem = gathering && belongsToOtherCluster(observed)
                 ? NodeProblem.FOREIGN_CLUSTER
                 : observed.report().map(AgentReport::problem).orElse(NodeProblem.NONE);
@@ -79,7 +90,8 @@ final class NodeStatusBuilder {
                 context.state().maintenance().drained().containsKey(node.id()),
                 note(observed, process, problem),
                 context.groupOf(node),
-                context.eligibility().isStandby(observed) ? 0 : observed.priority());
+                context.eligibility().isStandby(observed) ? 0 : observed.priority(),
+                isRemoved(node.id()));
     }
 
     /**
@@ -114,12 +126,13 @@ final class NodeStatusBuilder {
                         .latest(report.identity())
                         .flatMap(Heartbeat::group)
                         .filter(group -> problem != NodeProblem.CLUSTER_DISABLED),
-                NodeCondition.DEFAULT_PRIORITY);
+                NodeCondition.DEFAULT_PRIORITY,
+                false);
     }
 
     private static String whyUnregistered(AgentReport report) {
         return report.nodeState().filter(ReportedNodeState::isStandalone).isPresent()
-                ? "not registered yet; groups need coordinators of release 0.3 or later, without --allow-rollback"
+                ? "not registered yet; groups need coordinators of release 0.3 or later"
                 : "not registered yet";
     }
 
@@ -142,7 +155,7 @@ final class NodeStatusBuilder {
             case LOADING -> "loading its data set";
             case GONE ->
                 observed.isReplacedAtAddress() ? "down; a different node answers at its address" : "process is down";
-            case SILENT -> "does not answer";
+            case SILENT -> observed.isHidden() ? "running, but its agent cannot reach it" : "does not answer";
             case BUSY -> "busy and does not answer";
             case HUNG -> "process is hung";
             case UNKNOWN -> "its agent has not reached it yet";

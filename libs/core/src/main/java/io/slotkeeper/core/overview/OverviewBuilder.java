@@ -1,6 +1,7 @@
 package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
+import io.slotkeeper.core.analysis.ConfirmationCheck;
 import io.slotkeeper.core.analysis.ServingCheck;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
@@ -14,6 +15,7 @@ import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.MoveProblem;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -336,19 +339,35 @@ public final class OverviewBuilder {
 
     private ShardStatus shard(Shard shard) {
         ShardView view = context.view(shard);
-        List<ShardStatus.Finding> findings = Stream.concat(
+        Optional<String> refusal =
+                ServingCheck.refusal(view, context.isManaging(shard), context.continuity(shard.primary()));
+        Optional<String> unconfirmed = refusal.isEmpty() && mustConfirmWrites(shard)
+                ? ConfirmationCheck.obstacle(view, context.state().map().acksOf(shard))
+                : Optional.empty();
+        List<ShardStatus.Finding> findings = Stream.of(
+                        unconfirmed.map(text -> new ShardStatus.Finding(ConfirmationCheck.CODE, text)).stream(),
                         ShardAnalyzer.forStatus(view).stream()
                                 .map(f -> new ShardStatus.Finding(f.code().name(), f.text())),
                         clusterWarnings.groupFindings(shard))
+                .flatMap(Function.identity())
                 .toList();
         LeaseTiming lease = ShortLeases.inEffect(context, shard);
         return new ShardStatus(
                 shard,
                 findings,
-                ServingCheck.refusal(view, context.isManaging(shard), context.continuity(shard.primary())),
+                refusal.or(() -> unconfirmed),
                 view.maxLagBytes(),
                 lease.leaseMillis(),
                 lease.fencedAfterNanos() / 1_000_000);
+    }
+
+    /** A shard that is meant to have no replica has a warning instead, because it could never be ready. */
+    private boolean mustConfirmWrites(Shard shard) {
+        return context.options().policies().writeSafety() == WriteSafety.CONFIRMED
+                && context.isManaging(shard)
+                && !shard.slots().isEmpty()
+                && (!shard.replicas().isEmpty()
+                        || context.options().desiredSize().replicas() > 0);
     }
 
     private static String allServing(int shards) {

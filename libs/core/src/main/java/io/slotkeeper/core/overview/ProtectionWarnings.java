@@ -1,6 +1,7 @@
 package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.analysis.Checkpoint;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
@@ -8,8 +9,8 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.options.WriteSafety;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.RecordType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * ONLY_STANDBY_REPLICAS      all replicas of a shard have priority 0
+ * SETTINGS_DIFFER            a replica may be unable to apply its primary's commands, because of its settings
  * PREFERRED_ZONE_EMPTY       no node is in the preferred zone
  * CONFIRMED_WRITES_INACTIVE  write-safety is confirmed, but a shard has no in-sync set
  * FOREIGN_REPLICA            a server outside the shard can answer WAIT
@@ -54,6 +56,7 @@ final class ProtectionWarnings {
                 .toList();
         List<ShardStatus.Finding> warnings = new ArrayList<>();
         warnings.addAll(firstFew(views, view -> new FailoverReadiness(context, view).onlyStandbys()));
+        warnings.addAll(firstFew(views, ProtectionWarnings::differentSettings));
         emptyPreferredZone().ifPresent(warnings::add);
         if (context.options().policies().writeSafety() == WriteSafety.CONFIRMED) {
             List<ShardView> unprotected = unprotectedForLong(views);
@@ -114,11 +117,7 @@ final class ProtectionWarnings {
             return subject + "it has no replica that could be promoted. Add one with `slotkeeper add-replica "
                     + shard.id() + "`.";
         }
-        // Only the leader knows the releases of the other coordinators.
-        if (context.leader() && !context.isReadable(RecordType.CHECKPOINT_TAKEN)) {
-            return "The setting write-safety confirmed is not active yet. It takes effect when all coordinators run"
-                    + " release 0.3 or later, without --allow-rollback.";
-        }
+
         return subject + "it has no in-sync set yet. Check that its replicas are in sync.";
     }
 
@@ -134,6 +133,29 @@ final class ProtectionWarnings {
                                         + " outside " + ShardNames.of(view.shard())
                                         + ". Such a server answers WAIT in place of a slow replica, so a failover may have to wait."
                                         + " Find it with INFO replication on the primary. Then run REPLICAOF NO ONE on it, or stop it."));
+    }
+
+    private static Optional<ShardStatus.Finding> differentSettings(ShardView view) {
+        List<String> differences = new ArrayList<>();
+        settingsOf(view.primary()).forEach((name, value) -> view.replicas().stream()
+                .filter(replica ->
+                        !settingsOf(replica).getOrDefault(name, value).equals(value))
+                .forEach(replica -> differences.add(name + " is " + value + " on primary "
+                        + view.primary().name() + " and " + settingsOf(replica).get(name) + " on " + replica.name())));
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new ShardStatus.Finding(
+                                "SETTINGS_DIFFER",
+                                "The nodes of " + ShardNames.of(view.shard()) + " have different settings: "
+                                        + String.join("; ", differences)
+                                        + ". A replica with a lower value drops some writes, and still acknowledges them. Use the same value on all nodes."));
+    }
+
+    private static Map<String, String> settingsOf(ObservedNode node) {
+        return node.condition()
+                .<Map<String, String>>map(NodeCondition::settings)
+                .orElse(Map.of());
     }
 
     private Optional<ShardStatus.Finding> emptyPreferredZone() {

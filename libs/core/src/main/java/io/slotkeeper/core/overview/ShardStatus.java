@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param shard the shard, as in the slot map
  * @param findings the diagnoses, most urgent first; empty if the shard is healthy
- * @param refusal the reason why a client's write would currently fail or get no reply; empty if the shard is serving
+ * @param refusal the reason why a client's write would currently fail, get no reply or, in confirmed mode, no confirmation; empty if the shard is serving
  * @param maxLagBytes the largest replication lag of its replicas, in bytes; -1 if unknown
  * @param leaseMillis how long the primary may accept writes without renewing its lease
  * @param failoverDelayMillis the time from the last heartbeat until the primary is replaced, if its host becomes unreachable

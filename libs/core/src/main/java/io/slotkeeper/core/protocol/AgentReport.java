@@ -12,8 +12,8 @@ import java.util.Optional;
  * @param sequence increases by one with every report of this agent process
  * @param sentNanos the send time, on the agent's monotonic clock
  * @param process the state of the server process
- * @param downMicros the time since the connection to the node broke, or since the agent last stalled; 0 while the node responds
- * @param silentMicros the age of the oldest unanswered probe, limited likewise; 0 if no probe is pending
+ * @param downMicros how long the process has provably been gone or frozen, at most since the agent last stalled; otherwise 0
+ * @param silentMicros how long the agent has been waiting for a reply, limited likewise
  * @param problem the reason why the node cannot be used, or {@link NodeProblem#NONE}
  * @param guardStatus the agent's ability to fence or kill the node
  * @param nodeState the state that the node last reported; absent until the node first responds. It is stale while

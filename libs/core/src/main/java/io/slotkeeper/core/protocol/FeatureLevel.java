@@ -1,8 +1,8 @@
 package io.slotkeeper.core.protocol;
 
 /**
- * The feature levels, one for each release that changed what processes store or send. Like Kafka's {@code MetadataVersion}, the level of a
- * cluster is the lowest that its coordinators announce, and the leader uses no feature above it. Agents announce theirs in each
+ * The feature levels, one for each release that changed what processes store or send. Like Kafka's {@code metadata.version}, the level of a
+ * cluster is committed once all its coordinators have announced it, and the leader uses no feature above it. Agents announce theirs in each
  * {@link Heartbeat}. Levels are plain numbers, so that the level of a later release compares correctly.
  */
 public final class FeatureLevel {
@@ -18,11 +18,14 @@ public final class FeatureLevel {
     /** Release 0.3.0: the tagged {@link Heartbeat}, down nodes in the slot map, disconnecting Sentinel clients, groups without cluster mode, confirmed writes, and standbys. */
     public static final int V0_3 = 2;
 
-    /** The level of this release. */
-    public static final int LATEST = V0_3;
+    /** Release 0.4.0: the feature level in the Raft log, and removed nodes that have a new ID. */
+    public static final int V0_4 = 3;
 
-    /** The level that a coordinator announces with {@code --allow-rollback}. */
-    public static final int ROLLBACK = V0_1;
+    /** The level of this release. */
+    public static final int LATEST = V0_4;
+
+    /** The level that a coordinator announces with {@code --allow-rollback}: that of the previous release. */
+    public static final int ROLLBACK = V0_3;
 
     /** The leader dismisses agents below this level. */
     public static final int OLDEST_AGENT = V0_2;

@@ -36,6 +36,10 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String IMPORT_RUNNING = "import-running";
     private static final String PRIORITY = "priority";
     private static final String REPLICAS = "replicas";
+    private static final String RESPONSIVE_REPLICAS = "responsive-replicas";
+    private static final String APPLY_ERRORS = "apply-errors";
+    private static final String CONTACT_LOSS = "contact-loss";
+    private static final String SETTING = "setting:";
     private static final String KNOWN_NODES = "known-nodes";
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
 
@@ -168,6 +172,55 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     /** Returns the replica count of {@link #withReplication}. */
     public OptionalInt connectedReplicas() {
         return count(REPLICAS);
+    }
+
+    /**
+     * Returns a copy with facts about the replication stream.
+     *
+     * @param responsiveReplicas the number of this primary's replicas whose acknowledgments arrive
+     * @param applyErrors the number of its primary's commands that this replica has failed to apply
+     */
+    public NodeCondition withStream(int responsiveReplicas, int applyErrors) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(RESPONSIVE_REPLICAS, Integer.toString(responsiveReplicas));
+        updated.put(APPLY_ERRORS, Integer.toString(applyErrors));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns the replica count of {@link #withStream}. Agents of release 0.3 do not report it. */
+    public OptionalInt responsiveReplicas() {
+        return count(RESPONSIVE_REPLICAS);
+    }
+
+    /** Returns the error count of {@link #withStream}; 0 if the agent does not report it. */
+    public int applyErrors() {
+        return count(APPLY_ERRORS).orElse(0);
+    }
+
+    /** Returns a copy with the settings that decide whether a replica can apply its primary's commands. */
+    public NodeCondition withSettings(Map<String, String> settings) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        put(updated, SETTING, Optional.of(settings));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns the settings of {@link #withSettings}. Agents of release 0.3 report none. */
+    public SortedMap<String, String> settings() {
+        return named(SETTING).orElseGet(TreeMap::new);
+    }
+
+    /** Returns a copy that states why the agent gets no reply from the server. */
+    public NodeCondition withContactLoss(ContactLoss loss) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(CONTACT_LOSS, loss.name());
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    public ContactLoss contactLoss() {
+        return Arrays.stream(ContactLoss.values())
+                .filter(loss -> loss.name().equals(facts.get(CONTACT_LOSS)))
+                .findFirst()
+                .orElse(ContactLoss.NONE);
     }
 
     private OptionalInt count(String name) {

@@ -2,18 +2,18 @@ package io.slotkeeper.core.protocol;
 
 /** The state of a server process, as its agent observes it. The names are part of the agent protocol. */
 public enum ProcessState {
-    /** The agent has not reached the process yet, and does not know why. */
+    /** The agent has no connection to the process, and does not know yet whether it is running. */
     UNKNOWN,
     /** The process responds. */
     UP,
     /** The process responds, but is still loading its data set. */
     LOADING,
     /**
-     * The process is down: its address refuses connections, or the kernel is still tearing the process down. No writes
-     * are accepted at that address.
+     * The process has exited or is exiting, and no other listens on its port. The operating system shows that; a refused
+     * connection does not (see {@link ContactLoss}).
      */
     GONE,
-    /** The process accepts connections but does not respond, and the agent cannot see what it is doing. */
+    /** The process does not respond to its agent, and the agent cannot see what it is doing. */
     SILENT,
     /** The process does not respond, but is working, for example on a long script, or is sleeping deliberately. */
     BUSY,

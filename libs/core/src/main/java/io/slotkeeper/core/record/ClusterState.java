@@ -12,6 +12,7 @@ import io.slotkeeper.core.map.SlotMapDelta;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
  * @param history the history events, newest last; at most {@link #HISTORY_LIMIT}
  * @param nextSequence the sequence number of the next history event
  * @param maintenance the replicated decisions that are not part of the slot map
+ * @param featureLevel the level of the last {@link FeatureLevelRaised}; 0 if there is none. See {@link #provenLevel}
  */
 public record ClusterState(
         String clusterId,
@@ -49,7 +51,8 @@ public record ClusterState(
         SortedMap<String, Long> electedEpochs,
         List<HistoryEntry> history,
         long nextSequence,
-        Maintenance maintenance) {
+        Maintenance maintenance,
+        int featureLevel) {
     /**
      * The key of the coordinator generation in {@code electedEpochs}. No shard has this name, and releases that predate
      * generations preserve the entry.
@@ -79,7 +82,8 @@ public record ClusterState(
                 new TreeMap<>(),
                 List.of(),
                 1,
-                Maintenance.none());
+                Maintenance.none(),
+                0);
     }
 
     /**
@@ -146,7 +150,16 @@ public record ClusterState(
         SlotMap restoredMap =
                 SlotMap.of(map.version(), settled, List.of()).withExternalAddresses(map.externalAddresses());
         return new ClusterState(
-                clusterId, settings, restoredMap, nodes, new TreeMap<>(), electedEpochs, history, nextSequence, next);
+                clusterId,
+                settings,
+                restoredMap,
+                nodes,
+                new TreeMap<>(),
+                electedEpochs,
+                history,
+                nextSequence,
+                next,
+                featureLevel);
     }
 
     /**
@@ -157,13 +170,28 @@ public record ClusterState(
         return electedEpochs.getOrDefault(GENERATION_KEY, 0L);
     }
 
+    /**
+     * Returns the highest {@link FeatureLevel} that this state proves all coordinators to support. While the log must stay readable by
+     * release 0.3, it has no {@link #featureLevel}. What it holds is then the proof: an earlier leader has found that all coordinators
+     * can read it.
+     */
+    public int provenLevel() {
+        return featureLevel > 0 ? featureLevel : StateCodec.levelOf(this);
+    }
+
+    ClusterState withFeatureLevel(int level) {
+        return new ClusterState(
+                clusterId, settings, map, nodes, elections, electedEpochs, history, nextSequence, maintenance, level);
+    }
+
     ClusterState withGeneration(long generation) {
         return withElectedEpoch(GENERATION_KEY, generation);
     }
 
     ClusterState withElectedEpoch(String shard, long epoch) {
         SortedMap<String, Long> epochs = SortedMaps.with(electedEpochs, shard, epoch);
-        return new ClusterState(clusterId, settings, map, nodes, elections, epochs, history, nextSequence, maintenance);
+        return new ClusterState(
+                clusterId, settings, map, nodes, elections, epochs, history, nextSequence, maintenance, featureLevel);
     }
 
     /** Returns the nodes whose id (40 hexadecimal digits) or agent name matches. */
@@ -179,7 +207,16 @@ public record ClusterState(
 
     ClusterState initializedAs(String id, ClusterSettings desired) {
         return new ClusterState(
-                id, Optional.of(desired), map, nodes, elections, electedEpochs, history, nextSequence, maintenance);
+                id,
+                Optional.of(desired),
+                map,
+                nodes,
+                elections,
+                electedEpochs,
+                history,
+                nextSequence,
+                maintenance,
+                featureLevel);
     }
 
     ClusterState withMap(SlotMapDelta delta) {
@@ -220,13 +257,31 @@ public record ClusterState(
 
     private ClusterState with(SlotMap next) {
         return new ClusterState(
-                clusterId, settings, next, nodes, elections, electedEpochs, history, nextSequence, maintenance);
+                clusterId,
+                settings,
+                next,
+                nodes,
+                elections,
+                electedEpochs,
+                history,
+                nextSequence,
+                maintenance,
+                featureLevel);
     }
 
     ClusterState withNode(Node node) {
         SortedMap<NodeId, Node> next = SortedMaps.with(nodes, node.id(), node);
         return new ClusterState(
-                clusterId, settings, map, next, elections, electedEpochs, history, nextSequence, maintenance);
+                clusterId,
+                settings,
+                map,
+                next,
+                elections,
+                electedEpochs,
+                history,
+                nextSequence,
+                maintenance,
+                featureLevel);
     }
 
     ClusterState withoutNode(NodeId node) {
@@ -234,19 +289,29 @@ public record ClusterState(
         Maintenance remaining =
                 maintenance.withReplicaRoles(maintenance.replicaRoles().withStandby(node, false));
         return new ClusterState(
-                clusterId, settings, map, next, elections, electedEpochs, history, nextSequence, remaining);
+                clusterId,
+                settings,
+                map,
+                next,
+                elections,
+                electedEpochs,
+                history,
+                nextSequence,
+                remaining,
+                featureLevel);
     }
 
     ClusterState withElection(Election election) {
         SortedMap<String, Election> next = SortedMaps.with(elections, election.shard(), election);
         SortedMap<String, Long> epochs = SortedMaps.with(electedEpochs, election.shard(), election.epoch());
-        return new ClusterState(clusterId, settings, map, nodes, next, epochs, history, nextSequence, maintenance);
+        return new ClusterState(
+                clusterId, settings, map, nodes, next, epochs, history, nextSequence, maintenance, featureLevel);
     }
 
     ClusterState withoutElection(String shard) {
         SortedMap<String, Election> next = SortedMaps.without(elections, shard);
         return new ClusterState(
-                clusterId, settings, map, nodes, next, electedEpochs, history, nextSequence, maintenance);
+                clusterId, settings, map, nodes, next, electedEpochs, history, nextSequence, maintenance, featureLevel);
     }
 
     /** Appends a history event at the current version of the slot map. */
@@ -262,7 +327,16 @@ public record ClusterState(
 
     ClusterState withHistory(List<HistoryEntry> entries, long sequence) {
         return new ClusterState(
-                clusterId, settings, map, nodes, elections, electedEpochs, entries, sequence, maintenance);
+                clusterId,
+                settings,
+                map,
+                nodes,
+                elections,
+                electedEpochs,
+                entries,
+                sequence,
+                maintenance,
+                featureLevel);
     }
 
     /** Returns the long-running operations, both unfinished and finished. */
@@ -275,7 +349,8 @@ public record ClusterState(
     }
 
     ClusterState withMaintenance(Maintenance next) {
-        return new ClusterState(clusterId, settings, map, nodes, elections, electedEpochs, history, nextSequence, next);
+        return new ClusterState(
+                clusterId, settings, map, nodes, elections, electedEpochs, history, nextSequence, next, featureLevel);
     }
 
     /** Returns a slot map change that replaces the given shards. */

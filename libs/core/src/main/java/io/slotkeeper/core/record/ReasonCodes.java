@@ -46,6 +46,7 @@ public final class ReasonCodes {
             IN_SYNC_SET_ENDED CANDIDATE_BEHIND
             GROUP_CONFLICT GROUP_MISMATCH CHAINED_REPLICA REPLICA_WITHOUT_AGENT MIXED_MODES
             FOREIGN_REPLICA FAILOVER_WOULD_WAIT CONFIRMED_WRITES_INACTIVE ONLY_STANDBY_REPLICAS PREFERRED_ZONE_EMPTY
+            NODE_HIDDEN REPLICA_DIVERGED SETTINGS_DIFFER CHANGES_WITHHELD WRITES_UNCONFIRMED
             """;
 
     /** The refusals that are recorded when the automatic switchover from a primary that rejects writes fails. */

@@ -48,6 +48,8 @@ public sealed interface SlotMapRecord
                 LeaderNoOp,
                 ManagementModeChanged,
                 GenerationStarted,
+                FeatureLevelRaised,
+                NodeRetired,
                 ReplicasAdmitted,
                 NodeDropped,
                 ForeignChangeHandled,

@@ -17,6 +17,7 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,9 @@ public final class StateCodec {
 
     /** Format 5, followed by the {@link ReplicaState}. Written only if that is not empty. */
     private static final int WITH_REPLICA_STATE = 6;
+
+    /** Format 6, followed by the feature level. Written only if one is committed. */
+    private static final int WITH_FEATURE_LEVEL = 7;
 
     private StateCodec() {}
 
@@ -71,11 +75,26 @@ public final class StateCodec {
         if (format >= WITH_REPLICA_STATE) {
             FieldCodec.write(out, ReplicaState.of(state));
         }
+        if (format >= WITH_FEATURE_LEVEL) {
+            out.putInt(state.featureLevel());
+        }
         return out.toByteArray();
+    }
+
+    /** Returns the lowest {@link FeatureLevel} at which a state without a committed level can have come about. */
+    static int levelOf(ClusterState state) {
+        int format = format(state);
+        if (format >= WITH_CLIENT_STATE || state.map().isStandalone()) {
+            return FeatureLevel.V0_3;
+        }
+        return format > FORMAT || !state.maintenance().leases().isEmpty() ? FeatureLevel.V0_2 : FeatureLevel.V0_1;
     }
 
     /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
+        if (state.featureLevel() > 0) {
+            return WITH_FEATURE_LEVEL;
+        }
         if (!state.maintenance().replicaRoles().equals(ReplicaRoles.NONE)) {
             return WITH_REPLICA_STATE;
         }
@@ -99,7 +118,7 @@ public final class StateCodec {
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
         int format = in.getByte();
-        if (format < FORMAT || format > WITH_REPLICA_STATE) {
+        if (format < FORMAT || format > WITH_FEATURE_LEVEL) {
             throw new LaterReleaseException("snapshot format " + format);
         }
         return in.getWhole(i -> {
@@ -113,9 +132,10 @@ public final class StateCodec {
             if (format >= WITH_CLIENT_STATE) {
                 state = FieldCodec.read(i, ClientState.class).addTo(state);
             }
-            return format >= WITH_REPLICA_STATE
-                    ? FieldCodec.read(i, ReplicaState.class).addTo(state)
-                    : state;
+            if (format >= WITH_REPLICA_STATE) {
+                state = FieldCodec.read(i, ReplicaState.class).addTo(state);
+            }
+            return format >= WITH_FEATURE_LEVEL ? state.withFeatureLevel(i.getInt()) : state;
         });
     }
 
@@ -242,7 +262,8 @@ public final class StateCodec {
                             new TreeMap<>(),
                             Declared.NONE,
                             new TreeSet<>(),
-                            ReplicaRoles.NONE));
+                            ReplicaRoles.NONE),
+                    0);
         }
     }
 }

@@ -194,7 +194,7 @@ final class ExternalSlotChanges {
         return observed.stream()
                 .map(shard -> new Gain(shard, shard.slots().minus(slotsInMap(shard))))
                 .filter(gain -> !gain.slots.isEmpty())
-                .map(gain -> "slots " + gain.slots + " to shard " + gain.shard.id())
+                .map(gain -> "slots " + gain.slots.abbreviated() + " to shard " + gain.shard.id())
                 .collect(Collectors.joining(
                         ", ",
                         "A migration outside Slotkeeper has moved ",

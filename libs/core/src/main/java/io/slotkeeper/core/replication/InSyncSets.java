@@ -55,11 +55,13 @@ public final class InSyncSets {
                     shard.id(), "IN_SYNC_SET_ENDED", text, context.now().epochMillis()));
         }
         ShardView view = context.view(shard);
-        if (obstacle.isPresent() || !hasServingPrimary(view) || !context.isReadable(RecordType.CHECKPOINT_TAKEN)) {
+        if (obstacle.isPresent() || !hasServingPrimary(view)) {
             trackers.remove(shard.id());
             rounds.remove(shard.id());
-        } else {
+        } else if (context.isReadable(RecordType.CHECKPOINT_TAKEN)) {
             advance(view);
+        } else {
+            context.features().onWithheld(RecordType.CHECKPOINT_TAKEN);
         }
     }
 

@@ -107,7 +107,7 @@ final class ReplicaTracker {
     private List<NodeId> members(ShardView view) {
         return view.replicas().stream()
                 .filter(replica -> targetOffsets.containsKey(replica.id()) && !behindNanos.containsKey(replica.id()))
-                .filter(replica -> !context.eligibility().isStandby(replica))
+                .filter(replica -> !context.eligibility().isStandby(replica) && !replica.hasDiverged())
                 .map(ObservedNode::id)
                 .toList();
     }

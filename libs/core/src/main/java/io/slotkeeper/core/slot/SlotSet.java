@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 
 /** An immutable, thread-safe set of slots. */
 public final class SlotSet {
+    private static final int MAX_LISTED_RANGES = 8;
     private static final SlotSet EMPTY = new SlotSet(new BitSet());
     private static final SlotSet ALL = of(new SlotRange(0, KeySlot.SLOTS - 1));
 
@@ -156,6 +157,16 @@ public final class SlotSet {
     @Override
     public int hashCode() {
         return bits.hashCode();
+    }
+
+    /** Returns the set for a message: like {@link #toString()}, but with only the first ranges of a scattered set. */
+    public String abbreviated() {
+        List<SlotRange> all = ranges();
+        if (all.size() <= MAX_LISTED_RANGES) {
+            return toString();
+        }
+        SlotSet listed = of(all.subList(0, MAX_LISTED_RANGES));
+        return listed + " and " + (size() - listed.size()) + " more";
     }
 
     @Override

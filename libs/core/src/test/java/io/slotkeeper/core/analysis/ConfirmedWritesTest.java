@@ -37,6 +37,8 @@ class ConfirmedWritesTest {
         return Stream.of(
                 new Row("down since before the checkpoint", THIRD, absent(ProcessState.GONE, "i1", 10_000), false),
                 new Row("frozen since before the checkpoint", THIRD, absent(ProcessState.HUNG, "i1", 10_000), false),
+                new Row("unresponsive, but not known to be frozen", THIRD, absent(ProcessState.HUNG, "i1", 0), true),
+                new Row("hidden from its agent", THIRD, absent(ProcessState.SILENT, "i1", 0), true),
                 new Row("down since after the checkpoint", THIRD, absent(ProcessState.GONE, "i1", 9000), true),
                 new Row(
                         "down according to another agent process",
@@ -189,8 +191,8 @@ class ConfirmedWritesTest {
                 2,
                 THIRD.agentNanos() + 10_000_000_000L,
                 process,
-                process == ProcessState.GONE ? forMillis * 1000 : 0,
-                process == ProcessState.GONE ? 0 : forMillis * 1000,
+                forMillis * 1000,
+                process == ProcessState.GONE ? 0 : 10_000_000,
                 NodeProblem.NONE,
                 GuardStatus.NONE,
                 Optional.of(Views.nodeState(3)));

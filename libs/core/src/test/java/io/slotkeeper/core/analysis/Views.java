@@ -114,7 +114,8 @@ public final class Views {
                 s.condition(),
                 s.killReason(),
                 s.addressTaken(),
-                s.agentMoved());
+                s.agentMoved(),
+                s.crossCheck());
     }
 
     /** Returns a copy whose data report is still pending. */
@@ -132,7 +133,8 @@ public final class Views {
                 s.condition(),
                 s.killReason(),
                 s.addressTaken(),
-                s.agentMoved());
+                s.agentMoved(),
+                s.crossCheck());
     }
 
     /** Returns a copy of a replica that has received nothing from its primary for the given time. */
@@ -150,7 +152,8 @@ public final class Views {
                 s.condition(),
                 s.killReason(),
                 s.addressTaken(),
-                s.agentMoved());
+                s.agentMoved(),
+                s.crossCheck());
     }
 
     public static ReportedNodeState nodeState(int number) {
@@ -174,7 +177,8 @@ public final class Views {
                 Optional.of(condition),
                 s.killReason(),
                 s.addressTaken(),
-                s.agentMoved());
+                s.agentMoved(),
+                s.crossCheck());
     }
 
     /** Returns a copy with another replication ID, key count and offset. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.FakeGroups;
 import io.slotkeeper.core.operation.OperationKind;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import org.junit.jupiter.api.Test;
 
 class ProtectionWarningsTest {
@@ -97,7 +96,7 @@ class ProtectionWarningsTest {
     }
 
     @Test
-    void anOlderCoordinatorIsReportedOnceForAllGroups() {
+    void aGroupWithoutAReplicaInSyncIsReported() {
         groups.observe("jobs", "a1", "a2");
         groups.observe("cache", "b1", "b2");
         groups.server("a2").stalled = true;
@@ -109,9 +108,7 @@ class ProtectionWarningsTest {
         groups.advance(8000);
         assertThat(groups.warnings().get("CONFIRMED_WRITES_INACTIVE")).contains("Group jobs", "no in-sync set yet");
 
-        groups.featureLevel(FeatureLevel.V0_2);
-        groups.settle();
-        assertThat(groups.warnings().get("CONFIRMED_WRITES_INACTIVE")).containsOnlyOnce("--allow-rollback");
+        assertThat(groups.overview().ready()).isFalse();
     }
 
     @Test

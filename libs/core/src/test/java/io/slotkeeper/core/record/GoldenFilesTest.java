@@ -139,6 +139,11 @@ class GoldenFilesTest {
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(
+                        "state-level",
+                        Samples.after(Samples.formed(), new FeatureLevelRaised(3)),
+                        v -> StateCodec.encode((ClusterState) v),
+                        StateCodec::decode),
+                new Golden(
                         "state-switched",
                         Samples.switched(),
                         v -> StateCodec.encode((ClusterState) v),
@@ -224,7 +229,8 @@ class GoldenFilesTest {
                 state.electedEpochs(),
                 history,
                 state.nextSequence(),
-                state.maintenance());
+                state.maintenance(),
+                state.featureLevel());
     }
 
     private static HistoryEntry withText(HistoryEntry entry, String text) {

@@ -109,6 +109,8 @@ final class GoldenSamples {
                 checkpointTaken(),
                 new InSyncSetEnded("s1", "IN_SYNC_SET_ENDED", "No replica.", AT),
                 new StandbyChanged(id(3), true, AT),
+                new FeatureLevelRaised(3),
+                new NodeRetired(id(9)),
                 new GroupChanged(
                         "jobs",
                         Optional.of(group(ShardState.OBSERVED)),

@@ -7,6 +7,7 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandType;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Guard;
@@ -56,6 +57,7 @@ public final class FakeAgent {
     private FakeHistoryWatch data;
     private FakeReplicationWatch replication;
     private OptionalInt priority = OptionalInt.empty();
+    private ContactLoss contactLoss = ContactLoss.NONE;
 
     FakeAgent(FakeCluster cluster, FakeNode node, AgentIdentity identity, long clockOffsetNanos) {
         this.cluster = cluster;
@@ -151,6 +153,18 @@ public final class FakeAgent {
         level = newLevel;
     }
 
+    /**
+     * Hides the node from this agent only, whether it runs or not. With {@code NO_REPLY} the agent can kill the process, and has given
+     * up waiting for it. With {@code REFUSED} it cannot see the process.
+     */
+    public void loseContact(ContactLoss loss) {
+        contactLoss = loss;
+    }
+
+    ContactLoss contactLoss() {
+        return contactLoss;
+    }
+
     public void problem(NodeProblem newProblem) {
         problem = newProblem;
     }
@@ -234,11 +248,22 @@ public final class FakeAgent {
                 report,
                 Optional.of(guard.takeLeaseStatus()),
                 cluster.has(Flaw.DATA_NOT_TOLD) ? Optional.empty() : sentData,
-                reportsReplication() ? Optional.of(replication.condition(priority.getAsInt())) : condition,
+                currentCondition(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 node.isStandalone() ? Optional.of(redis.standalone().report(node)) : Optional.empty());
+    }
+
+    private Optional<NodeCondition> currentCondition() {
+        if (contactLoss != ContactLoss.NONE) {
+            return Optional.of(replication
+                    .condition(priority.orElse(NodeCondition.DEFAULT_PRIORITY))
+                    .withContactLoss(contactLoss));
+        }
+        return reportsReplication() && condition.isEmpty()
+                ? Optional.of(replication.condition(priority.getAsInt()))
+                : condition;
     }
 
     /** Returns whether the agent has read a replication history that must not wait for the next periodic heartbeat. */
@@ -273,7 +298,7 @@ public final class FakeAgent {
         long observedMicros = observed.onReport(clockNanos());
         if (reportsReplication()) {
             replication.onProbe();
-            down = Math.min(replication.downMicros(), observedMicros);
+            down = contactLoss == ContactLoss.NONE ? Math.min(replication.downMicros(), observedMicros) : 0;
         }
         return new AgentReport(
                 identity,
@@ -283,11 +308,18 @@ public final class FakeAgent {
                 down,
                 Math.min(replication.silentMicros(), observedMicros),
                 problem,
-                new GuardStatus(true, guard.guards(), name(), node.port, 0, guard.peerDigest()),
+                new GuardStatus(
+                        contactLoss != ContactLoss.REFUSED, guard.guards(), name(), node.port, 0, guard.peerDigest()),
                 lastState);
     }
 
     private ProcessState processState() {
+        if (contactLoss == ContactLoss.REFUSED) {
+            return ProcessState.UNKNOWN;
+        }
+        if (contactLoss == ContactLoss.NO_REPLY && node.up) {
+            return ProcessState.HUNG;
+        }
         if (!node.up) {
             return ProcessState.GONE;
         }

@@ -4,6 +4,7 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandGuard;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.MoveStats;
@@ -171,7 +172,10 @@ final class FakeExecutor {
             }
             guard.onReleased();
         }
-        if (!node().up) {
+        if (!node().up
+                || (agent.contactLoss() != ContactLoss.NONE
+                        && !(agentCommand instanceof AgentCommand.KillNode
+                                && agent.contactLoss() == ContactLoss.NO_REPLY))) {
             return Result.FAILED;
         }
         if (agentCommand instanceof AgentCommand.Drill drill) {

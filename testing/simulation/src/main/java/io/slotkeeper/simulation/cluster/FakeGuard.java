@@ -8,6 +8,7 @@ import io.slotkeeper.core.lease.PeerLeaseGranter;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
@@ -63,9 +64,9 @@ final class FakeGuard {
 
     void probeNode() {
         FakeNode node = agent.node();
-        if (!node.up) {
+        if (!node.up || agent.contactLoss() == ContactLoss.REFUSED) {
             step(new LeaseEvent.NodeDown());
-        } else if (!node.hung) {
+        } else if (isReachable(node)) {
             ReportedNodeState nodeState = cluster.redis().nodeState(node);
             fences.onView(nodeState, agent.clockNanos());
             boolean primary =
@@ -259,8 +260,12 @@ final class FakeGuard {
                 }));
     }
 
+    private boolean isReachable(FakeNode node) {
+        return node.up && !node.hung && agent.contactLoss() == ContactLoss.NONE;
+    }
+
     private void fence(FakeNode node) {
-        if (node.up && !node.hung) {
+        if (isReachable(node)) {
             node.fenced = true;
             step(new LeaseEvent.FenceCompleted(true));
         } else if (node.up && !stopped) {

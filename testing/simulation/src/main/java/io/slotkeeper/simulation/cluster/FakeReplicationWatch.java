@@ -34,14 +34,17 @@ final class FakeReplicationWatch {
         OptionalLong now = OptionalLong.of(agent.clockNanos());
         if (!node.up || !node.hung || node.resumes != resumes) {
             silentSinceNanos = OptionalLong.empty();
-            resumes = node.resumes;
         }
-        if (!node.up) {
-            downSinceNanos = downSinceNanos.isPresent() ? downSinceNanos : now;
-        } else if (node.hung) {
-            silentSinceNanos = silentSinceNanos.isPresent() ? silentSinceNanos : now;
-        } else {
+        if (node.up && (!node.hung || !node.stopped || node.resumes != resumes)) {
             downSinceNanos = OptionalLong.empty();
+        }
+        resumes = node.resumes;
+        if (!node.up || (node.hung && node.stopped)) {
+            downSinceNanos = downSinceNanos.isPresent() ? downSinceNanos : now;
+        }
+        if (node.up && node.hung) {
+            silentSinceNanos = silentSinceNanos.isPresent() ? silentSinceNanos : now;
+        } else if (node.up) {
             countReplicas(node);
         }
     }

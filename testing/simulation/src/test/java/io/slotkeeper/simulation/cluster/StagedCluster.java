@@ -23,6 +23,7 @@ import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -93,6 +94,15 @@ public final class StagedCluster extends FakeCluster implements ExternalChanges 
     /** Creates a ready cluster whose coordinators use these options. */
     public static StagedCluster formed(ControlOptions options) {
         return formed(unformed(options));
+    }
+
+    /** Creates a ready cluster whose coordinators announce no higher feature level than this one. */
+    public static StagedCluster formedAtLevel(int level, int shards, int replicas) {
+        StagedCluster cluster = new StagedCluster(
+                ControlOptions.of(new ClusterSettings(shards, replicas)).withWarmUpRounds(3));
+        cluster.readableLevel(level);
+        IntStream.range(0, shards * (1 + replicas)).forEach(node -> cluster.addAgent());
+        return formed(cluster);
     }
 
     private static StagedCluster formed(StagedCluster cluster) {

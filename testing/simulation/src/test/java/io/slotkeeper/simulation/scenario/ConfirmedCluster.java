@@ -1,5 +1,8 @@
 package io.slotkeeper.simulation.scenario;
 
+import io.slotkeeper.core.overview.ClusterOverview;
+import io.slotkeeper.core.overview.ShardStatus;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -23,10 +26,17 @@ final class ConfirmedCluster {
     final String shard;
 
     ConfirmedCluster(boolean standalone, int replicas, ConfirmedSetup confirmed, Set<Flaw> flaws) {
-        Setup setup = new Setup(1, replicas, 1, 3, false, Impairments.NONE, 500_000, false, false, Release.REDIS_7_0);
+        this(standalone, replicas, confirmed, flaws, 1, FeatureLevel.LATEST);
+    }
+
+    private ConfirmedCluster(
+            boolean standalone, int replicas, ConfirmedSetup confirmed, Set<Flaw> flaws, int coordinators, int level) {
+        Setup setup = new Setup(
+                1, replicas, coordinators, 3, false, Impairments.NONE, 500_000, false, false, Release.REDIS_7_0);
         Optional<GroupSetup> groups = Optional.of(new GroupSetup(GroupSetup.ConfigFiles.NO_REPLICAOF, false))
                 .filter(group -> standalone);
         cluster = ReadyCluster.of(setup, groups, confirmed::applyTo, new Random(0), flaws, true);
+        cluster.readableLevel(level);
         shard = ReadyCluster.shardId(0, standalone);
         cluster.time().every(WRITE_MICROS, WRITE_MICROS, () -> cluster.redis()
                 .nodes()
@@ -37,6 +47,11 @@ final class ConfirmedCluster {
     /** Returns a shard with two replicas, no preferences and no planted flaw. */
     static ConfirmedCluster plain(boolean standalone) {
         return new ConfirmedCluster(standalone, 2, ConfirmedSetup.PLAIN, Set.of());
+    }
+
+    /** Like {@link #plain}, with three coordinators that announce this feature level. */
+    static ConfirmedCluster atLevel(boolean standalone, int level) {
+        return new ConfirmedCluster(standalone, 2, ConfirmedSetup.PLAIN, Set.of(), 3, level);
     }
 
     /** Returns a shard with two replicas and these coordinator settings. */
@@ -92,6 +107,17 @@ final class ConfirmedCluster {
     List<String> codes() {
         return cluster.consensus().state().history().stream()
                 .map(entry -> entry.code())
+                .toList();
+    }
+
+    ClusterOverview status() {
+        return cluster.leader().loop().overview(cluster.leader().now());
+    }
+
+    /** Returns the codes of the shard's findings. */
+    List<String> findings() {
+        return status().shards().get(0).findings().stream()
+                .map(ShardStatus.Finding::code)
                 .toList();
     }
 }

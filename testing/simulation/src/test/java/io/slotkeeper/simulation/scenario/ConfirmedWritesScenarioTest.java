@@ -3,8 +3,11 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.simulation.cluster.FakeAgent;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -72,5 +75,37 @@ class ConfirmedWritesScenarioTest {
         shard.request(ElectionKind.FAILOVER, Optional.empty(), Optional.empty(), true);
         FlawFixture.await(shard.cluster, "the shard serves", shard::isServing);
         shard.awaitAcks(2);
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void shardIsNotReadyWhileNoReplicaKeepsUp(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+        shard.stall("a2", true);
+        shard.run(3000);
+        assertThat(shard.status().ready()).isTrue();
+
+        shard.stall("a3", true);
+        shard.run(3000);
+        assertThat(shard.status().ready()).isFalse();
+        assertThat(shard.findings()).contains("WRITES_UNCONFIRMED");
+        assertThat(shard.status().text()).contains("slotkeeper failover " + shard.shard);
+
+        shard.request(ElectionKind.FAILOVER, Optional.empty(), Optional.empty(), false);
+        shard.awaitPrimary("a3");
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
+    void aDivergedReplicaLeavesTheSetAndIsNotPromoted(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+        FakeAgent diverged = shard.agent("a2");
+        diverged.reportCondition(
+                new NodeCondition("a2", diverged.identity().instance(), new TreeMap<>()).withStream(0, 1));
+        shard.awaitAcks(1);
+        assertThat(shard.findings()).contains("REPLICA_DIVERGED");
+
+        shard.crash("a1");
+        shard.awaitPrimary("a3");
     }
 }

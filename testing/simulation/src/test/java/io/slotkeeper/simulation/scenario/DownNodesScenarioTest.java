@@ -2,7 +2,6 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import org.junit.jupiter.api.Test;
@@ -100,16 +99,5 @@ class DownNodesScenarioTest {
 
         assertThat(cluster.runUntil(() -> !isDown(replica), 5000)).isFalse();
         assertThat(cluster.map().downNodes()).hasSize(1);
-    }
-
-    @Test
-    void nothingIsMarkedWhileACoordinatorCannotReadTheRecord() {
-        cluster.readableLevel(FeatureLevel.V0_2);
-        cluster.run(1000);
-        cluster.crash(replica);
-        assertThat(cluster.runUntil(() -> isDown(replica), 5000)).isFalse();
-
-        cluster.readableLevel(FeatureLevel.V0_3);
-        assertThat(cluster.runUntil(() -> isDown(replica), 2000)).isTrue();
     }
 }

@@ -75,16 +75,6 @@ class LeaseLengthScenarioTest {
                 .isTrue();
     }
 
-    @Test
-    void leasesKeepTheirLengthWhileACoordinatorCannotReadTheRecord() {
-        cluster.readableLevel(0);
-        delayRenewals();
-        assertThat(codes()).doesNotContain("LEASE_LONGER");
-        cluster.readableLevel(1);
-        delayRenewals();
-        assertThat(codes()).contains("LEASE_LONGER");
-    }
-
     @ParameterizedTest
     @CsvSource({"500, 0", "200, 0", "100, 2000", "50, 4000", "1, 8000"})
     void aCpuLimitKeepsTheLeaseLongWhileItApplies(long limitMillis, long expected) {

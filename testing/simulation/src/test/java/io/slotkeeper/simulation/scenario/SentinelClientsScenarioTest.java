@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
-import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
@@ -94,13 +92,5 @@ class SentinelClientsScenarioTest {
         assertThat(disconnected()).isEmpty();
         assertThat(cluster.log().state().maintenance().sentinelTargets())
                 .containsExactly(old.node().id());
-    }
-
-    @Test
-    void aLookupIsRefusedWhileACoordinatorCannotReadTheRecord() {
-        cluster.readableLevel(FeatureLevel.V0_2);
-        cluster.run(1000);
-
-        assertThat(lookUp()).isInstanceOf(Result.Refused.class);
     }
 }
