@@ -65,6 +65,40 @@ class RetireIT {
         }
     }
 
+    /** The primary still knows the node, whose config epoch is higher, as it usually is for a replica. */
+    @ParameterizedTest(name = "AOF: {0}")
+    @ValueSource(booleans = {true, false})
+    void aNodeThatRestartsFromItsOldFilesWinsNoSlots(boolean appendOnly) {
+        try (AgentHarness harness =
+                        AgentHarness.of(RedisBinary.find(), 2, options -> options.withPersistence(appendOnly)
+                                .withLine("rename-command FLUSHALL \"\"")
+                                .withLine("rename-command SAVE \"\""));
+                RedisProbe primary = new RedisProbe(harness.redis.addresses().get(0))) {
+            harness.formPair();
+            NodeId removed = harness.id(1);
+            primary.command("SET", "foo", "live");
+            harness.awaitState(1, state -> state.keys() == 1);
+            try (RedisProbe replica = new RedisProbe(harness.redis.addresses().get(1))) {
+                replica.command("CLUSTER", "BUMPEPOCH");
+                Awaitility.await().ignoreExceptions().until(() -> replica.command("BGSAVE") != null);
+                Awaitility.await()
+                        .until(() -> replica.info("rdb_bgsave_in_progress").equals("0")
+                                && replica.info("aof_rewrite_in_progress").equals("0"));
+            }
+
+            assertThat(harness.execute(1, new AgentCommand.Retire()).text()).contains("FLUSHALL", "SAVE");
+            harness.restart(1);
+
+            ReportedNodeState restarted =
+                    harness.awaitState(1, state -> !state.slots().isEmpty());
+            assertThat(restarted.id()).isNotEqualTo(removed);
+            assertThat(restarted.configEpoch()).isZero();
+            Awaitility.await().until(() -> String.valueOf(primary.command("CLUSTER", "NODES"))
+                    .contains("noaddr"));
+            assertThat(primary.dbSize()).isOne();
+        }
+    }
+
     /** The agent's connection outlives the replication history of its last write. */
     @Test
     void aNodePurgesKeysAfterItsReplicationOffsetHasDecreased() {

@@ -58,7 +58,7 @@ public final class NodesView {
     }
 
     private static Cell role(JsonNode node) {
-        String role = Json.text(node.path("role"));
+        String role = node.path("removed").asBoolean() ? "removed" : Json.text(node.path("role"));
         return Cell.of(role, role.equals("primary") ? Style.HEADING : Style.PLAIN);
     }
 

@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
@@ -17,6 +18,9 @@ import java.util.Optional;
 /**
  * Removes the node from its cluster. A primary with keys is left unchanged, because it may hold the only copy of that
  * data.
+ *
+ * <p>A primary that finds keys at its start claims their slots, and members that still know it accept the claim if its config epoch is
+ * higher. The owner then deletes its keys. A node whose files could not be emptied therefore loses its ID and its epoch too.
  */
 final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
 
@@ -37,11 +41,15 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
                         "the node cannot be used: " + node.state().problem().text());
             }
             if (isAlone(nodeState.get())) {
-                return erase();
+                return erase(nodeState.get().configEpoch() > 0);
             }
             boolean primary = nodeState.get().role() == NodeRole.PRIMARY;
             if (primary && !nodeState.get().slots().isEmpty()) {
-                return refused("the node owns slots " + nodeState.get().slots());
+                return refused(
+                        "the node owns slots " + nodeState.get().slots().abbreviated()
+                                + (nodeState.get().knownNodes() > 1
+                                        ? ""
+                                        : ", because it has loaded keys from its old files; stop it and delete its data files"));
             }
             if (primary && nodeState.get().keys() > 0) {
                 return refused(
@@ -57,7 +65,7 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
         return node.runAndRefresh(List.of(NodeRequests.of("CLUSTER", "RESET", "SOFT")))
                 .compose(replies ->
                         node.state().nodeState().filter(RetireHandler::isAlone).isPresent()
-                                ? erase()
+                                ? erase(true)
                                 : Future.succeededFuture(
                                         Outcome.ofReplies(replies).markFresh()));
     }
@@ -66,9 +74,16 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
      * Erases the node's functions and persisted data, because {@code CLUSTER RESET} clears only its memory. As the
      * primary of another shard, the node would otherwise append to its old AOF or start from its old RDB, which would
      * bring back deleted keys and old values.
+     *
+     * @param mayWinSlots whether members may know the node, or its epoch may exceed theirs
      */
-    private Future<Outcome> erase() {
-        return unfenced.run(Erasure.COMMANDS).map(Erasure::outcome);
+    private Future<Outcome> erase(boolean mayWinSlots) {
+        return unfenced.run(Erasure.COMMANDS)
+                .map(Erasure::outcome)
+                .compose(outcome -> outcome.result() == Result.DONE || !mayWinSlots
+                        ? Future.succeededFuture(outcome)
+                        : node.runAndRefresh(List.of(NodeRequests.of("CLUSTER", "RESET", "HARD")))
+                                .map(outcome));
     }
 
     private static boolean isAlone(ReportedNodeState nodeState) {

@@ -8,9 +8,11 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.NodeDropped;
+import io.slotkeeper.core.record.NodeRetired;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +28,9 @@ import java.util.stream.Stream;
  * state of the removed node                                 action
  * it claims slots, and its claim would win                  make it give up the slots but keep its keys
  * it answers, and still knows or replicates other nodes     reset it, which also empties a replica
- * its agent is lost, or another node runs at its address    unregister it
+ * its process has a new ID, because it was not emptied      treat that ID as removed too
+ * it is down, its agent is lost, or another node has        unregister it
+ * its address
  * </pre>
  *
  * <p>The ID of a node without cluster mode comes from its agent's name, which a different server may have by now. Such
@@ -45,6 +49,9 @@ public final class RetiredNodes {
     private final Leases leases;
     private final GroupMembership groups;
     private final Map<NodeId, Long> commandSentNanos = new HashMap<>();
+
+    /** The process of each cluster node when it was last sent a command. */
+    private final Map<NodeId, String> runIds = new HashMap<>();
 
     /** The last error for each node, so that each error is recorded only once. */
     private final Map<NodeId, String> refusals = new HashMap<>();
@@ -67,12 +74,14 @@ public final class RetiredNodes {
 
     private void reconcile(Node node) {
         ObservedNode observed = context.observed(node);
-        if (observed.agentLost() || observed.isReplacedAtAddress()) {
+        if (observed.agentLost() || observed.isDown()) {
+            retireNewId(observed);
             context.propose(new NodeDropped(node.id(), context.now().epochMillis()));
         } else if (node.isStandalone()) {
             groups.namedBy(node).filter(context::isManaging).ifPresent(group -> keepOut(observed, group));
         } else if (observed.isUp() && !Formation.isFresh(observed) && leases.maySendCommand(node) && isDue(node)) {
             commandSentNanos.put(node.id(), context.now().nanos());
+            runIds.put(node.id(), observed.runId());
             if (observed.reportedState().filter(this::wouldWin).isPresent()) {
                 List<NodeId> members = context.state().map().shards().stream()
                         .flatMap(Shard::nodes)
@@ -87,6 +96,14 @@ public final class RetiredNodes {
                 sendCommand(node, new AgentCommand.Retire(), "NODE_RETIRED", "it is now empty and knows no other node");
             }
         }
+    }
+
+    private void retireNewId(ObservedNode removed) {
+        String runId = runIds.remove(removed.id());
+        removed.report()
+                .flatMap(AgentReport::nodeState)
+                .filter(state -> removed.isReplacedAtAddress() && state.runId().equals(runId))
+                .ifPresent(state -> context.propose(new NodeRetired(state.id())));
     }
 
     private void keepOut(ObservedNode observed, Shard group) {

@@ -146,10 +146,20 @@ final class MembershipOutcome {
                             FORGET_NODE,
                             REVERT -> Stream.empty();
                 };
-        return nodes.filter(node -> cluster.state().map().shardOf(node.id()).isEmpty())
+        return nodes.map(this::withCurrentId)
+                .filter(node -> cluster.state().map().shardOf(node.id()).isEmpty())
                 // Skip a node whose address another node has taken: nothing is left of it.
                 .filter(node -> !cluster.observed(node).isReplacedAtAddress())
                 .toList();
+    }
+
+    /** A node that could not be emptied has a new ID. */
+    private Node withCurrentId(Node removed) {
+        return cluster.state()
+                .nodeOfAgent(removed.agent())
+                .filter(node -> !cluster.state().nodes().containsKey(removed.id())
+                        && cluster.state().maintenance().membership().retired().contains(node.id()))
+                .orElse(removed);
     }
 
     private static List<Node> newNodes(Operation operation) {
