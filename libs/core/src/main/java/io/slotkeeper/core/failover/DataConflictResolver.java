@@ -22,9 +22,11 @@ final class DataConflictResolver {
     private static final long YIELD_TIMEOUT_MILLIS = 1000;
 
     private final LoopContext context;
+    private final ServingWaits servingWaits;
 
-    DataConflictResolver(LoopContext context) {
+    DataConflictResolver(LoopContext context, ServingWaits servingWaits) {
         this.context = context;
+        this.servingWaits = servingWaits;
     }
 
     /** Makes the current primary's data authoritative. Its replicas do a full sync from it, whatever data they hold. */
@@ -54,8 +56,7 @@ final class DataConflictResolver {
                                 shard.id(),
                                 "PRIMARY_KEPT",
                                 "The data on " + primary.label() + " is kept, as requested. " + lossText);
-                        answer.accept(new PromotionResult.Promoted(
-                                version, primary, context.now().microsSince(began), 0, lossText));
+                        servingWaits.add(request, began, lossText, answer);
                     } else {
                         answer.accept(new Result.Refused(
                                 RefusalCode.PRIMARY_DOWN,

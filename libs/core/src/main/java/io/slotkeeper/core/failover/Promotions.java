@@ -42,7 +42,7 @@ public final class Promotions {
 
     private static final long FAILED_RECENTLY_MILLIS = 3000;
     /** How long a promotion may exceed its timeout before its request is answered with {@code OUTCOME_UNKNOWN}. */
-    private static final long ANSWER_MARGIN_MILLIS = 4000;
+    static final long ANSWER_MARGIN_MILLIS = 4000;
     /**
      * The longest time for which Redis keeps rejecting writes after a node has rejoined the majority of the cluster.
      */
@@ -54,6 +54,7 @@ public final class Promotions {
     private final RequestChecks checks;
     private final DataConflictResolver conflicts;
     private final RestartOverride restartOverride;
+    private final ServingWaits servingWaits;
     private final Map<String, PromotionRun> runs = new HashMap<>();
     /** Completed promotions whose request is not answered yet, because the new primary does not serve clients yet. */
     private final Map<String, PromotionRun> rejoining = new HashMap<>();
@@ -85,8 +86,9 @@ public final class Promotions {
         this.leases = leases;
         this.drivers = new ShardDrivers(context);
         this.checks = new RequestChecks(context, drivers);
-        this.conflicts = new DataConflictResolver(context);
-        this.restartOverride = new RestartOverride(context);
+        this.servingWaits = new ServingWaits(context);
+        this.conflicts = new DataConflictResolver(context, servingWaits);
+        this.restartOverride = new RestartOverride(context, servingWaits);
     }
 
     /**
@@ -303,6 +305,7 @@ public final class Promotions {
     }
 
     public void reconcile(Shard shard) {
+        servingWaits.reconcile(shard);
         PromotionRun rejoined = rejoining.get(shard.id());
         if (rejoined != null && !mustDelayAnswer(rejoined)) {
             rejoining.remove(shard.id());

@@ -4,7 +4,6 @@ import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NodeNames;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.InSyncSetEnded;
 import io.slotkeeper.core.record.SlotMapRecord;
@@ -23,10 +22,14 @@ import java.util.function.Consumer;
  */
 final class RestartOverride {
     private final LoopContext context;
-    private final Map<InSyncSetEnded, Consumer<PromotionResult>> waiting = new HashMap<>();
+    private final ServingWaits servingWaits;
+    private final Map<InSyncSetEnded, Requester> waiting = new HashMap<>();
 
-    RestartOverride(LoopContext context) {
+    private record Requester(PromotionRequest request, long beganNanos, Consumer<PromotionResult> answer) {}
+
+    RestartOverride(LoopContext context, ServingWaits servingWaits) {
         this.context = context;
+        this.servingWaits = servingWaits;
     }
 
     /** Returns whether the request names the restarted primary, or is forced and names no node. */
@@ -63,28 +66,23 @@ final class RestartOverride {
         } else if (request.dryRun()) {
             answer.accept(new PromotionResult.Planned(context.state().map().version(), primary, loss));
         } else if (context.propose(record)) {
-            waiting.put(record, answer);
+            waiting.put(record, new Requester(request, context.now().nanos(), answer));
         } else {
-            answer.accept(new Result.Refused(
-                    RefusalCode.OPERATION_IN_PROGRESS, "a conflicting change is being committed; try again"));
+            answer.accept(context.whyNotProposed(record));
         }
     }
 
     void onApplied(SlotMapRecord record) {
         if (record instanceof InSyncSetEnded ended && waiting.containsKey(ended)) {
-            SlotMap map = context.state().map();
-            waiting.remove(ended)
-                    .accept(map.shard(ended.shard())
-                            .<PromotionResult>map(shard ->
-                                    new PromotionResult.Promoted(map.version(), shard.primary(), 0, 0, ended.text()))
-                            .orElseGet(() -> new Result.Refused(
-                                    RefusalCode.UNKNOWN_SHARD, map.unknownShardMessage(ended.shard()))));
+            Requester requester = waiting.remove(ended);
+            servingWaits.add(requester.request, requester.beganNanos, ended.text(), requester.answer);
         }
     }
 
     void onProposalFailed(SlotMapRecord record, String reason) {
         if (record instanceof InSyncSetEnded ended && waiting.containsKey(ended)) {
             waiting.remove(ended)
+                    .answer
                     .accept(new Result.Refused(
                             RefusalCode.OUTCOME_UNKNOWN,
                             "the decision may or may not have been committed (" + reason
