@@ -8,6 +8,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.record.GroupChanged;
 import io.slotkeeper.core.record.ManagementModeChanged;
+import io.slotkeeper.core.record.RecordType;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,6 +46,17 @@ record GroupRecords(ClusterModel context) {
     /** Returns the epoch of a group that enters the map. It exceeds that of an earlier group with the same name. */
     long firstEpoch(String name) {
         return 1 + context.state().electedEpochs().getOrDefault(name, 0L);
+    }
+
+    /** Returns whether the last change of the group that the history has, apart from observed roles, is a release. */
+    boolean wasReleased(Shard group) {
+        return context.state().history().stream()
+                .filter(entry -> entry.shard().equals(group.id())
+                        && entry.event().equals(RecordType.GROUP_CHANGED.name())
+                        && !entry.code().equals("OBSERVED"))
+                .reduce((earlier, later) -> later)
+                .filter(entry -> entry.code().equals("RELEASED"))
+                .isPresent();
     }
 
     /** Describes the roles, as the end of a sentence. */

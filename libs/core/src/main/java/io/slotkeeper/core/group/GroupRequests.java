@@ -189,7 +189,8 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
         // A leader that was stalled reads the waiting heartbeats before its probe of the primary ends.
         if (view.nodes().allMatch(ObservedNode::agentLost)
                 && view.primary().reachable().isPresent()) {
-            String text = " removed from the map, because none of its agents is running. Its servers are not changed.";
+            String text =
+                    " removed from the map, because none of its agents sends heartbeats. Its servers are not changed, unless their agents return: then they are released.";
             answerOrPropose(
                     id,
                     dryRun,

@@ -28,6 +28,7 @@ import java.util.SortedMap;
  * FORMING     the replicas have synced                                             ACTIVE
  * OBSERVED    the nodes or their roles have changed                                OBSERVED
  * OBSERVED    adopt; see {@link GroupAdoptionCheck}                                ACTIVE
+ * OBSERVED    an agent has missed its release; its node is released now            OBSERVED
  * ACTIVE      release                                                              RELEASING
  * ACTIVE      the agents obey other coordinators; the nodes are not touched        OBSERVED
  * RELEASING   every agent has released its node                                    OBSERVED
@@ -75,11 +76,12 @@ public final class Groups {
                 .filter(nodes -> map.shard(nodes.name()).isEmpty())
                 .forEach(this::add);
         releases.keySet().removeIf(name -> map.shard(name)
-                .filter(group -> group.state() == ShardState.RELEASING)
+                .filter(group -> group.state() == ShardState.RELEASING || group.state() == ShardState.OBSERVED)
                 .isEmpty());
         for (Shard group : map.shards()) {
             if (group.state() == ShardState.OBSERVED) {
                 Optional.ofNullable(reported.get(group.id())).ifPresent(nodes -> follow(group, nodes));
+                completeRelease(group);
             } else if (context.isSuperseded()) {
                 yieldToOtherCoordinators(group);
             } else if (group.state() == ShardState.RELEASING) {
@@ -146,14 +148,37 @@ public final class Groups {
         }
     }
 
+    /**
+     * Releases the nodes whose agents were cut off when the group was released. Such an agent fences its primary, and no lease would
+     * ever lift that fence.
+     */
+    private void completeRelease(Shard group) {
+        ShardView view = context.view(group);
+        if (view.anyNode(Groups::isStillManaged)
+                && !context.isSuperseded()
+                && records.wasReleased(group)
+                && GroupReleaseCheck.problems(view).isEmpty()) {
+            releaseOf(group).advance();
+        }
+    }
+
+    private static boolean isStillManaged(ObservedNode node) {
+        return node.isUpWithState()
+                && (node.isGuarded() || node.reportedState().orElseThrow().configured());
+    }
+
+    private ClusterRelease releaseOf(Shard group) {
+        return releases.computeIfAbsent(
+                group.id(),
+                name -> new ClusterRelease(context, shard -> shard.id().equals(name)));
+    }
+
     private void continueRelease(Shard group) {
         ShardView view = context.view(group);
         if (view.anyNode(ObservedNode::awaitsFirstHeartbeat)) {
             return;
         }
-        ClusterRelease release = releases.computeIfAbsent(
-                group.id(),
-                name -> new ClusterRelease(context, shard -> shard.id().equals(name)));
+
         Optional<String> risk = GroupReleaseCheck.problems(view).stream().findFirst();
         if (risk.isPresent()) {
             context.propose(records.change(
@@ -161,7 +186,7 @@ public final class Groups {
                     "RELEASE_ABORTED",
                     "The release is aborted: " + risk.get() + ". Slotkeeper manages group " + group.id()
                             + " again; repeat `slotkeeper release` once it is healthy."));
-        } else if (release.advance()) {
+        } else if (releaseOf(group).advance()) {
             context.propose(
                     records.change(
                             group.withState(ShardState.OBSERVED),

@@ -126,6 +126,23 @@ class GroupManagementScenarioTest {
         assertThat(cluster.acceptsWrites(cluster.agent("a4"))).isTrue();
     }
 
+    @Test
+    void aReleaseDuringAPartitionIsCompletedWhenTheAgentsReturn() {
+        StagedCluster cluster = StagedGroups.formed(1, GROUP);
+        cluster.agents().forEach(cluster::isolate);
+        cluster.run(4000);
+        assertThat(request(cluster, ManagementAction.RELEASE)).isInstanceOf(ManagementResult.Accepted.class);
+        assertThat(cluster.acceptsWrites(cluster.agent("a1"))).isFalse();
+
+        cluster.healNetwork();
+        cluster.run(LISTEN_MILLIS);
+        cluster.agents().forEach(cluster::isolate);
+        cluster.run(4000);
+
+        assertThat(cluster.shard(GROUP).state()).isEqualTo(ShardState.OBSERVED);
+        assertThat(cluster.acceptsWrites(cluster.agent("a1"))).isTrue();
+    }
+
     /** The release would lift the boot guard's fence of a second primary. */
     @Test
     void aReleaseIsAbortedIfAReplicaRestartsAsAPrimary() {
