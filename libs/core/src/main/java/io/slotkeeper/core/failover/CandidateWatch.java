@@ -91,8 +91,8 @@ final class CandidateWatch {
         boolean emptied = election.estimatedLossBytes() >= 0
                 && observed.isUpAs(NodeRole.REPLICA)
                 && observed.reportedState().filter(ReportedNodeState::synced).isEmpty();
-        // The first Promote may precede the report that a group's old primary has restarted and refilled the candidate.
-        return (runId.isEmpty() || (inherited && shard.isStandalone()))
+        // The first Promote may precede the report that the old primary has restarted and refilled the candidate.
+        return inherited
                 && (emptied
                         || hasOldPrimaryRestarted()
                         || (context.observed(oldPrimary).isDown()

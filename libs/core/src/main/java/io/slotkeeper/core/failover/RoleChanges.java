@@ -91,8 +91,7 @@ final class RoleChanges {
                 : DataComparison.ofWinner(successor, view.primary());
         if (comparison == DataComparison.LESS
                 || (comparison == DataComparison.ALL && DataComparison.isAtLeastAsCurrent(view.primary(), successor))) {
-            if (view.shard().isStandalone() && backoff.isBackingOff(view.shard())) {
-                // Waiting is safe in a group, where no gossip makes the other nodes follow the successor.
+            if (backoff.isBackingOff(view.shard())) {
                 return;
             }
             elect(
