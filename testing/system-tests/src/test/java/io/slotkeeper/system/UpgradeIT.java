@@ -27,7 +27,7 @@ class UpgradeIT {
     void upgradesAndRollsBackUnderLoad() {
         Release earlier = Release.earlier();
         try (SystemCluster cluster = start("upgrade", earlier)) {
-            roll(cluster, COORDINATORS, Release.THIS_AS_SHIPPED, "--keep-way-back");
+            roll(cluster, COORDINATORS, Release.THIS_AS_SHIPPED, "--allow-rollback");
             failOver(cluster);
             roll(cluster, AGENTS, Release.THIS_AS_SHIPPED);
             failOver(cluster);
