@@ -27,6 +27,10 @@ final class FakeSlotCopy {
     private final FakeGuard guard;
     private final VirtualTime time;
     private SlotSet copied = SlotSet.empty();
+    /** The slots of the latest copy, even if it has failed. */
+    private SlotSet watched = SlotSet.empty();
+    /** The target's eviction counter when that copy began. */
+    private long evictedAtBegin;
     /** The slots whose cutover the paused writes are waiting for. */
     private SlotSet pausedSlots = SlotSet.empty();
 
@@ -44,9 +48,13 @@ final class FakeSlotCopy {
         this.time = cluster.time();
     }
 
-    /** Returns whether the command would send keys to a node that could store them only by evicting other keys. */
+    /** Returns whether the target has no room for more keys, or has evicted keys since the copy began. */
     boolean isTargetOutOfMemory(SlotCommand.CopySlots command) {
-        return command.step() != CopyStep.STOP && redis.node(command.target().id()).memoryFull;
+        FakeNode target = redis.node(command.target().id());
+        boolean evicted = command.step() != CopyStep.BEGIN
+                && command.slots().equals(watched)
+                && target.evictedKeys > evictedAtBegin;
+        return command.step() != CopyStep.STOP && (target.memoryFull || evicted);
     }
 
     /** Pauses writes and sends the keys for a final step, if keys are modeled. The command then waits for replicas. */
@@ -116,11 +124,15 @@ final class FakeSlotCopy {
             }
             return Result.FAILED;
         }
-        cluster.invariants().movedKeys().checkSending(command);
         if (command.step() == CopyStep.BEGIN) {
             copied = command.slots();
+            watched = copied;
+            evictedAtBegin = redis.node(command.target().id()).evictedKeys;
         } else if (command.step() != CopyStep.STOP && !copied.equals(command.slots())) {
             return Result.FAILED;
+        }
+        if (command.step() != CopyStep.STOP) {
+            cluster.invariants().movedKeys().onSent(command);
         }
         if (command.step() != CopyStep.FINISH) {
             if (pausedSlots.equals(command.slots())) {
@@ -140,6 +152,7 @@ final class FakeSlotCopy {
     Result execute(SlotCommand.CutOverSlots command) {
         FakeNode node = agent.node();
         FakeNode target = redis.node(command.target().id());
+        cluster.invariants().movedKeys().checkCutOver(command);
         if (command.sourceOnly()) {
             node.own(node.slots.minus(command.slots()));
         } else if (!redis.commands().tryRaiseEpochAbove(target, node)

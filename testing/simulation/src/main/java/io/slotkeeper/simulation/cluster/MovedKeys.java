@@ -14,6 +14,7 @@ import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -24,16 +25,45 @@ final class MovedKeys {
     private final FakeCluster cluster;
     private final Map<SlotSet, Set<NodeId>> holders = new HashMap<>();
 
+    private final Map<SlotSet, Copy> copies = new HashMap<>();
+
+    /** The latest copy of some slots, with the target's eviction counter at its first and its last key. */
+    private record Copy(FakeNode target, long evictedAtBegin, OptionalLong evictedAtEnd) {}
+
     MovedKeys(FakeCluster cluster) {
         this.cluster = cluster;
     }
 
-    /** Checks a copy step when it sends its keys. A final step may reply much later, after waiting for replicas. */
-    void checkSending(SlotCommand.CopySlots copy) {
-        FakeNode target = cluster.redis().node(copy.target().id());
+    /** Records that a copy step has sent its keys. A final step may reply much later, after waiting for replicas. */
+    void onSent(SlotCommand.CopySlots step) {
+        FakeNode target = cluster.redis().node(step.target().id());
+        if (step.step() == CopyStep.BEGIN) {
+            copies.put(step.slots(), new Copy(target, target.evictedKeys, OptionalLong.empty()));
+        }
+        if (target.memoryFull) {
+            target.evictedKeys++;
+        }
+        if (step.step() == CopyStep.FINISH) {
+            copies.computeIfPresent(
+                    step.slots(),
+                    (slots, copy) ->
+                            new Copy(copy.target, copy.evictedAtBegin, OptionalLong.of(copy.target.evictedKeys)));
+        }
+    }
+
+    /**
+     * Checks the leader's command to give slots to the target. Whatever the agent has reported, the target must not have
+     * evicted a key between the first and the last key of the copy.
+     */
+    void checkCutOver(SlotCommand.CutOverSlots command) {
+        Copy copy = copies.get(command.slots());
+        FakeNode target = cluster.redis().node(command.target().id());
         require(
-                copy.step() == CopyStep.STOP || !target.memoryFull,
-                () -> "a move evicts keys: " + cluster.nameOf(target) + " is out of memory");
+                copy == null
+                        || !copy.target.id.equals(target.id)
+                        || copy.evictedAtEnd.orElse(target.evictedKeys) == copy.evictedAtBegin,
+                () -> "a move evicts keys: " + cluster.nameOf(target) + " was out of memory during the copy of slots "
+                        + command.slots());
     }
 
     /** Records that an agent has executed a command. */

@@ -96,6 +96,8 @@ public final class FakeNode extends FakeClusterMember {
     public boolean diskFull;
     /** Whether the node has reached {@code maxmemory}, and evicts keys to store new ones. */
     public boolean memoryFull;
+    /** The server's {@code evicted_keys}. */
+    public long evictedKeys;
 
     public boolean fenced;
     /** The number of replicas that every write needs ({@code min-replicas-to-write}). */

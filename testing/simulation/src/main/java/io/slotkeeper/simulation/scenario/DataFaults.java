@@ -87,6 +87,7 @@ final class DataFaults {
         FakeAgent agent = storm.primary(fault.first());
         FakeNode node = agent.node();
         node.memoryFull = true;
+        node.evictedKeys++;
         storm.scheduleEnd(
                 MEMORY_FULL_MILLIS + fault.durationMillis(),
                 "the node of " + agent.name() + " has free memory again",
