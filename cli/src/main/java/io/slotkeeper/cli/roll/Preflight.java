@@ -11,7 +11,6 @@ import java.util.Set;
 /** Checks the remaining steps of a roll, so that a foreseeable problem does not stop it halfway. Performs no I/O. */
 record Preflight(RollStatus status, Progress progress, boolean allowDowntime) {
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "::1", "localhost");
-    private static final Set<String> MANAGED_PHASES = Set.of("active", "degraded");
 
     /** Returns the warnings, and throws {@link CommandFailure} if the roll cannot be carried out. */
     List<String> check() {
@@ -35,8 +34,7 @@ record Preflight(RollStatus status, Progress progress, boolean allowDowntime) {
             throw refused(
                     "The coordinator does not report run IDs. A roll needs coordinators of release 0.3 or later.");
         }
-        if (!status.hasGroups()
-                && !MANAGED_PHASES.contains(Json.text(status.json().path("phase")))) {
+        if (!status.hasGroups() && !status.isManagedCluster()) {
             throw refused("A roll needs a formed cluster that Slotkeeper manages. "
                     + Json.text(status.json().path("text")));
         }
@@ -87,6 +85,10 @@ record Preflight(RollStatus status, Progress progress, boolean allowDowntime) {
     }
 
     private void checkNode(RollNode node, List<String> warnings) {
+        status.managementProblem(node).ifPresent(problem -> {
+            throw refused("A roll cannot restart " + node.label() + " safely, because " + problem
+                    + ". Adopt it, or select other nodes with --shard, --group or --zone.");
+        });
         String shard = status.nameOf(node.shard());
         if (status.isIrreplaceable(node)) {
             if (!allowDowntime) {

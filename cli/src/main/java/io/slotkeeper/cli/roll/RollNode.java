@@ -32,6 +32,15 @@ record RollNode(JsonNode json) {
         return text("shard");
     }
 
+    /** Returns the group that the node's agent names, even if the node is no member of it. */
+    String group() {
+        return text("group");
+    }
+
+    boolean hasKeys() {
+        return json.path("keys").asLong() > 0;
+    }
+
     String role() {
         return text("role");
     }

@@ -8,11 +8,15 @@ import io.slotkeeper.admin.Json;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A response of {@code GET /v1/status}, and what a roll concludes from it. Performs no I/O. */
 record RollStatus(JsonNode json) {
+    private static final Set<String> MANAGED_PHASES = Set.of("active", "degraded");
+    private static final Set<String> UNMANAGED_STATES = Set.of("observed", "releasing");
+
     String clusterId() {
         return Json.text(json.path("clusterId"));
     }
@@ -52,6 +56,35 @@ record RollStatus(JsonNode json) {
 
     boolean isActive(String shard) {
         return Json.text(shard(shard).path("state")).equals("active");
+    }
+
+    /** Returns whether this is a formed cluster that Slotkeeper manages. */
+    boolean isManagedCluster() {
+        return !hasGroups() && MANAGED_PHASES.contains(Json.text(json.path("phase")));
+    }
+
+    /**
+     * Returns why Slotkeeper cannot protect the clients of a node during its restart, as a clause. A node without a shard
+     * is not always a spare: it may be the primary of servers that were never adopted.
+     */
+    Optional<String> managementProblem(RollNode node) {
+        if (!hasGroups() && !isManagedCluster()) {
+            return Optional.of("Slotkeeper does not manage the cluster");
+        }
+        String owner = node.shard().isEmpty() ? node.group() : node.shard();
+        if (!owner.isEmpty() && !isManaged(owner)) {
+            return Optional.of("Slotkeeper does not manage " + nameOf(owner));
+        }
+        return node.shard().isEmpty() && node.hasKeys()
+                ? Optional.of("it has keys, but belongs to no managed " + (hasGroups() ? "group" : "shard"))
+                : Optional.empty();
+    }
+
+    /** The phase also covers groups that other coordinators have taken over. */
+    private boolean isManaged(String shard) {
+        return !shard(shard).isEmpty()
+                && !UNMANAGED_STATES.contains(Json.text(shard(shard).path("state")))
+                && !Json.text(json.path("phase")).equals("observing");
     }
 
     boolean confirmsWrites(String shard) {

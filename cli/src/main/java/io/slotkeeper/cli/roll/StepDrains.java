@@ -51,6 +51,23 @@ final class StepDrains {
         }
     }
 
+    /**
+     * Throws {@link CommandFailure} unless the node is still safe to stop. The health check after the drains excludes
+     * it, and a node that needed no drain may have been released or given a role since.
+     */
+    void verify(RollNode node) {
+        RollStatus status = roll.cluster().latest();
+        boolean downtimeAccepted = roll.settings().allowDowntime() && status.isIrreplaceable(node);
+        boolean needsDrain = !node.shard().isEmpty() && !downtimeAccepted;
+        status.managementProblem(node)
+                .or(() -> Optional.of(
+                                "it is an undrained " + node.role() + " of " + status.nameOf(node.shard()) + " now")
+                        .filter(unused -> needsDrain && (node.isPrimary() || !node.isDrained())))
+                .ifPresent(problem -> {
+                    throw notDrained(ExitCode.FAILED, node, problem);
+                });
+    }
+
     /** Requests the drain unless this roll holds it, and returns why another attempt is needed. */
     private Optional<String> request(RollStatus status, String id) {
         RollNode node = status.node(id)

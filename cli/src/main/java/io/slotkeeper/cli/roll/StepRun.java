@@ -75,6 +75,7 @@ final class StepRun {
             }
         }
         roll.health().pass(timeouts.settle(), current().nodes());
+        current().nodes().forEach(drains::verify);
     }
 
     private void runCommand() {

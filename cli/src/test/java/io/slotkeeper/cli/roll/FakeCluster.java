@@ -32,6 +32,7 @@ final class FakeCluster implements AutoCloseable {
     private final HttpServer server;
     private int restartsSeen;
     private Consumer<String> afterRestart = name -> {};
+    private Runnable afterDrain = () -> {};
     private String electionCause = "SWITCHOVER_REQUESTED";
     private String refusal = "";
 
@@ -84,6 +85,10 @@ final class FakeCluster implements AutoCloseable {
 
     synchronized void afterRestart(Consumer<String> action) {
         afterRestart = action;
+    }
+
+    synchronized void afterDrain(Runnable action) {
+        afterDrain = action;
     }
 
     synchronized void refuseDrains(String code) {
@@ -150,6 +155,7 @@ final class FakeCluster implements AutoCloseable {
             replace(name, "SWITCHOVER_REQUESTED");
         }
         node(name).put("drained", !undo);
+        afterDrain.run();
         return "{\"text\":\"Done.\"}";
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.cli.roll.RollSettings.Selection;
 import io.slotkeeper.cli.roll.RollSettings.Start;
@@ -247,6 +248,57 @@ class RollTest {
 
         assertThat(failureOf("echo {host}")).hasMessageContaining("several nodes of shard s1");
         assertThat(cluster.events()).isEmpty();
+    }
+
+    @Test
+    void aServerOfAGroupThatWasNeverAdoptedIsNoSpare() {
+        cluster.status().put("mode", "standalone");
+        cluster.addSpare("x");
+        cluster.node("x").put("group", "jobs");
+        allowDowntime = true;
+
+        assertThat(failureOf(RESTART)).hasMessageContaining("does not manage group jobs");
+        assertThat(cluster.restarted()).isEmpty();
+    }
+
+    @Test
+    void aNodeWithKeysIsNoSpare() {
+        cluster.addSpare("x");
+        cluster.node("x").put("keys", 5);
+
+        assertThat(failureOf(RESTART)).hasMessageContaining("belongs to no managed shard");
+        assertThat(cluster.restarted()).isEmpty();
+    }
+
+    @Test
+    void aResumedRollLeavesAReleasedPrimaryAlone() {
+        cluster.status().put("mode", "standalone");
+        ObjectNode group = cluster.addShard("s3", "p3");
+        selection = new Selection("s3", "", false);
+        allowDowntime = true;
+        String command = "test -e \"$RESTARTS.go\" || { touch \"$RESTARTS.go\"; exit 1; }; " + RESTART;
+        failureOf(command);
+
+        group.put("state", "observed");
+
+        assertThat(failureOf(command)).hasMessageContaining("does not manage group s3");
+        assertThat(cluster.restarted()).isEmpty();
+    }
+
+    @Test
+    void aSpareThatBecomesAPrimaryDuringItsStepIsNotRestarted() {
+        cluster.addSpare("x");
+        List.of("x", "r1").forEach(name -> cluster.node(name).put("host", "x-r1"));
+        cluster.node("x").put("zone", "z");
+        selection = new Selection("", "z", true);
+        cluster.afterDrain(() -> {
+            cluster.node("x").put("shard", "s2").put("role", "primary");
+            cluster.node("p2").put("role", "replica");
+        });
+
+        assertThat(failureOf("echo {host} | tr - '\\n' >> \"$RESTARTS\""))
+                .hasMessageContaining("undrained primary of shard s2");
+        assertThat(cluster.restarted()).isEmpty();
     }
 
     @Test
