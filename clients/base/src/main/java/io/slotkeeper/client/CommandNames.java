@@ -2,6 +2,7 @@ package io.slotkeeper.client;
 
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Classifies Redis commands by name, in upper or lower case. For adapters; applications do not need this class. */
 public final class CommandNames {
@@ -33,9 +34,23 @@ public final class CommandNames {
             MODULE MONITOR REPLICAOF ROLE SAVE SCRIPT SHUTDOWN SLAVEOF SLOWLOG TIME
             """);
 
-    private static final Set<String> BLOCKING = words("""
-            BLMOVE BLMPOP BLPOP BRPOP BRPOPLPUSH BZMPOP BZPOPMAX BZPOPMIN XREAD XREADGROUP WAIT WAITAOF
+    /**
+     * Common writes that never block. The list only saves a question: {@link BlockingCommands} asks the server
+     * about every other write.
+     */
+    static final Set<String> NON_BLOCKING_WRITES = words("""
+            APPEND BITFIELD BITOP COPY DECR DECRBY DEL EVAL EVALSHA EXEC EXPIRE EXPIREAT FCALL FLUSHALL FLUSHDB
+            FUNCTION GEOADD GEORADIUS GEORADIUSBYMEMBER GEOSEARCHSTORE GETDEL GETEX GETSET HDEL HEXPIRE HEXPIREAT
+            HGETDEL HGETEX HINCRBY HINCRBYFLOAT HMSET HPERSIST HPEXPIRE HPEXPIREAT HSET HSETEX HSETNX INCR INCRBY
+            INCRBYFLOAT LINSERT LMOVE LMPOP LPOP LPUSH LPUSHX LREM LSET LTRIM MIGRATE MOVE MSET MSETNX PERSIST PEXPIRE
+            PEXPIREAT PFADD PFMERGE PSETEX RENAME RENAMENX RESTORE RPOP RPOPLPUSH RPUSH RPUSHX SADD SDIFFSTORE SET
+            SETBIT SETEX SETNX SETRANGE SINTERSTORE SMOVE SORT SPOP SREM SUNIONSTORE SWAPDB UNLINK XACK XADD
+            XAUTOCLAIM XCLAIM XDEL XGROUP XSETID XTRIM ZADD ZDIFFSTORE ZINCRBY ZINTERSTORE ZMPOP ZPOPMAX ZPOPMIN
+            ZRANGESTORE ZREM ZREMRANGEBYLEX ZREMRANGEBYRANK ZREMRANGEBYSCORE ZUNIONSTORE
             """);
+
+    /** The names that Redis and Valkey give to blocking commands, such as BLPOP, BLMOVEM, BRPOP and BZMPOP. */
+    private static final Pattern BLOCKING = Pattern.compile("B[LRZ][A-Z]+|XREAD(GROUP)?|WAIT(AOF)?");
 
     private CommandNames() {}
 
@@ -45,9 +60,9 @@ public final class CommandNames {
         return !READS.contains(name) && !WITHOUT_DATA.contains(name);
     }
 
-    /** Returns whether a command may block its connection. */
+    /** Returns whether a command has the name of a blocking command. {@link WriteConfirmer#mayBlock} also knows the others. */
     public static boolean mayBlock(String command) {
-        return BLOCKING.contains(command.toUpperCase(Locale.ROOT));
+        return BLOCKING.matcher(command.toUpperCase(Locale.ROOT)).matches();
     }
 
     private static Set<String> words(String text) {

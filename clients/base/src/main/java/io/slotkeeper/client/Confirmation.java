@@ -1,10 +1,14 @@
 package io.slotkeeper.client;
 
+import io.slotkeeper.client.BlockingCommands.Kind;
 import io.slotkeeper.core.map.InSyncSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a batch of writes on one connection is confirmed. For adapters, which send {@link #nextCommands} after
@@ -18,8 +22,10 @@ import java.util.concurrent.TimeUnit;
  * <p>{@code WAIT} misses some changes, and then needs a <em>marker</em>: a key that is written and deleted just before.
  *
  * <ul>
- *   <li>No server counts the change of a command that has blocked, such as {@code BLPOP}.
- *   <li>Redis 8 and Valkey count only the connection's own changes. If the application repeats a {@code SET NX} whose
+ *   <li>No server counts the change of a command that has blocked, such as {@code BLPOP}. If it is unknown whether a write
+ *       can block, {@code COMMAND INFO} precedes the first {@code WAIT}. If the server does not tell, the write gets an
+ *       optional marker.
+ *   <li>Redis 7.2 and later, and Valkey, count only the connection's own changes. If the application repeats a {@code SET NX} whose
  *       outcome was unknown, the second one changes nothing. Every shard therefore gets a marker after an unknown
  *       outcome. That marker is optional, so that a client without the permission for it can still write.
  * </ul>
@@ -37,6 +43,11 @@ public final class Confirmation {
     private final String address;
     private final WriteConfirmer.Primaries atStart;
     private final Optional<Shard> shard;
+    private final Set<String> writes = new LinkedHashSet<>();
+
+    /** The commands about which the server is being asked. */
+    private List<String> questions = List.of();
+
     private boolean hasBlockingWrite;
     private Marker marker = Marker.UNDECIDED;
     private int markersSent;
@@ -91,7 +102,7 @@ public final class Confirmation {
 
     /** Adds a write to the batch, before the first call of {@link #nextCommands}. */
     public void add(String command) {
-        hasBlockingWrite |= CommandNames.mayBlock(command);
+        writes.add(command);
     }
 
     /** Returns whether the batch is neither confirmed nor failed. */
@@ -116,8 +127,14 @@ public final class Confirmation {
         asked = Optional.of(quorum);
         List<String> wait = List.of("WAIT", Integer.toString(quorum.replicas()), Long.toString(nextWaitMillis()));
         if (marker == Marker.UNDECIDED) {
-            marker = hasBlockingWrite || confirmer.isInDoubt(now) ? Marker.DUE : Marker.SETTLED;
-            outcomesBeforeMarker = confirmer.unknownOutcomes();
+            questions = writesOf(Kind.NOT_ASKED);
+            if (!questions.isEmpty()) {
+                return List.of(
+                        Stream.concat(Stream.of("COMMAND", "INFO"), questions.stream())
+                                .toList(),
+                        wait);
+            }
+            decideMarker();
         }
         if (marker == Marker.SETTLED) {
             return List.of(wait);
@@ -125,6 +142,20 @@ public final class Confirmation {
         markersSent++;
         String key = confirmer.nextMarkerKey(now);
         return List.of(List.of("PSETEX", key, "1000", "1"), List.of("UNLINK", key), wait);
+    }
+
+    private List<String> writesOf(Kind kind) {
+        return writes.stream()
+                .filter(write -> confirmer.blocking().kindOf(write) == kind)
+                .toList();
+    }
+
+    private void decideMarker() {
+        hasBlockingWrite = !writesOf(Kind.BLOCKING).isEmpty();
+        boolean due =
+                hasBlockingWrite || !writesOf(Kind.UNDISCLOSED).isEmpty() || confirmer.isInDoubt(shard.orElseThrow());
+        marker = due ? Marker.DUE : Marker.SETTLED;
+        outcomesBeforeMarker = confirmer.unknownOutcomes();
     }
 
     private Quorum quorum(SlotMap map, Shard now) {
@@ -149,15 +180,22 @@ public final class Confirmation {
     /**
      * Judges the replies to {@link #nextCommands}.
      *
-     * @param replies a {@link Number} for an integer, and a {@link Throwable} for an error reply or a failure
+     * @param replies a {@link Number} for an integer, a {@link List} for an array, and a {@link Throwable} for an
+     *     error reply or a failure
      */
     public void onReplies(List<?> replies) {
+        boolean markerSent = marker == Marker.DUE && asked.isPresent();
+        if (!questions.isEmpty()) {
+            confirmer.blocking().onReply(questions, replies.get(0));
+            questions = List.of();
+            decideMarker();
+        }
         Object last = replies.get(replies.size() - 1);
         if (!(last instanceof Number count)) {
             abandon("WAIT failed (" + (last instanceof Throwable error ? error.getMessage() : last) + ")");
             return;
         }
-        if (marker == Marker.DUE && asked.isPresent()) {
+        if (markerSent) {
             onMarkerReply(replies.get(0));
         }
         if (isPending()) {

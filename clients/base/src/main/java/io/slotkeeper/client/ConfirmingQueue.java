@@ -132,9 +132,9 @@ public final class ConfirmingQueue {
      */
     private boolean fitsIntoBatch(Entry next) {
         return batch.size() < maxBatchSize
-                && batch.get(batch.size() - 1).names().stream().noneMatch(CommandNames::mayBlock)
+                && batch.get(batch.size() - 1).names().stream().noneMatch(confirmer::mayBlock)
                 && next.names().stream()
-                        .noneMatch(name -> CommandNames.mayBlock(name)
+                        .noneMatch(name -> confirmer.mayBlock(name)
                                 || name.equalsIgnoreCase("MULTI")
                                 || name.equalsIgnoreCase("ASKING"));
     }

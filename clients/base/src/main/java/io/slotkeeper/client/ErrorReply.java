@@ -1,6 +1,8 @@
 package io.slotkeeper.client;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Classifies Redis error replies for the adapters' retry logic. */
 public final class ErrorReply {
@@ -12,10 +14,26 @@ public final class ErrorReply {
     private static final List<String> TRANSIENT_CODES =
             List.of("NOREPLICAS", "CLUSTERDOWN", "TRYAGAIN", "MASTERDOWN", "LOADING", "READONLY");
 
+    private static final int MAX_CAUSES = 10;
+
     /** The error for a blocking command whose node was demoted. {@code CLIENT UNBLOCK} produces a different text. */
     private static final String DEMOTED = "UNBLOCKED force unblock";
 
+    /** The other errors with which a node rejects a single command, and keeps the connection open. */
+    private static final List<String> REJECTIONS =
+            List.of("NOPERM ", "OOM ", "MISCONF ", "BUSY ", "ERR unknown command", "ERR unknown subcommand");
+
     private ErrorReply() {}
+
+    /** Returns whether a client's exception, or one of its causes, is a rejection that leaves the connection intact. */
+    static boolean isRejection(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .map(Throwable::getMessage)
+                .filter(Objects::nonNull)
+                .anyMatch(message -> !endsConnection(message)
+                        && (didNotRun(message) || REJECTIONS.stream().anyMatch(message::startsWith)));
+    }
 
     /**
      * Returns whether the node closes the connection after this reply, so that the connection must not be reused. Redis

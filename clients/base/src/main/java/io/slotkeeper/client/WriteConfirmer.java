@@ -26,6 +26,7 @@ public final class WriteConfirmer {
     private final Function<SlotMap, OptionalLong> currentAt;
     private final LongSupplier clock;
     private final Duration timeout;
+    private final BlockingCommands blocking = new BlockingCommands();
     private final AtomicLong markerKeys = new AtomicLong();
     private final AtomicLong unknownOutcomes = new AtomicLong();
 
@@ -41,9 +42,10 @@ public final class WriteConfirmer {
     @FunctionalInterface
     public interface Sender {
         /**
-         * Sends a command and returns its reply. It must throw for an error reply, and must not reconnect or retry.
+         * Sends a command and returns its reply. It must not reconnect or retry. For an error reply it must throw an
+         * exception that has the reply as its message, or as the message of a cause.
          *
-         * @return the reply; a {@link Number} for an integer
+         * @return the reply; a {@link Number} for an integer, and a {@link List} for an array
          */
         Object send(String command, String... arguments);
     }
@@ -110,8 +112,10 @@ public final class WriteConfirmer {
                 replies.add(sender.send(command.get(0), command.stream().skip(1).toArray(String[]::new)));
             } catch (RuntimeException e) {
                 replies.add(e);
-                // The client might reconnect for the next command, and WAIT would then cover nothing.
-                break;
+                if (!ErrorReply.isRejection(e)) {
+                    // The client might reconnect for the next command, and WAIT would then cover nothing.
+                    break;
+                }
             }
         }
         return replies;
@@ -129,6 +133,19 @@ public final class WriteConfirmer {
     /** Records a write whose outcome is unknown, and which the application may therefore repeat. For adapters. */
     public void onUnknownOutcome() {
         unknownOutcomes.incrementAndGet();
+    }
+
+    /**
+     * Returns whether a command must not share a batch or a connection, because it may block. That includes a write
+     * about which the server has not been asked yet. For adapters.
+     */
+    public boolean mayBlock(String command) {
+        BlockingCommands.Kind kind = blocking.kindOf(command);
+        return kind == BlockingCommands.Kind.BLOCKING || kind == BlockingCommands.Kind.NOT_ASKED;
+    }
+
+    BlockingCommands blocking() {
+        return blocking;
     }
 
     Primaries primaries() {

@@ -4,6 +4,9 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.output.ArrayOutput;
+import io.lettuce.core.protocol.CommandArgs;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMapSubscription;
@@ -27,12 +30,16 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.ClusterPipeline;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.Transaction;
+import redis.clients.jedis.util.SafeEncoder;
 
 /** The three adapters behind one blocking interface, for the tests of confirmed writes. */
 enum ConfirmingAdapter {
@@ -85,6 +92,9 @@ enum ConfirmingAdapter {
 
         String blpop(String key);
 
+        /** Sends a command that the library does not know, and ignores its reply. */
+        void call(String name, String key, String argument);
+
         /** Increments a key in one pipeline, and returns the last reply. */
         long pipeline(String key, int times);
 
@@ -126,6 +136,15 @@ enum ConfirmingAdapter {
         @Override
         public String blpop(String key) {
             return redis.blpop(0, key).get(1);
+        }
+
+        @Override
+        public void call(String name, String key, String argument) {
+            redis.executeCommand(new CommandObject<>(
+                    new CommandArguments(() -> SafeEncoder.encode(name))
+                            .key(key)
+                            .add(argument),
+                    BuilderFactory.RAW_OBJECT));
         }
 
         @Override
@@ -181,6 +200,16 @@ enum ConfirmingAdapter {
         }
 
         @Override
+        public void call(String name, String key, String argument) {
+            join(connection
+                    .async()
+                    .dispatch(
+                            () -> SafeEncoder.encode(name),
+                            new ArrayOutput<>(StringCodec.UTF8),
+                            new CommandArgs<>(StringCodec.UTF8).addKey(key).add(argument)));
+        }
+
+        @Override
         public long pipeline(String key, int times) {
             connection.setAutoFlushCommands(false);
             var replies = Stream.generate(() -> connection.async().incr(key))
@@ -230,6 +259,11 @@ enum ConfirmingAdapter {
         @Override
         public String blpop(String key) {
             return await(redis.send(Request.cmd(Command.BLPOP, key, 0))).get(1).toString();
+        }
+
+        @Override
+        public void call(String name, String key, String argument) {
+            await(redis.send(Request.cmd(Command.create(name), key, argument)));
         }
 
         @Override

@@ -30,6 +30,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     @AfterEach
     void resumeReplica() {
         replica.sigcont();
+        run(primary, "ACL", "SETUSER", "default", "+@all");
     }
 
     @ParameterizedTest
@@ -146,6 +147,51 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
                 () -> "a map with acks",
                 () -> slots.map().shards().get(0).acks().isPresent());
         return adapter.connect(slots, primary.address(), policy);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theServerTellsWhichUnknownCommandsBlock(ConfirmingAdapter adapter) {
+        try (Client redis = connect(adapter, PATIENT)) {
+            redis.call("PUT", "list", "one");
+            redis.call("PUT", "list", "two");
+            assertThat(calls("psetex")).as("markers").isZero();
+        }
+        assertUnknownCommandIsNotConfirmed(adapter);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anUnknownCommandGetsAMarkerIfTheServerDoesNotTell(ConfirmingAdapter adapter) {
+        run(primary, "ACL", "SETUSER", "default", "-command");
+
+        assertUnknownCommandIsNotConfirmed(adapter);
+    }
+
+    private void assertUnknownCommandIsNotConfirmed(ConfirmingAdapter adapter) {
+        try (Client redis = connect(adapter, PATIENT.withConfirmedWrites(Duration.ofMillis(100)))) {
+            Future<Void> job = CompletableFuture.runAsync(() -> redis.call("TAKE", "jobs", "0"));
+            awaitInfo(primary, "blocked_clients", "1");
+            replica.sigstop();
+
+            run(primary, "ZADD", "jobs", "1", "one");
+
+            assertUnknown(job);
+            assertThat(calls("psetex")).as("markers").isPositive();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aDeniedMarkerDoesNotFailLaterWrites(ConfirmingAdapter adapter) {
+        run(primary, "ACL", "SETUSER", "default", "-psetex", "-unlink");
+        run(primary, "LPUSH", "jobs", "one");
+        try (Client redis = connect(adapter, PATIENT)) {
+            assertUnknown(() -> redis.blpop("jobs"));
+
+            assertThat(redis.incr("count")).isEqualTo(1);
+            assertThat(redis.incr("count")).isEqualTo(2);
+        }
     }
 
     /** Repeats the action if necessary, because a replica that a busy machine delays causes another WAIT. */

@@ -34,9 +34,12 @@ abstract class SingleShardAdapterFixture {
     ScriptedCoordinator coordinator;
     SlotMapSubscription slots;
 
+    /** {@code TAKE} blocks and {@code PUT} does not, which only the server can tell. */
     @BeforeAll
     static void start() {
-        cluster = NativeCluster.start(RedisBinary.find(), 1, 1, Duration.ofMinutes(1));
+        cluster = NativeCluster.start(RedisBinary.find(), 1, 1, Duration.ofMinutes(1), options -> options.withLine(
+                        "rename-command BZPOPMIN TAKE")
+                .withLine("rename-command LPUSHX PUT"));
     }
 
     @AfterAll

@@ -190,7 +190,8 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     /** Only Jedis's executor calls this method. It gets the primary's batcher for a write that must be confirmed. */
     @Override
     public Connection getConnection(CommandArguments command) {
-        int slot = confirming.isPresent() && WriteBatcher.accepts(command)
+        int slot = confirming.isPresent()
+                        && WriteBatcher.accepts(command, confirming.get().confirmer())
                 ? JedisInternals.slotOf(command)
                 : JedisInternals.NO_SLOT;
         Optional<Node> primary = slot == JedisInternals.NO_SLOT

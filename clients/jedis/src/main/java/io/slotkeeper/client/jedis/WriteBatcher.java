@@ -1,6 +1,7 @@
 package io.slotkeeper.client.jedis;
 
 import io.slotkeeper.client.CommandNames;
+import io.slotkeeper.client.WriteConfirmer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,12 +49,9 @@ final class WriteBatcher extends Connection {
     }
 
     /** Returns whether a command is a write that cannot block the others. A module's command might. */
-    static boolean accepts(CommandArguments command) {
+    static boolean accepts(CommandArguments command, WriteConfirmer confirmer) {
         String name = ReadOnlyCommands.nameOf(command);
-        return CommandNames.isWrite(name)
-                && !CommandNames.mayBlock(name)
-                && !command.isBlocking()
-                && !name.contains(".");
+        return CommandNames.isWrite(name) && !confirmer.mayBlock(name) && !command.isBlocking() && !name.contains(".");
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.slotkeeper.client.lettuce;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.output.ArrayOutput;
 import io.lettuce.core.output.CommandOutput;
 import io.lettuce.core.output.IntegerOutput;
 import io.lettuce.core.output.StatusOutput;
@@ -159,9 +160,12 @@ final class ConfirmingHandler extends ChannelOutboundHandlerAdapter {
                 CommandArgs<String, String> arguments = new CommandArgs<>(StringCodec.UTF8);
                 words.stream().skip(1).forEach(arguments::add);
                 CommandType type = CommandType.valueOf(words.get(0));
-                CommandOutput<String, String, ?> output = type == CommandType.PSETEX
-                        ? new StatusOutput<>(StringCodec.UTF8)
-                        : new IntegerOutput<>(StringCodec.UTF8);
+                CommandOutput<String, String, ?> output =
+                        switch (type) {
+                            case PSETEX -> new StatusOutput<>(StringCodec.UTF8);
+                            case COMMAND -> new ArrayOutput<>(StringCodec.UTF8);
+                            default -> new IntegerOutput<>(StringCodec.UTF8);
+                        };
                 AsyncCommand<String, String, ?> command = new AsyncCommand<>(new Command<>(type, output, arguments));
                 ownCommands.add(command);
                 CompletableFuture<?> unused = command.whenComplete((reply, failure) -> {

@@ -22,8 +22,11 @@ import java.util.stream.IntStream;
 
 /** A connection to one node that confirms its writes. Thread-safe, because all work runs on one event loop. */
 final class ConfirmingConnection extends ForwardingConnection {
-    private static final Map<String, Command> OWN_COMMANDS =
-            Map.of("WAIT", Command.WAIT, "PSETEX", Command.PSETEX, "UNLINK", Command.UNLINK);
+    private static final Map<String, Command> OWN_COMMANDS = Map.of(
+            "WAIT", Command.WAIT, "PSETEX", Command.PSETEX, "UNLINK", Command.UNLINK, "COMMAND", Command.COMMAND);
+
+    /** A marker and its {@code WAIT}. */
+    private static final int MAX_OWN_COMMANDS = 3;
 
     private final Settings settings;
     private final String address;
@@ -52,7 +55,7 @@ final class ConfirmingConnection extends ForwardingConnection {
         this.settings = settings;
         this.address = address;
         this.queue = new ConfirmingQueue(
-                settings.confirmer(), new NodeLink(), Math.max(1, settings.maxWaiting() - OWN_COMMANDS.size()));
+                settings.confirmer(), new NodeLink(), Math.max(1, settings.maxWaiting() - MAX_OWN_COMMANDS));
     }
 
     /** Returns whether the connection has broken, so that later requests need another one. */
@@ -205,7 +208,17 @@ final class ConfirmingConnection extends ForwardingConnection {
             if (reply.failed()) {
                 return reply.cause();
             }
-            return reply.result().type() == ResponseType.NUMBER ? reply.result().toLong() : reply.result();
+            return plain(reply.result());
+        }
+
+        private static Object plain(Response value) {
+            if (value == null) {
+                return "";
+            }
+            if (value.type() == ResponseType.MULTI) {
+                return value.isArray() ? value.stream().map(NodeLink::plain).toList() : List.of();
+            }
+            return value.type() == ResponseType.NUMBER ? value.toLong() : value;
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.slotkeeper.client.vertx;
 
 import io.slotkeeper.client.ClusterModeCheck;
-import io.slotkeeper.client.CommandNames;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
@@ -135,7 +134,7 @@ public final class FollowingRedis implements Redis {
 
     @Override
     public Future<Response> send(Request request) {
-        boolean shared = mustConfirm(request) && !CommandNames.mayBlock(Requests.nameOf(request));
+        boolean shared = mustConfirm(request) && !confirming.orElseThrow().mayBlock(Requests.nameOf(request));
         return send(request, shared ? confirming.orElseThrow() : ownConnections(List.of(request)));
     }
 

@@ -62,6 +62,11 @@ final class SharedConnections {
         this.confirming = confirming;
     }
 
+    /** Returns whether a write may block, and so must not use these connections. */
+    boolean mayBlock(String command) {
+        return confirming.orElseThrow().confirmer().mayBlock(command);
+    }
+
     boolean confirmsWrites() {
         return confirming.isPresent();
     }
