@@ -205,16 +205,14 @@ public final class Coordinator {
 
     private Future<Void> serve(ConsensusLog consensus, ClusterBus bus) {
         Vertx vertx = bus.vertx();
+        CoordinatorMetrics metrics = new CoordinatorMetrics(registry);
         SlotMapPublisher publisher = new SlotMapPublisher(
-                vertx.eventBus(),
-                bus.isEventBusShared(),
-                control::isLeader,
-                new CoordinatorMetrics(registry),
-                control::published);
+                vertx.eventBus(), bus.isEventBusShared(), control::isLeader, metrics, control::published);
         consensus.watchLeaderContact(publisher::setLeaderContact);
         publisher.checkCurrencyWith(
                 VoterLogs.serve(vertx, options.id(), bus.transport(), consensus, publisher)::isCurrent);
-        publisher.addChannel(new RedisChannel(bus.controlVertx(), bus.transport(), publisher::current)::published);
+        publisher.addChannel(new RedisChannel(
+                bus.controlVertx(), bus.transport(), publisher::current, control::isLeader, metrics)::published);
         EventBusApi busApi = new EventBusApi(vertx, bus.isEventBusShared(), control, publisher);
         parts.add(control::stop);
         Notifications notifications =

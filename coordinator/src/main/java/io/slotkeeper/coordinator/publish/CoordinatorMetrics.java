@@ -15,6 +15,8 @@ public final class CoordinatorMetrics {
     private final Counter changes;
     private final Counter snapshots;
     private final Counter slowReaderSnapshots;
+    private final Counter channelFailures;
+    private final Counter channelDrops;
     private final Timer publishTime;
 
     public CoordinatorMetrics(MeterRegistry registry) {
@@ -33,6 +35,12 @@ public final class CoordinatorMetrics {
         snapshots = sent(registry, MapFrame.Type.SNAPSHOT);
         slowReaderSnapshots = Counter.builder("slotkeeper.slow.reader.snapshots")
                 .description("snapshots that replaced the backlog of a slow reader")
+                .register(registry);
+        channelFailures = Counter.builder("slotkeeper.channel.failures")
+                .description("failed attempts to publish a change on the Redis Pub/Sub channel")
+                .register(registry);
+        channelDrops = Counter.builder("slotkeeper.channel.dropped")
+                .description("changes that were given up before they reached the Redis Pub/Sub channel")
                 .register(registry);
         publishTime = Timer.builder("slotkeeper.publish")
                 .description("time from applying a slot map change to writing it to the last subscriber socket")
@@ -74,6 +82,14 @@ public final class CoordinatorMetrics {
 
     void slowReaderCaughtUp() {
         slowReaderSnapshots.increment();
+    }
+
+    void channelFailed() {
+        channelFailures.increment();
+    }
+
+    void channelDropped(int count) {
+        channelDrops.increment(count);
     }
 
     void publishTook(long nanos) {

@@ -6,11 +6,14 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.protocol.AddressNames;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -18,15 +21,21 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes each slot map change on a Redis Pub/Sub channel, in order, through an agent. Snapshots are not published
- * there, because the servers would forward each snapshot to all other nodes. A change that no agent can publish is
- * dropped. Use an instance on one event loop.
+ * there, because the servers would forward each snapshot to all other nodes.
+ *
+ * <p>A change is offered to one agent after another until one has published it. It is dropped only if the queue is full
+ * or the leadership is lost, which is logged and counted. The newest change is always kept, or repeated by the next
+ * leader, so that subscribers notice a gap. Use an instance on one event loop.
  */
 public final class RedisChannel {
+    static final int MAX_PENDING = 1000;
+
     private static final Logger LOG = LoggerFactory.getLogger(RedisChannel.class);
     private static final long TIMEOUT_MILLIS = 1000;
-    private static final int MAX_PENDING = 1000;
-    private static final int ATTEMPTS = 3;
+    private static final int ATTEMPTS_PER_ROUND = 3;
+    private static final long MAX_BACKOFF_MILLIS = 5000;
     private static final long QUIET_PERIOD_MILLIS = 50;
+
     /**
      * The maximum number of quiet periods to wait. After that, changes are published even if the cluster is still busy.
      */
@@ -35,31 +44,66 @@ public final class RedisChannel {
     private final Vertx vertx;
     private final MessageTransport transport;
     private final Supplier<SlotMap> map;
-    private final List<MapFrame> held = new ArrayList<>();
-    private Future<Void> last = Future.succeededFuture();
+    private final BooleanSupplier isLeader;
+    private final CoordinatorMetrics metrics;
+    private final Deque<MapFrame> pending = new ArrayDeque<>();
+
+    /** The agents that have failed since the queue was last empty. They are skipped until all have failed. */
+    private final Set<String> failed = new HashSet<>();
+
+    /** Changes above this version still wait for a quiet period. */
+    private long releasedVersion;
+
+    private boolean holding;
     private boolean quiet;
-    private int waiting;
+    private boolean sending;
+    private boolean overflowing;
+    private long failuresInARow;
 
     /**
      * Creates the channel.
      *
      * @param map supplies the newest slot map
      */
-    public RedisChannel(Vertx vertx, MessageTransport transport, Supplier<SlotMap> map) {
+    public RedisChannel(
+            Vertx vertx,
+            MessageTransport transport,
+            Supplier<SlotMap> map,
+            BooleanSupplier isLeader,
+            CoordinatorMetrics metrics) {
         this.vertx = vertx;
         this.transport = transport;
         this.map = map;
+        this.isLeader = isLeader;
+        this.metrics = metrics;
     }
 
     /** Queues a change for publishing, and returns immediately. */
     public void published(MapFrame frame) {
-        if (frame.type() == MapFrame.Type.CHANGE && waiting < MAX_PENDING) {
-            waiting++;
-            quiet = false;
-            held.add(frame);
-            if (held.size() == 1) {
-                awaitQuietPeriod(MAX_QUIET_PERIODS);
-            }
+        // Groups have no such channel: a message would reach only one group, and advance the replication offset there.
+        if (frame.type() != MapFrame.Type.CHANGE || map.get().isStandalone()) {
+            return;
+        }
+        if (pending.size() == MAX_PENDING) {
+            dropOldest();
+        }
+        pending.add(frame);
+        quiet = false;
+        if (!holding) {
+            holding = true;
+            awaitQuietPeriod(MAX_QUIET_PERIODS);
+        }
+    }
+
+    private void dropOldest() {
+        MapFrame oldest = pending.remove();
+        metrics.channelDropped(1);
+        if (!overflowing) {
+            overflowing = true;
+            LOG.warn(
+                    "{} changes are waiting for the Redis Pub/Sub channel. Dropping the oldest ones, from version {}.",
+                    MAX_PENDING,
+                    oldest.version());
         }
     }
 
@@ -74,11 +118,12 @@ public final class RedisChannel {
                 awaitQuietPeriod(periodsLeft - 1);
                 return;
             }
-            for (MapFrame frame : held) {
-                last = last.transform(before -> publishVia(frame, publishers().iterator()))
-                        .onComplete(done -> waiting--);
+            holding = false;
+            releasedVersion =
+                    pending.isEmpty() ? releasedVersion : pending.getLast().version();
+            if (!sending) {
+                sendNext();
             }
-            held.clear();
         });
     }
 
@@ -86,30 +131,78 @@ public final class RedisChannel {
         return shard.state() == ShardState.FAILING_OVER;
     }
 
-    /**
-     * Returns the nodes whose agents are asked to publish. Active primaries, which clients use, come first. Groups have
-     * no such channel: a message would reach only one group, and would advance the replication offset there.
-     */
-    private List<Node> publishers() {
+    private void sendNext() {
+        if (!isLeader.getAsBoolean() && !pending.isEmpty()) {
+            LOG.warn(
+                    "Dropped versions {} to {} for the Redis Pub/Sub channel, because this coordinator is no longer the"
+                            + " leader. The next leader repeats the newest change.",
+                    pending.getFirst().version(),
+                    pending.getLast().version());
+            metrics.channelDropped(pending.size());
+            pending.clear();
+        }
+        Optional<String> agent = nextAgent();
+        if (agent.isEmpty()) {
+            // Without nodes there are no subscribers.
+            pending.clear();
+        }
+        sending = !pending.isEmpty() && pending.getFirst().version() <= releasedVersion;
+        if (sending) {
+            send(pending.getFirst(), agent.orElseThrow());
+        } else if (pending.isEmpty()) {
+            failed.clear();
+            overflowing = false;
+        }
+    }
+
+    private void send(MapFrame frame, String agent) {
+        transport
+                .request(AddressNames.frames(agent), frame.bytes().getBytes(), TIMEOUT_MILLIS)
+                .onSuccess(done -> onPublished(frame))
+                .onFailure(failure -> onFailed(frame, agent, failure));
+    }
+
+    private void onPublished(MapFrame frame) {
+        if (failuresInARow >= ATTEMPTS_PER_ROUND) {
+            LOG.info("Changes are published on the Redis Pub/Sub channel again.");
+        }
+        failuresInARow = 0;
+        pending.remove(frame);
+        sendNext();
+    }
+
+    private void onFailed(MapFrame frame, String agent, Throwable failure) {
+        metrics.channelFailed();
+        failed.add(agent);
+        if (++failuresInARow == ATTEMPTS_PER_ROUND) {
+            LOG.warn(
+                    "Cannot publish version {} on the Redis Pub/Sub channel, and will keep trying. Agent {} failed: {}",
+                    frame.version(),
+                    agent,
+                    failure.getMessage());
+        }
+        if (failuresInARow % ATTEMPTS_PER_ROUND == 0) {
+            vertx.setTimer(Math.min(MAX_BACKOFF_MILLIS, failuresInARow * QUIET_PERIOD_MILLIS), timer -> sendNext());
+        } else {
+            sendNext();
+        }
+    }
+
+    /** Returns the agent to ask. Those of active primaries, which clients use, come first. */
+    private Optional<String> nextAgent() {
+        return agents().filter(agent -> !failed.contains(agent)).findFirst().or(() -> {
+            failed.clear();
+            return agents().findFirst();
+        });
+    }
+
+    private Stream<String> agents() {
         List<Shard> shards = map.get().shards().stream()
                 .filter(shard -> !shard.isStandalone())
                 .toList();
         Stream<Node> primaries = shards.stream()
                 .filter(shard -> shard.state() == ShardState.ACTIVE)
                 .map(Shard::primary);
-        Stream<Node> replicas = shards.stream().flatMap(shard -> shard.replicas().stream());
-        return Stream.concat(primaries, replicas).limit(ATTEMPTS).toList();
-    }
-
-    private Future<Void> publishVia(MapFrame frame, Iterator<Node> publishers) {
-        if (!publishers.hasNext()) {
-            LOG.debug("No agent could publish version {} on the Redis Pub/Sub channel.", frame.version());
-            return Future.succeededFuture();
-        }
-        String agent = publishers.next().agent();
-        return transport
-                .request(AddressNames.frames(agent), frame.bytes().getBytes(), TIMEOUT_MILLIS)
-                .<Void>mapEmpty()
-                .recover(failure -> publishVia(frame, publishers));
+        return Stream.concat(primaries, shards.stream().flatMap(Shard::nodes)).map(Node::agent);
     }
 }

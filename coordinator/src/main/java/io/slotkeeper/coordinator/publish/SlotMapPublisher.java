@@ -142,11 +142,12 @@ public final class SlotMapPublisher {
     }
 
     /**
-     * Publishes the newest map on the event bus when this coordinator becomes the leader. The previous leader may have
-     * died between committing a change and publishing it.
+     * Publishes the newest map on the event bus, and the newest change on the channels, when this coordinator becomes
+     * the leader. The previous leader may have died between committing a change and publishing it.
      */
     public void onLeadershipGained() {
         putOnBus(snapshot());
+        log.change(log.head()).ifPresent(newest -> channels.forEach(channel -> channel.accept(newest)));
     }
 
     /**

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The transport of a coordinator that is alone. */
-final class NoPeers implements MessageTransport {
+public class NoPeers implements MessageTransport {
     @Override
     public Registration subscribe(String address, Consumer<byte[]> listener) {
         return () -> {};
