@@ -73,6 +73,7 @@ paths:
         '404': {$ref: '#/components/responses/Problem'}
         '405': {$ref: '#/components/responses/Problem'}
         '409': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
   /v1/slots/{slot}/content:
     get:
       operationId: getSlotContent
@@ -113,6 +114,7 @@ paths:
         '404': {$ref: '#/components/responses/Problem'}
         '405': {$ref: '#/components/responses/Problem'}
         '409': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
   /v1/shards:
     get:
       operationId: getShards
@@ -819,6 +821,7 @@ paths:
               schema: {$ref: '#/components/schemas/Live'}
         '403': {$ref: '#/components/responses/Problem'}
         '405': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
   /health/ready:
     get:
       operationId: ready
@@ -902,7 +905,7 @@ components:
       name: serving
       in: query
       allowEmptyValue: true
-      description: If present, the response is 503 while this coordinator is waiting for the rest of its group
+      description: If present, the response is 503 while this coordinator is waiting for the rest of its group, or has no leader and withholds its map
       schema: {type: string}
     StreamSince:
       name: since

@@ -32,6 +32,7 @@ import io.slotkeeper.coordinator.group.PeerAddresses;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.notify.Notifications;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
+import io.slotkeeper.coordinator.publish.LeaderlessWatch;
 import io.slotkeeper.coordinator.publish.RedisChannel;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.publish.VoterLogs;
@@ -223,6 +224,7 @@ public final class Coordinator {
         GroupReconfigurer reconfigurer = new GroupReconfigurer(options.id(), bus, consensus);
         return control.start(bus, consensus, publisher)
                 .onSuccess(started -> notifications.start())
+                .onSuccess(started -> parts.addImmediate(LeaderlessWatch.start(vertx, publisher, control::overview)))
                 .compose(v -> catchUp(vertx, alone ? control::isLeader : consensus::hasCaughtUp))
                 .compose(v -> waiting.map(WaitingApi::close).orElseGet(Future::succeededFuture))
                 .compose(v -> HttpApi.start(
@@ -323,7 +325,7 @@ public final class Coordinator {
     private Future<Void> startBridge(Vertx vertx, SlotMapPublisher publisher) {
         return options.bridgePort() == 0
                 ? Future.succeededFuture()
-                : TcpBridge.start(vertx, options.host(), options.bridgePort(), access, publisher::hasLeaderContact)
+                : TcpBridge.start(vertx, options.host(), options.bridgePort(), access, publisher)
                         .onSuccess(bridge -> parts.add(bridge::close))
                         .mapEmpty();
     }

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.api;
 
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
 
@@ -26,6 +27,13 @@ final class ApiException extends RuntimeException {
 
     ApiException(Result.Refused refused) {
         this(refused.code(), refused.text());
+    }
+
+    /** Refuses a request for the map unless the coordinator serves the part that it asks for; see {@link MapStanding}. */
+    static void requireServed(boolean served) {
+        if (!served) {
+            throw new ApiException(ProblemCode.NOT_READY, MapStanding.REFUSAL);
+        }
     }
 
     /** Returns the HTTP status. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.coordinator.membership.MemberStates;
+import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.overview.ClusterOverview;
@@ -19,11 +20,13 @@ final class ClusterEndpoints {
     private static final long DEFAULT_HISTORY = 100;
 
     private final CoordinatorOperations operations;
+    private final SlotMapPublisher publisher;
     private final MembersJson members;
     private final MemberStates memberStates;
 
     ClusterEndpoints(ApiServices services) {
         this.operations = services.operations();
+        this.publisher = services.publisher();
         this.members = new MembersJson(services);
         this.memberStates = services.memberStates();
     }
@@ -40,6 +43,7 @@ final class ClusterEndpoints {
     }
 
     private void shards(RoutingContext ctx) {
+        ApiException.requireServed(publisher.standing().servesMap());
         Responses.json(ctx, operations.overview(), overview -> {
             ClusterState state = operations.state();
             ObjectNode json = ApiJson.object().put("version", state.map().version());
@@ -49,6 +53,7 @@ final class ClusterEndpoints {
 
     private void shard(RoutingContext ctx) {
         String id = ctx.pathParam("id");
+        ApiException.requireServed(publisher.standing().serves(id));
         Responses.json(ctx, operations.overview(), overview -> {
             SlotMap map = operations.state().map();
             Shard shard = map.shard(id)

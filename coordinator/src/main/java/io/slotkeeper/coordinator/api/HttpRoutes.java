@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.api;
 
+import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.publish.SubscriberGroup;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -25,7 +26,7 @@ final class HttpRoutes {
         CoordinatorOperations operations = services.operations();
         return Stream.of(
                         // Must precede /v1/slots/{slot}, which would also match /v1/slots/stream.
-                        new StreamEndpoint(group).endpoints(),
+                        new StreamEndpoint(group, services.publisher()).endpoints(),
                         new SlotEndpoints(operations, services.publisher()).endpoints(),
                         new ClusterEndpoints(services).endpoints(),
                         new CoordinatorEndpoints(services).endpoints(),
@@ -36,7 +37,7 @@ final class HttpRoutes {
                         new MaintenanceEndpoints(operations).endpoints(),
                         new DeclarationEndpoints(operations).endpoints(),
                         new DrillEndpoints(operations).endpoints(),
-                        new ServiceEndpoints(operations, services.registry()).endpoints())
+                        new ServiceEndpoints(operations, services.publisher(), services.registry()).endpoints())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -49,6 +50,7 @@ final class HttpRoutes {
         router.route().handler(HttpRoutes::refuseOtherOrigins);
         dashboard.mount(router);
         router.route().handler(new HttpAccess(services.access())::check);
+        router.route().handler(ctx -> markIfLeaderless(ctx, services.publisher()));
         dashboard.mountState(router);
         for (RestOperation endpoint : endpoints) {
             var route = router.route(endpoint.method(), endpoint.routerPath());
@@ -93,6 +95,14 @@ final class HttpRoutes {
         endpoints.forEach(endpoint ->
                 methods.merge(endpoint.routerPath(), endpoint.method().name(), (a, b) -> a + ", " + b));
         return methods;
+    }
+
+    /** Lets a client prefer the response of a coordinator that has a leader. */
+    private static void markIfLeaderless(RoutingContext ctx, SlotMapPublisher publisher) {
+        if (!publisher.hasLeaderContact()) {
+            ctx.response().putHeader("Slotkeeper-Leader", "none");
+        }
+        ctx.next();
     }
 
     private static void checkEscapes(RoutingContext ctx) {

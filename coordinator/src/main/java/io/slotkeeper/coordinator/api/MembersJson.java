@@ -4,17 +4,23 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.coordinator.group.GroupView;
 import io.slotkeeper.coordinator.group.MissingCoordinators;
+import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /** Adds the cluster name, the coordinators of the group and the caller's access level to a status response. */
 final class MembersJson {
+    private static final String MAY_BE_OUTDATED =
+            "This coordinator has no leader, and its agents do not confirm its map, so this status may be outdated.";
+
     private final GroupView group;
+    private final SlotMapPublisher publisher;
     private final String scheme;
     private final Optional<String> clusterName;
 
     MembersJson(ApiServices services) {
         group = services.group();
+        publisher = services.publisher();
         clusterName = services.clusterName();
         scheme = services.access().isEncrypted() ? "https://" : "http://";
     }
@@ -29,6 +35,9 @@ final class MembersJson {
                 .put("present", member.present())
                 .put("url", member.http().map(http -> scheme + http).orElse(null)));
         group.missingCoordinators().ifPresent(missing -> addMissing(missing, status));
+        if (!publisher.standing().withheld().isEmpty()) {
+            status.put("ready", false).put("text", status.path("text").asText() + " " + MAY_BE_OUTDATED);
+        }
         return status;
     }
 

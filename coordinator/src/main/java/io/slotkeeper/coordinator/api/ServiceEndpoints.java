@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.coordinator.consensus.LogBackup;
+import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.record.ClusterState;
 import io.vertx.core.buffer.Buffer;
@@ -26,10 +27,12 @@ final class ServiceEndpoints {
             """;
 
     private final CoordinatorOperations operations;
+    private final SlotMapPublisher publisher;
     private final PrometheusMeterRegistry registry;
     private final Buffer openApi = Resources.read("/openapi.yaml");
 
-    ServiceEndpoints(CoordinatorOperations operations, PrometheusMeterRegistry registry) {
+    ServiceEndpoints(CoordinatorOperations operations, SlotMapPublisher publisher, PrometheusMeterRegistry registry) {
+        this.publisher = publisher;
         this.operations = operations;
         this.registry = registry;
     }
@@ -39,7 +42,7 @@ final class ServiceEndpoints {
                 RestOperation.get(
                         "/", ctx -> Responses.send(ctx, 200, "text/plain; charset=utf-8", Buffer.buffer(INDEX))),
                 RestOperation.get("/openapi.yaml", ctx -> Responses.send(ctx, 200, "application/yaml", openApi)),
-                RestOperation.get("/health/live", ServiceEndpoints::live),
+                RestOperation.get("/health/live", this::liveOrServing),
                 RestOperation.get("/health/ready", this::ready),
                 RestOperation.get("/v1/backup", this::backup),
                 RestOperation.get("/metrics", this::metrics));
@@ -73,7 +76,14 @@ final class ServiceEndpoints {
         Responses.json(ctx, ApiJson.object().put("status", "live"));
     }
 
+    private void liveOrServing(RoutingContext ctx) {
+        ApiException.requireServed(
+                !ctx.queryParams().contains("serving") || publisher.standing().acceptsClients());
+        live(ctx);
+    }
+
     private void ready(RoutingContext ctx) {
+        ApiException.requireServed(publisher.standing().withheld().isEmpty());
         Responses.json(ctx, operations.overview(), ServiceEndpoints::readiness);
     }
 

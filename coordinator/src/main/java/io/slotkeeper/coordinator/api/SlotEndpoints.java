@@ -5,6 +5,7 @@ import io.slotkeeper.coordinator.publish.MapFrame;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.OperationResult;
@@ -40,10 +41,13 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
                 .onFailure(ctx::fail);
     }
 
-    /** Returns the newest snapshot. If it must be current, the future fails unless that can be proven. */
+    /** Returns the newest snapshot. The future fails if the map is withheld, or must be current and is not provably so. */
     static Future<MapFrame> snapshot(SlotMapPublisher publisher, boolean mustBeCurrent) {
         if (!mustBeCurrent) {
-            return Future.succeededFuture(publisher.snapshot());
+            return Future.succeededFuture(publisher.standing()).map(standing -> {
+                ApiException.requireServed(standing.servesMap());
+                return publisher.snapshot();
+            });
         }
         return publisher.isCurrent().map(current -> {
             if (!current) {
@@ -131,6 +135,9 @@ record SlotEndpoints(CoordinatorOperations operations, SlotMapPublisher publishe
 
     private ObjectNode location(int slot) {
         SlotMap map = operations.state().map();
+        MapStanding standing = publisher.standing();
+        ApiException.requireServed(
+                map.ownerOf(slot).map(shard -> standing.serves(shard.id())).orElse(standing.servesMap()));
         return ApiJson.slot(slot, owner(slot, map), map);
     }
 

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.api;
 
+import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.publish.SubscriberGroup;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -11,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves {@code /v1/slots/stream}: upgrades the request to a WebSocket and passes it to the publisher. */
-record StreamEndpoint(SubscriberGroup group) {
+record StreamEndpoint(SubscriberGroup group, SlotMapPublisher publisher) {
     /** The only supported subprotocol. A client that offers no subprotocol gets the same frames. */
     static final String SUBPROTOCOL = "slotkeeper.v1.json";
 
@@ -31,12 +32,13 @@ record StreamEndpoint(SubscriberGroup group) {
                     "this endpoint is a WebSocket; connect with ws://, or read the map once at /v1/slots");
         }
         checkSubprotocol(request.headers().getAll("Sec-WebSocket-Protocol"));
-        // Refuse only clients that resume. For a client without a map, a stale map is better than none.
+        // A client without a map still gets the last one, if the agents confirm it.
         if (since.isPresent() && !group.hasLeaderContact()) {
             throw new ApiException(
                     ProblemCode.NOT_READY,
                     "this coordinator has no leader and cannot stream changes; connect to another coordinator");
         }
+        ApiException.requireServed(publisher.standing().servesMap());
         request.toWebSocket()
                 .onSuccess(socket -> group.add(socket, since))
                 .onFailure(e -> LOG.debug("{} failed to open a stream: {}", request.remoteAddress(), e.toString()));

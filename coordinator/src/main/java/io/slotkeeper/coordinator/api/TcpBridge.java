@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.NetSocket;
 import io.vertx.ext.bridge.BridgeEventType;
 import io.vertx.ext.bridge.BridgeOptions;
 import io.vertx.ext.bridge.PermittedOptions;
@@ -15,6 +16,8 @@ import io.vertx.ext.eventbus.bridge.tcp.TcpEventBusBridge;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -25,9 +28,11 @@ public final class TcpBridge {
     private static final List<String> PUBLISHED = List.of(SlotMapPublisher.ADDRESS, EventBusApi.OPERATION_PROGRESS);
 
     private final TcpEventBusBridge bridge;
+    private final Runnable stopListening;
 
-    private TcpBridge(TcpEventBusBridge bridge) {
+    private TcpBridge(TcpEventBusBridge bridge, Runnable stopListening) {
         this.bridge = bridge;
+        this.stopListening = stopListening;
     }
 
     /**
@@ -36,27 +41,43 @@ public final class TcpBridge {
      * @param host the address to bind to
      * @param port 1 to 65535
      * @param access authentication and TLS settings; frames carry their token in the header {@code authorization}
-     * @param hasLeader whether this coordinator is in contact with a leader; if not, a ping with {@code requireLeader}
-     *     is rejected
+     * @param publisher without a leader, a ping with {@code requireLeader} is rejected. When a part of the map is
+     *     withheld, its subscribers are disconnected
      * @return a future that fails with an {@link IOException} if the port cannot be bound; the message names the port
      *     and the remedy
      */
     public static Future<TcpBridge> start(
-            Vertx vertx, String host, int port, Access access, BooleanSupplier hasLeader) {
+            Vertx vertx, String host, int port, Access access, SlotMapPublisher publisher) {
         BridgeOptions permitted = new BridgeOptions();
         EventBusApi.REQUESTS.forEach(
                 address -> permitted.addInboundPermitted(new PermittedOptions().setAddress(address)));
         PUBLISHED.forEach(address -> permitted.addOutboundPermitted(new PermittedOptions().setAddress(address)));
         NetServerOptions server = new NetServerOptions();
         access.secure(server);
-        return TcpEventBusBridge.create(
-                        vertx, permitted, server, event -> event.complete(isAllowed(event, access, hasLeader)))
+        Set<NetSocket> subscribers = ConcurrentHashMap.newKeySet();
+        return TcpEventBusBridge.create(vertx, permitted, server, event -> {
+                    boolean allowed = isAllowed(event, access, publisher::hasLeaderContact);
+                    event.complete(
+                            allowed && (!subscribesToMap(event) || admit(event.socket(), subscribers, publisher)));
+                })
                 .listen(port, host)
-                .map(TcpBridge::new)
+                .map(bridge -> new TcpBridge(
+                        bridge, publisher.addWithholdListener(() -> subscribers.forEach(NetSocket::close))))
                 .recover(e -> Future.failedFuture(new IOException(
                         "cannot listen on " + host + ":" + port + " (" + e.getMessage()
                                 + "); free that port, or choose another with --bridge-port",
                         e)));
+    }
+
+    private static boolean subscribesToMap(BridgeEvent event) {
+        return event.type() == BridgeEventType.REGISTER
+                && SlotMapPublisher.ADDRESS.equals(event.getRawMessage().getValue("address"));
+    }
+
+    private static boolean admit(NetSocket socket, Set<NetSocket> subscribers, SlotMapPublisher publisher) {
+        subscribers.add(socket);
+        socket.closeHandler(closed -> subscribers.remove(socket));
+        return publisher.standing().servesMap();
     }
 
     private static boolean isAllowed(BridgeEvent event, Access access, BooleanSupplier hasLeader) {
@@ -79,6 +100,7 @@ public final class TcpBridge {
 
     /** Stops listening and closes the connections. */
     public Future<Void> close() {
+        stopListening.run();
         return bridge.close();
     }
 }

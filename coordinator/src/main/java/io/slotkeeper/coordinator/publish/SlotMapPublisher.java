@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.publish;
 
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMapDelta;
+import io.slotkeeper.core.overview.MapStanding;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -34,6 +35,7 @@ public final class SlotMapPublisher {
     private final List<SubscriberGroup> groups = new CopyOnWriteArrayList<>();
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<MapFrame>> channels = new CopyOnWriteArrayList<>();
+    private final List<Runnable> withholdListeners = new CopyOnWriteArrayList<>();
     private final FrameSource source = new Source();
     private final EventBus bus;
     private final BooleanSupplier isLeader;
@@ -43,6 +45,7 @@ public final class SlotMapPublisher {
     private final long pingMillis;
     private volatile SlotMap current = SlotMap.empty();
     private volatile boolean hasLeaderContact = true;
+    private volatile MapStanding standing = MapStanding.SERVED;
     private volatile Supplier<Future<Boolean>> currency = () -> Future.succeededFuture(false);
 
     /**
@@ -185,6 +188,40 @@ public final class SlotMapPublisher {
     /** Returns whether this coordinator is in contact with a leader, and therefore receives new versions. */
     public boolean hasLeaderContact() {
         return hasLeaderContact;
+    }
+
+    /** Returns which parts of the map may be served. All of it is served while this coordinator has a leader. */
+    public MapStanding standing() {
+        return standing;
+    }
+
+    /** Sets which parts of the map may be served. Must be called from one thread at a time. */
+    public void setStanding(MapStanding next) {
+        MapStanding before = standing;
+        standing = next;
+        if (next.isWorseThan(before)) {
+            LOG.warn(
+                    "This coordinator has no leader, and sends clients to other coordinators for {}. The agents"
+                            + " contradict its map for {} shards, and do not confirm it for {}.",
+                    next.acceptsClients() ? "some shards" : "all shards",
+                    next.outdated().size(),
+                    next.unknown().size());
+            withholdListeners.forEach(Runnable::run);
+        } else if (next.equals(MapStanding.SERVED) && !before.equals(next)) {
+            LOG.info("This coordinator serves its whole slot map again.");
+        }
+    }
+
+    /**
+     * Registers a listener that is called whenever more of the map is withheld. It must disconnect the clients that
+     * wait for changes, so that they ask again.
+     *
+     * @param withheld called on any thread; must not block
+     * @return an action that removes the listener
+     */
+    public Runnable addWithholdListener(Runnable withheld) {
+        withholdListeners.add(withheld);
+        return () -> withholdListeners.remove(withheld);
     }
 
     /** Sets the source of {@link #isCurrent}. Without one, the map is never presented as current. */

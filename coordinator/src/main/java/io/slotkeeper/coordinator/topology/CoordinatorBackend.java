@@ -5,6 +5,7 @@ import io.slotkeeper.coordinator.topology.emulation.SessionBackend;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
@@ -14,9 +15,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +29,11 @@ final class CoordinatorBackend implements SessionBackend {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorBackend.class);
     private static final long RETRY_MILLIS = 2000;
 
+    /** Limits the memory of {@link #handshakeRefusals}. */
+    private static final int MAX_REFUSED_HOSTS = 10_000;
+
     private final Vertx vertx;
+    private final Supplier<MapStanding> standing;
     private final CoordinatorOperations operations;
     private final Address advertisedAddress;
     private final ConnectedClients clients;
@@ -34,8 +42,16 @@ final class CoordinatorBackend implements SessionBackend {
     /** The nodes whose lookups the leader has not recorded yet. */
     private final Set<NodeId> unrecorded = new HashSet<>();
 
+    /** By host, the number of handshakes that must fail. */
+    private final Map<String, Integer> handshakeRefusals = new HashMap<>();
+
     CoordinatorBackend(
-            Vertx vertx, CoordinatorOperations operations, Address advertisedAddress, ConnectedClients clients) {
+            Vertx vertx,
+            CoordinatorOperations operations,
+            Supplier<MapStanding> standing,
+            Address advertisedAddress,
+            ConnectedClients clients) {
+        this.standing = standing;
         this.clients = clients;
         this.vertx = vertx;
         this.operations = operations;
@@ -60,6 +76,28 @@ final class CoordinatorBackend implements SessionBackend {
     @Override
     public int connectedClients() {
         return clients.size();
+    }
+
+    @Override
+    public MapStanding standing() {
+        return standing.get();
+    }
+
+    @Override
+    public void refuseNextHandshake(String host) {
+        if (handshakeRefusals.size() < MAX_REFUSED_HOSTS) {
+            handshakeRefusals.merge(host, 1, Integer::sum);
+        }
+    }
+
+    @Override
+    public boolean takeHandshakeRefusal(String host) {
+        if (standing().outdated().isEmpty()) {
+            handshakeRefusals.clear();
+        }
+        boolean due = handshakeRefusals.containsKey(host);
+        handshakeRefusals.computeIfPresent(host, (same, count) -> count > 1 ? count - 1 : null);
+        return due;
     }
 
     /** Reports the lookup in the background, because clients must find their primary even without a leader. */

@@ -78,6 +78,7 @@ final class TopologyVerticle extends VerticleBase {
     private long refreshedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(REFRESH_MILLIS);
     private long lastClientId;
     private Runnable unsubscribe = () -> {};
+    private Runnable stopDisconnecting = () -> {};
 
     /**
      * Creates the server for one port.
@@ -96,7 +97,11 @@ final class TopologyVerticle extends VerticleBase {
     public Future<?> start() {
         commands = CommandTable.parse(resource("commands.txt"));
         backend = new CoordinatorBackend(
-                vertx, sources.operations(), new Address(sources.advertisedHost(), address.port()), clients);
+                vertx,
+                sources.operations(),
+                sources.publisher()::standing,
+                new Address(sources.advertisedHost(), address.port()),
+                clients);
         changed(sources.publisher().current(), health);
         server = vertx.createNetServer(serverOptions()).connectHandler(this::connected);
         return server.listen(address.port(), address.host()).onSuccess(listening -> {
@@ -105,6 +110,10 @@ final class TopologyVerticle extends VerticleBase {
                 SlotMap published = sources.publisher().current();
                 context.runOnContext(v -> mapChanged(published));
             });
+            // A subscriber would wait for a +switch-master that this coordinator cannot send.
+            stopDisconnecting = sources.publisher()
+                    .addWithholdListener(() ->
+                            context.runOnContext(v -> clients.subscribers().forEach(TopologyConnection::close)));
             changed(sources.publisher().current(), health);
             if (!outside) {
                 // The outside addresses of the other coordinators are unknown, so only the inside port lists them.
@@ -153,7 +162,11 @@ final class TopologyVerticle extends VerticleBase {
         Address here =
                 new Address(socket.localAddress().host(), socket.localAddress().port());
         ClientSession session = new ClientSession(
-                ++lastClientId, commands, new PasswordAuthenticator(access, admin, socket.remoteAddress()), backend);
+                ++lastClientId,
+                socket.remoteAddress().host(),
+                commands,
+                new PasswordAuthenticator(access, admin, socket.remoteAddress()),
+                backend);
         TopologyConnection client = new TopologyConnection(socket, session, () -> topologyView(here, socket.isSsl()));
         client.onCommand(() -> clients.markActive(client));
         clients.add(client);
@@ -225,6 +238,7 @@ final class TopologyVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         unsubscribe.run();
+        stopDisconnecting.run();
         peerAddresses.ifPresent(PeerAddresses::stop);
         clients.closeAll();
         access.close();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.access.AccessOptions;
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.local.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.DataInputStream;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,8 +36,7 @@ class TcpBridgeTest {
     void connect() throws IOException {
         RunningApi.await(bus.start());
         port = FreePorts.reserve();
-        bridge = RunningApi.await(
-                TcpBridge.start(api.vertx, "127.0.0.1", port, api.access, api.publisher::hasLeaderContact));
+        bridge = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", port, api.access, api.publisher));
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(10_000);
     }
@@ -103,6 +104,25 @@ class TcpBridgeTest {
     }
 
     @Test
+    void aWithheldMapIsRefusedAndItsSubscribersAreDisconnected() throws IOException {
+        JsonObject register = new JsonObject().put("type", "register").put("address", "slotkeeper.slots");
+        send(register);
+        send(new JsonObject().put("type", "ping"));
+        assertThat(read().getString("type")).isEqualTo("pong");
+
+        api.publisher.setStanding(new MapStanding(Set.of("s1"), Set.of(), false, false));
+
+        assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        socket.close();
+        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(10_000);
+        send(request("slotkeeper.slots.get", new JsonObject()));
+        assertThat(read().getString("message")).startsWith("NOT_READY: ");
+        send(register);
+        assertThat(read().getString("type")).isEqualTo("err");
+    }
+
+    @Test
     void everyPublicRequestIsOpen() throws IOException {
         for (String address : EventBusApi.REQUESTS) {
             send(request(address, new JsonObject().put("no such field", 1)));
@@ -134,8 +154,7 @@ class TcpBridgeTest {
         Access access =
                 RunningApi.await(Access.open(api.vertx, new AccessOptions(Optional.of(tokens), Optional.empty())));
         int securedPort = FreePorts.reserve();
-        TcpBridge other = RunningApi.await(
-                TcpBridge.start(api.vertx, "127.0.0.1", securedPort, access, api.publisher::hasLeaderContact));
+        TcpBridge other = RunningApi.await(TcpBridge.start(api.vertx, "127.0.0.1", securedPort, access, api.publisher));
         socket.close();
         socket = new Socket(InetAddress.getLoopbackAddress(), securedPort);
         JsonObject getSlots = request("slotkeeper.slots.get", new JsonObject());
@@ -170,8 +189,8 @@ class TcpBridgeTest {
 
     @Test
     void theErrorForAPortInUseNamesTheFlag() {
-        assertThatThrownBy(() -> RunningApi.await(TcpBridge.start(
-                        api.vertx, "127.0.0.1", api.http.port(), api.access, api.publisher::hasLeaderContact)))
+        assertThatThrownBy(() -> RunningApi.await(
+                        TcpBridge.start(api.vertx, "127.0.0.1", api.http.port(), api.access, api.publisher)))
                 .cause()
                 .cause()
                 .isInstanceOf(IOException.class)

@@ -70,7 +70,7 @@ class CommandFuzzTest {
     /** Returns the encoded replies to each command. A protocol error ends the list, as it ends a connection. */
     private static List<String> answers(String input, int chunkSize) {
         FakeBackend backend = new FakeBackend();
-        ClientSession session = new ClientSession(1, commands, backend, backend);
+        ClientSession session = new ClientSession(1, "192.0.2.1", commands, backend, backend);
         CommandReader reader = new CommandReader();
         List<String> answers = new ArrayList<>();
         byte[] bytes = input.getBytes(ISO_8859_1);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -28,12 +29,17 @@ import javax.net.ssl.SSLHandshakeException;
  * <p>A read is retried on every coordinator. A write is retried on the next coordinator only if the previous one
  * certainly did not carry it out. Otherwise its outcome is unknown, and the user must check the history before
  * retrying.
+ *
+ * <p>A coordinator without a leader may be cut off from the others. Its response to a read is used only if no
+ * coordinator has a leader.
  */
 public final class CoordinatorClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final int UNAVAILABLE = 503;
     private static final String AUTHORIZATION = "Authorization";
+
+    private static final String LEADER_HEADER = "Slotkeeper-Leader";
 
     private final List<URI> coordinators;
     private final ClientAccess access;
@@ -129,9 +135,14 @@ public final class CoordinatorClient {
     private String send(Call call) {
         List<String> failures = new ArrayList<>();
         Optional<ProblemException> unavailable = Optional.empty();
+        Optional<Supplier<String>> leaderless = Optional.empty();
         for (URI coordinator : reachableFirst()) {
             try {
-                return sendTo(coordinator, call);
+                HttpResponse<String> response = sendTo(coordinator, call);
+                if (!call.isRetryable() || !isLeaderless(response) || response.statusCode() == UNAVAILABLE) {
+                    return body(coordinator, response);
+                }
+                leaderless = leaderless.or(() -> Optional.of(() -> body(coordinator, response)));
             } catch (ProblemException e) {
                 // A 503 means that this coordinator has no leader and did nothing. Another one may reach the leader.
                 if (e.status() != UNAVAILABLE) {
@@ -142,10 +153,24 @@ public final class CoordinatorClient {
                 failures.add(coordinator + " (" + UnreachableErrors.reason(e) + ")");
             }
         }
+        if (leaderless.isPresent()) {
+            return leaderless.get().get();
+        }
         if (unavailable.isPresent()) {
             throw unavailable.get();
         }
         throw UnreachableErrors.noCoordinator(failures);
+    }
+
+    private static boolean isLeaderless(HttpResponse<String> response) {
+        return response.headers().allValues(LEADER_HEADER).contains("none");
+    }
+
+    private static String body(URI coordinator, HttpResponse<String> response) {
+        if (response.statusCode() / 100 == 2) {
+            return response.body();
+        }
+        throw ProblemException.of(coordinator, response.statusCode(), response.body());
     }
 
     private List<URI> reachableFirst() {
@@ -167,13 +192,9 @@ public final class CoordinatorClient {
     }
 
     /** Sends the call to one coordinator. Throws {@code IOException} only if the call is safe to retry on another. */
-    private String sendTo(URI coordinator, Call call) throws IOException {
+    private HttpResponse<String> sendTo(URI coordinator, Call call) throws IOException {
         try {
-            var response = exchange(coordinator, call);
-            if (response.statusCode() / 100 == 2) {
-                return response.body();
-            }
-            throw ProblemException.of(coordinator, response.statusCode(), response.body());
+            return exchange(coordinator, call);
         } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
             throw e;
         } catch (UnresolvedAddressException e) {

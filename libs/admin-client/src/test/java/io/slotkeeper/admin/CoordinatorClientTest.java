@@ -2,12 +2,14 @@ package io.slotkeeper.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +44,29 @@ class CoordinatorClientTest {
         client.post("/v1/pause", "{}", Duration.ofSeconds(10));
 
         assertThat(attempts).hasValue(0);
+    }
+
+    @Test
+    void aCoordinatorWithoutALeaderIsReadOnlyIfNoneHasOne() throws IOException {
+        URI cutOff = serve(exchange -> {
+            exchange.getResponseHeaders().add("Slotkeeper-Leader", "none");
+            respond(exchange, exchange.getRequestURI().getPath().equals("/v1/status") ? 200 : 404, "outdated");
+        });
+        URI current = serve(exchange -> respond(exchange, 200, "current"));
+        URI dead = serve(HttpExchange::close);
+
+        CoordinatorClient client = new CoordinatorClient(List.of(cutOff, current));
+        assertThat(client.get("/v1/status")).isEqualTo("current");
+        assertThat(client.get("/v1/nodes/new")).isEqualTo("current");
+        assertThat(new CoordinatorClient(List.of(cutOff, dead)).get("/v1/status"))
+                .isEqualTo("outdated");
+    }
+
+    private static void respond(HttpExchange exchange, int status, String body) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     private URI serve(HttpHandler handler) throws IOException {

@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.resp.Reply;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -50,6 +51,7 @@ public final class ClientSession {
     private final CommandTable commands;
     private final Authenticator authenticator;
     private final SessionBackend backend;
+    private final MapGate gate;
     private final Subscriptions subscriptions = new Subscriptions();
     private int protocol = 2;
     private boolean authenticated;
@@ -78,12 +80,15 @@ public final class ClientSession {
      * Creates the session for a new connection.
      *
      * @param clientId the connection ID that {@code CLIENT ID} returns
+     * @param host the client's address
      */
-    public ClientSession(long clientId, CommandTable commands, Authenticator authenticator, SessionBackend backend) {
+    public ClientSession(
+            long clientId, String host, CommandTable commands, Authenticator authenticator, SessionBackend backend) {
         this.clientId = clientId;
         this.commands = commands;
         this.authenticator = authenticator;
         this.backend = backend;
+        this.gate = new MapGate(host, backend);
     }
 
     /** Returns the RESP version that the client has chosen: 2 or 3. */
@@ -122,6 +127,9 @@ public final class ClientSession {
             ended = true;
             return Future.succeededFuture(List.of());
         }
+        if (gate.refusesHandshake(command)) {
+            return reply(MapGate.REFUSAL);
+        }
         Optional<Reply> setupReply =
                 command.isComplete() ? handleBeforeAuth(keyword, command.words(), topology) : Optional.empty();
         if (setupReply.isPresent()) {
@@ -135,6 +143,9 @@ public final class ClientSession {
                 : Optional.empty();
         if (refusal.isPresent()) {
             return reply(refusal.get());
+        }
+        if (gate.refuses(command)) {
+            return reply(MapGate.REFUSAL);
         }
         if (!command.isComplete()) {
             return reply(handleLongCommand(command, topology));
@@ -338,6 +349,10 @@ public final class ClientSession {
         }
         int slot = command.slotAt(firstKey.getAsInt());
         Optional<Shard> owner = topology.map().ownerOf(slot);
+        MapStanding standing = backend.standing();
+        if (!owner.map(shard -> standing.serves(shard.id())).orElse(standing.servesMap())) {
+            return Optional.of(MapGate.REFUSAL);
+        }
         return Optional.of(owner.map(shard -> Reply.error("MOVED " + slot + " " + topology.addressOf(shard.primary())))
                 .orElseGet(() -> Reply.error("CLUSTERDOWN Hash slot not served")));
     }

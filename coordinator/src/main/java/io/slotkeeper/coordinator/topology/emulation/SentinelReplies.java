@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.resp.Reply;
@@ -170,8 +171,10 @@ final class SentinelReplies {
         return new Reply.MapReply(fields);
     }
 
+    /** Omits the shards that are withheld. A client that misses its name in {@code MASTERS} asks the next Sentinel. */
     private Stream<Shard> shards() {
-        return topology.masters().stream();
+        MapStanding standing = backend.standing();
+        return topology.masters().stream().filter(shard -> standing.serves(shard.id()));
     }
 
     private Optional<Shard> shard() {

@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.resp.Reply;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -76,7 +77,7 @@ final class ServerInfo {
         } else {
             addClusterNodeSections(sections, id);
         }
-        sections.put("Sentinel", sentinel(topology));
+        sections.put("Sentinel", sentinel(topology, backend.standing()));
         return sections;
     }
 
@@ -95,16 +96,19 @@ final class ServerInfo {
         sections.put("Cluster", ClusterReplies.lines("cluster_enabled:1"));
     }
 
-    private static String sentinel(TopologyView topology) {
+    private static String sentinel(TopologyView topology, MapStanding standing) {
+        List<Shard> masters = topology.masters().stream()
+                .filter(shard -> standing.serves(shard.id()))
+                .toList();
         StringBuilder text = new StringBuilder(ClusterReplies.lines(
-                "sentinel_masters:" + topology.masters().size(),
+                "sentinel_masters:" + masters.size(),
                 "sentinel_tilt:0",
                 "sentinel_tilt_since_seconds:-1",
                 "sentinel_running_scripts:0",
                 "sentinel_scripts_queue_length:0",
                 "sentinel_simulate_failure_flags:0"));
         int index = 0;
-        for (Shard shard : topology.masters()) {
+        for (Shard shard : masters) {
             text.append(ClusterReplies.lines("master" + index++ + ":name=" + shard.id()
                     + ",status=" + (topology.isPrimaryDown(shard) ? "odown" : "ok")
                     + ",address=" + topology.addressOf(shard.primary())

@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.core.request.PromotionResult;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -20,6 +21,15 @@ public interface SessionBackend {
 
     /** Returns the number of open connections to the port. */
     int connectedClients();
+
+    /** Returns which parts of the map may be served. */
+    MapStanding standing();
+
+    /** Makes the next handshake from a host fail, so that its client moves to another coordinator. */
+    void refuseNextHandshake(String host);
+
+    /** Returns whether a handshake from this host must fail. True once for each {@link #refuseNextHandshake}. */
+    boolean takeHandshakeRefusal(String host);
 
     /** Called when a reply directs a Sentinel client to a primary. */
     void onSentinelLookup(Node primary);

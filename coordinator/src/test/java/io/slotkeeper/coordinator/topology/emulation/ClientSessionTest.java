@@ -31,7 +31,7 @@ class ClientSessionTest {
     private static final String ID1 = Samples.id(1).hex();
 
     private final FakeBackend backend = new FakeBackend();
-    private ClientSession session = new ClientSession(9, COMMANDS, backend, backend);
+    private ClientSession session = new ClientSession(9, "192.0.2.1", COMMANDS, backend, backend);
     private TopologyView topology = Clusters.standard();
 
     private static ClientSession.Authenticator authenticator(Optional<String> password) {
@@ -274,7 +274,7 @@ class ClientSessionTest {
 
     @Test
     void commandsRequireAuthentication() {
-        session = new ClientSession(9, COMMANDS, authenticator(Optional.of("secret")), backend);
+        session = new ClientSession(9, "192.0.2.1", COMMANDS, authenticator(Optional.of("secret")), backend);
         for (String command : List.of("PING", "CLUSTER SLOTS", "GET foo", "SUBSCRIBE x", "INFO", "HELLO 3")) {
             assertThat(execute(command)).as(command).startsWith("-NOAUTH ");
         }

@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.topology.emulation;
 
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.core.request.PromotionResult;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -39,6 +40,21 @@ public final class FakeBackend implements SessionBackend, ClientSession.Authenti
     @Override
     public Duration uptime() {
         return Duration.ofSeconds(7);
+    }
+
+    @Override
+    public MapStanding standing() {
+        return MapStanding.SERVED;
+    }
+
+    @Override
+    public void refuseNextHandshake(String host) {
+        throw new AssertionError("no shard is outdated");
+    }
+
+    @Override
+    public boolean takeHandshakeRefusal(String host) {
+        return false;
     }
 
     @Override
