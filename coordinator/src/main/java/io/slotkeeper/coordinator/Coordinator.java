@@ -32,6 +32,7 @@ import io.slotkeeper.coordinator.group.PeerAddresses;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.notify.Notifications;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
+import io.slotkeeper.coordinator.publish.LeaderlessWatch;
 import io.slotkeeper.coordinator.publish.RedisChannel;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.publish.VoterLogs;
@@ -205,16 +206,14 @@ public final class Coordinator {
 
     private Future<Void> serve(ConsensusLog consensus, ClusterBus bus) {
         Vertx vertx = bus.vertx();
+        CoordinatorMetrics metrics = new CoordinatorMetrics(registry);
         SlotMapPublisher publisher = new SlotMapPublisher(
-                vertx.eventBus(),
-                bus.isEventBusShared(),
-                control::isLeader,
-                new CoordinatorMetrics(registry),
-                control::published);
+                vertx.eventBus(), bus.isEventBusShared(), control::isLeader, metrics, control::published);
         consensus.watchLeaderContact(publisher::setLeaderContact);
         publisher.checkCurrencyWith(
                 VoterLogs.serve(vertx, options.id(), bus.transport(), consensus, publisher)::isCurrent);
-        publisher.addChannel(new RedisChannel(bus.controlVertx(), bus.transport(), publisher::current)::published);
+        publisher.addChannel(new RedisChannel(
+                bus.controlVertx(), bus.transport(), publisher::current, control::isLeader, metrics)::published);
         EventBusApi busApi = new EventBusApi(vertx, bus.isEventBusShared(), control, publisher);
         parts.add(control::stop);
         Notifications notifications =
@@ -225,6 +224,7 @@ public final class Coordinator {
         GroupReconfigurer reconfigurer = new GroupReconfigurer(options.id(), bus, consensus);
         return control.start(bus, consensus, publisher)
                 .onSuccess(started -> notifications.start())
+                .onSuccess(started -> parts.addImmediate(LeaderlessWatch.start(vertx, publisher, control::overview)))
                 .compose(v -> catchUp(vertx, alone ? control::isLeader : consensus::hasCaughtUp))
                 .compose(v -> waiting.map(WaitingApi::close).orElseGet(Future::succeededFuture))
                 .compose(v -> HttpApi.start(
@@ -325,7 +325,7 @@ public final class Coordinator {
     private Future<Void> startBridge(Vertx vertx, SlotMapPublisher publisher) {
         return options.bridgePort() == 0
                 ? Future.succeededFuture()
-                : TcpBridge.start(vertx, options.host(), options.bridgePort(), access, publisher::hasLeaderContact)
+                : TcpBridge.start(vertx, options.host(), options.bridgePort(), access, publisher)
                         .onSuccess(bridge -> parts.add(bridge::close))
                         .mapEmpty();
     }
