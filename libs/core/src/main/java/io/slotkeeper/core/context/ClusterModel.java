@@ -232,6 +232,12 @@ public abstract sealed class ClusterModel permits LoopContext {
         views.clear();
     }
 
+    /** Records that a replica has received data from a primary whose agent is lost. */
+    public void onStream(NodeId replica, NodeId primary) {
+        probeResults.onStream(replica, primary, now);
+        views.clear();
+    }
+
     /** Updates how long the shard's replicas have been disconnected from their primary. */
     public void watchLinks(Shard shard) {
         brokenLinks.update(view(shard), now);

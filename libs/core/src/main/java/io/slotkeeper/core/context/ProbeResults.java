@@ -31,6 +31,10 @@ final class ProbeResults {
     /** A restarted node reconnects to the other nodes within this time. */
     private static final long RECONNECT_TIMEOUT_MILLIS = 5000;
 
+    /** A primary that takes writes advances its replicas' offsets with every heartbeat of theirs. */
+    private static final long STREAM_TTL_MILLIS = 500;
+
+    private final Map<Direction, Long> streamedNanos = new HashMap<>();
     private final Map<NodeId, Probe> probes = new HashMap<>();
     private final Map<Direction, PeerProbe> peerProbes = new HashMap<>();
 
@@ -79,8 +83,17 @@ final class ProbeResults {
         peerProbes.put(new Direction(from, to), new PeerProbe(found, now.nanos(), since));
     }
 
-    /** Returns whether the agent of one node has reached another node. Empty if there is no recent result. */
+    /** Records that a replica has received data from its primary. That overrules a probe, because a firewall may refuse only new connections. */
+    void onStream(NodeId replica, NodeId primary, Moment now) {
+        streamedNanos.put(new Direction(replica, primary), now.nanos());
+    }
+
+    /** Returns whether one node, or its agent, has reached another node. Empty if there is no recent result. */
     Optional<Boolean> isReachableFrom(NodeId from, NodeId to, Moment now) {
+        Long streamed = streamedNanos.get(new Direction(from, to));
+        if (streamed != null && now.millisSince(streamed) <= STREAM_TTL_MILLIS) {
+            return Optional.of(true);
+        }
         return Optional.ofNullable(peerProbes.get(new Direction(from, to)))
                 .filter(peerProbe -> peerProbe.isRecent(now))
                 .map(peerProbe -> peerProbe.foundNode(now));

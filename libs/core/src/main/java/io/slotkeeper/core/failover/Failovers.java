@@ -71,10 +71,10 @@ public final class Failovers {
     }
 
     public void reconcile(Shard shard) {
+        primaryProbes.reconcile(context.view(shard));
         ShardView view = context.view(shard);
         List<Finding> findings = ShardAnalyzer.analyze(view);
         events.update(shard.id(), findings, shard.state() == ShardState.ACTIVE);
-        primaryProbes.reconcile(view);
         crossCheckProbes.reconcile(view);
         if (!context.isManaging(shard)) {
             events.onObservedDecision(shard.id(), decide(view, findings));

@@ -4,13 +4,14 @@ import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.SilentNodeProbe;
+import io.slotkeeper.core.map.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
  * Probes a primary whose agent has sent no heartbeat for {@link #PROBE_AFTER_MILLIS}. The leader probes the node itself, and
  * asks the replicas' agents to do the same. Probing starts before the agent counts as lost, so that the results are
- * available by then.
+ * available by then. While the agent is lost, a replica whose offset advances also shows that the primary is alive.
  */
 final class PrimaryProbes {
     static final long PROBE_AFTER_MILLIS = 400;
@@ -19,6 +20,7 @@ final class PrimaryProbes {
 
     private final LoopContext context;
     private final Map<String, Long> lastNanos = new HashMap<>();
+    private final Map<NodeId, Long> replicaOffsets = new HashMap<>();
 
     PrimaryProbes(LoopContext context) {
         this.context = context;
@@ -26,6 +28,7 @@ final class PrimaryProbes {
 
     void reconcile(ShardView view) {
         ObservedNode primary = view.primary();
+        view.replicas().forEach(replica -> watchStream(primary, replica));
         Long last = lastNanos.get(view.shard().id());
         boolean due = last == null || context.now().millisSince(last) >= INTERVAL_MILLIS;
         if (!due || !(primary.agentLost() || isLate(primary))) {
@@ -33,6 +36,17 @@ final class PrimaryProbes {
         }
         lastNanos.put(view.shard().id(), context.now().nanos());
         SilentNodeProbe.start(context, view, primary);
+    }
+
+    private void watchStream(ObservedNode primary, ObservedNode replica) {
+        if (!primary.agentLost() || !replica.isUp() || !replica.follows(primary.id())) {
+            replicaOffsets.remove(replica.id());
+            return;
+        }
+        Long before = replicaOffsets.put(replica.id(), replica.offset());
+        if (before != null && replica.offset() > before) {
+            context.onStream(replica.id(), primary.id());
+        }
     }
 
     private boolean isLate(ObservedNode primary) {

@@ -246,7 +246,7 @@ public class FakeCluster implements FaultInjection {
     /** Returns the result of probing a node's address from another host. */
     Presence probe(String from, NodeId id) {
         FakeNode node = redis.node(id);
-        if (node == null || !network.connectsBothWays(from, hostOf(id))) {
+        if (node == null || node.refusesConnections || !network.connectsBothWays(from, hostOf(id))) {
             return Presence.NOBODY;
         }
         if (node.addressTaken) {

@@ -31,6 +31,9 @@ public final class FakeNode extends FakeClusterMember {
     /** Whether an unrelated server has taken this node's address. Other nodes then have no address for this node. */
     public boolean addressTaken;
 
+    /** A firewall refuses new connections from other hosts, and keeps the open ones. */
+    public boolean refusesConnections;
+
     public boolean hung;
     /** Whether the node hangs because its process was stopped, which its agent can see. */
     public boolean stopped;

@@ -41,6 +41,21 @@ class HiddenServerScenarioTest {
         assertThat(shard.primary()).isEqualTo("a1");
     }
 
+    @ParameterizedTest(name = "standalone: {0}, agent stopped: {1}")
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void replicationOverrulesFailedProbes(boolean standalone, boolean agentStopped) {
+        ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+        shard.agent("a1").node().refusesConnections = true;
+        shard.agent("a1").loseContact(ContactLoss.REFUSED);
+        if (agentStopped) {
+            shard.agent("a1").stop();
+        }
+        shard.run(10_000);
+
+        assertThat(shard.primary()).isEqualTo("a1");
+        assertThat(shard.isServing()).isTrue();
+    }
+
     @ParameterizedTest(name = "standalone: {0}")
     @ValueSource(booleans = {false, true})
     void aCrashThatTheAgentCannotSeeIsConfirmedByOtherHosts(boolean standalone) {
