@@ -52,7 +52,7 @@ public final class LeaderlessWatch {
         if (!publisher.hasLeaderContact()) {
             leaderlessMillis = millis();
             evidence = evidence.or(() -> Optional.of(new MapEvidence()));
-        } else if (publisher.standing().equals(MapStanding.SERVED) || millis() - leaderlessMillis > CATCH_UP_MILLIS) {
+        } else if (publisher.standing().withheld().isEmpty() || millis() - leaderlessMillis > CATCH_UP_MILLIS) {
             evidence = Optional.empty();
             publisher.setStanding(MapStanding.SERVED);
         }

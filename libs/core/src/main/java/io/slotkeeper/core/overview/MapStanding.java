@@ -26,7 +26,8 @@ public record MapStanding(Set<String> outdated, Set<String> unknown, boolean ser
 
     /** Returns whether clients may be told where the nodes of this shard are. */
     public boolean serves(String shard) {
-        return !outdated.contains(shard) && !unknown.contains(shard);
+        boolean servesNothing = !servesMap && outdated.isEmpty();
+        return !servesNothing && !outdated.contains(shard) && !unknown.contains(shard);
     }
 
     /** Returns the IDs of the shards that are not served. */

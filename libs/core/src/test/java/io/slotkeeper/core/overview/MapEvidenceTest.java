@@ -136,6 +136,7 @@ class MapEvidenceTest {
         assertThat(settled(GROUPS, "silent silent silent silent silent"))
                 .isEqualTo(new MapStanding(Set.of(), Set.of("s1", "s2"), false, false));
         assertThat(judge(SlotMap.empty(), "primary").acceptsClients()).isFalse();
+        assertThat(judge(SlotMap.empty(), "primary").serves("s1")).isFalse();
     }
 
     private static String verdict(MapStanding standing) {
