@@ -41,6 +41,7 @@
     <module>testing/system-tests</module>
     <module>testing/bench</module>
     <module>testing/compatibility</module>
+    <module>testing/blackbox</module>
     <module>testing/e2e</module>
     <module>examples</module>
   </modules>

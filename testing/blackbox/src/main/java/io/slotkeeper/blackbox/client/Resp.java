@@ -1,0 +1,119 @@
+package io.slotkeeper.blackbox.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A RESP2 connection that opens on first use, and again after an error. Not thread-safe. */
+public final class Resp implements AutoCloseable {
+    public static final int SERVER_PORT = 6379;
+
+    private final InetSocketAddress address;
+    private final int timeoutMillis;
+    private Socket socket;
+    private InputStream input;
+
+    public Resp(String host, int port, int timeoutMillis) {
+        this.address = new InetSocketAddress(host, port);
+        this.timeoutMillis = timeoutMillis;
+    }
+
+    String host() {
+        return address.getHostString();
+    }
+
+    /** Returns a string, a long, a list or null. An error reply is an {@link IOException}. */
+    public Object call(String... command) throws IOException {
+        Object reply;
+        try {
+            send(command);
+            reply = read();
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+        if (reply instanceof IOException error) {
+            throw error;
+        }
+        return reply;
+    }
+
+    private void send(String... command) throws IOException {
+        if (socket == null) {
+            socket = new Socket(Proxy.NO_PROXY);
+            socket.setSoTimeout(timeoutMillis);
+            socket.setTcpNoDelay(true);
+            socket.connect(address, timeoutMillis);
+            input = new BufferedInputStream(socket.getInputStream());
+        }
+        StringBuilder text = new StringBuilder("*" + command.length + "\r\n");
+        for (String word : command) {
+            text.append('$')
+                    .append(word.getBytes(UTF_8).length)
+                    .append("\r\n")
+                    .append(word)
+                    .append("\r\n");
+        }
+        socket.getOutputStream().write(text.toString().getBytes(UTF_8));
+    }
+
+    private Object read() throws IOException {
+        String line = readLine();
+        String rest = line.substring(1);
+        return switch (line.charAt(0)) {
+            case '+' -> rest;
+            case '-' -> new IOException(rest);
+            case ':' -> Long.valueOf(rest);
+            case '$' -> rest.equals("-1") ? null : readBulk(Integer.parseInt(rest));
+            case '*' -> rest.equals("-1") ? null : readArray(Integer.parseInt(rest));
+            default -> throw new IOException("unexpected reply: " + line);
+        };
+    }
+
+    private String readBulk(int length) throws IOException {
+        String value = new String(input.readNBytes(length), UTF_8);
+        readLine();
+        return value;
+    }
+
+    private List<Object> readArray(int length) throws IOException {
+        List<Object> items = new ArrayList<>();
+        while (items.size() < length) {
+            items.add(read());
+        }
+        return items;
+    }
+
+    private String readLine() throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int next = input.read(); next != '\n'; next = input.read()) {
+            if (next < 0) {
+                throw new EOFException("the connection was closed");
+            }
+            line.append((char) next);
+        }
+        return line.toString().stripTrailing();
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (socket != null) {
+                socket.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            socket = null;
+        }
+    }
+}

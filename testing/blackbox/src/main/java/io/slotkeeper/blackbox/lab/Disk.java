@@ -1,0 +1,61 @@
+package io.slotkeeper.blackbox.lab;
+
+import java.nio.file.Path;
+
+/** A host's ext4 file system on a loop device. */
+final class Disk {
+    /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH, as xfstests uses it. Java 17 cannot call ioctl. */
+    private static final String SHUT_DOWN =
+            "open(my $dir, '<', $ARGV[0]) or die $!; my $flags = pack('L', 2); ioctl($dir, 0x8004587d, $flags) or die $!";
+
+    private final Path image;
+    private final Path directory;
+    private boolean mounted;
+
+    Disk(String host) {
+        image = Sandbox.SCRATCH.resolve(host + ".img");
+        directory = Sandbox.SCRATCH.resolve(host);
+        Shell.run("mkdir", directory.toString());
+        erase();
+    }
+
+    /** A directory that is empty on a new disk, unlike the root with its {@code lost+found}. */
+    Path data() {
+        return directory.resolve("data");
+    }
+
+    void mount() {
+        if (!mounted) {
+            Shell.run("mount", "-o", "loop", image.toString(), directory.toString());
+            Shell.run("mkdir", "-p", data().toString());
+            mounted = true;
+        }
+    }
+
+    /** Discards the data and the journal entries that have not reached the device. */
+    void losePower() {
+        if (mounted) {
+            Shell.run("perl", "-e", SHUT_DOWN, directory.toString());
+            unmount();
+        }
+    }
+
+    void erase() {
+        unmount();
+        Shell.run("rm", "-f", image.toString());
+        Shell.run("mkfs.ext4", "-q", image.toString(), "1G");
+    }
+
+    private void unmount() {
+        // A killed server's child process may need a moment to close its files.
+        if (mounted
+                && !Wait.until(
+                        10_000,
+                        () -> Shell.attempt(new ProcessBuilder("umount", directory.toString()))
+                                        .code()
+                                == 0)) {
+            throw new IllegalStateException("cannot unmount " + directory);
+        }
+        mounted = false;
+    }
+}
