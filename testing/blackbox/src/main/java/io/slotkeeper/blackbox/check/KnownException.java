@@ -36,12 +36,13 @@ public enum KnownException {
                     && violation.kind() == Violation.Kind.SPLIT_BRAIN;
         }
     },
-    /** docs/safety.md, "A server gets no CPU": it can accept queued writes if its host was also partitioned. */
+    /** docs/safety.md, "A server gets no CPU": if its host was also partitioned, it accepts the one queued probe. */
     SERVER_WITHOUT_CPU {
         @Override
         boolean excuses(Violation violation, History history) {
             Predicate<Injected> freezesServer = fault -> fault.part() == Part.SERVER && fault.fault() == Fault.FREEZE;
-            return splitBrainAfter(violation, history, freezesServer, KnownException::partitionsHost);
+            return violation.millis() == 0
+                    && splitBrainAfter(violation, history, freezesServer, KnownException::partitionsHost);
         }
     },
     /** docs/confirmed-writes.md, "What is not promised": {@code failover --force} can lose confirmed writes. */

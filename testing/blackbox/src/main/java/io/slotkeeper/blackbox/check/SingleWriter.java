@@ -3,6 +3,7 @@ package io.slotkeeper.blackbox.check;
 import io.slotkeeper.blackbox.history.Event.Probe;
 import io.slotkeeper.blackbox.history.History;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,12 @@ final class SingleWriter {
                 });
             });
         }
+        // Each of two writable servers reports the other.
         Set<Set<String>> reported = new HashSet<>();
-        return violations.stream().filter(it -> reported.add(it.hosts())).toList();
+        return violations.stream()
+                .sorted(Comparator.comparingLong(Violation::millis).reversed())
+                .filter(it -> reported.add(it.hosts()))
+                .toList();
     }
 
     private static List<Span> writable(List<Probe> probes) {
@@ -54,17 +59,14 @@ final class SingleWriter {
                 .filter(probe ->
                         probe.accepted() && writable.stream().anyMatch(it -> it.contains(probe.at(), probe.end())))
                 .toList();
-        return inside.stream()
-                .findFirst()
-                .map(first -> new Violation(
-                        Violation.Kind.SPLIT_BRAIN,
-                        first.at(),
-                        Set.of(server, first.server()),
-                        "%s accepted %d writes in %d ms while %s was writable"
-                                .formatted(
-                                        first.server(),
-                                        inside.size(),
-                                        inside.get(inside.size() - 1).end() - first.at(),
-                                        server)));
+        if (inside.isEmpty()) {
+            return Optional.empty();
+        }
+        Probe first = inside.get(0);
+        long millis = inside.get(inside.size() - 1).end() - first.end();
+        String text = "%s accepted %d writes in %d ms while %s was writable"
+                .formatted(first.server(), inside.size(), millis, server);
+        return Optional.of(
+                new Violation(Violation.Kind.SPLIT_BRAIN, first.at(), Set.of(server, first.server()), millis, text));
     }
 }

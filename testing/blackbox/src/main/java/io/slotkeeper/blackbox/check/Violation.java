@@ -8,8 +8,9 @@ import java.util.Set;
  *
  * @param at when it was first seen
  * @param hosts the hosts that broke it, if the checker can tell
+ * @param millis for a split-brain, how long it was seen
  */
-public record Violation(Kind kind, long at, Set<String> hosts, String text) {
+public record Violation(Kind kind, long at, Set<String> hosts, long millis, String text) {
     public enum Kind {
         SPLIT_BRAIN,
         CONFIRMED_WRITE_LOST,
@@ -21,7 +22,7 @@ public record Violation(Kind kind, long at, Set<String> hosts, String text) {
     }
 
     Violation(Kind kind, long at, String text) {
-        this(kind, at, Set.of(), text);
+        this(kind, at, Set.of(), 0, text);
     }
 
     @Override

@@ -48,8 +48,8 @@ final class MapWriter implements Workload.Task {
             outcome = Outcome.ACKNOWLEDGED;
             if (shard.acks() > 0) {
                 long count = (Long) connection.call("WAIT", Integer.toString(replicas), Integer.toString(WAIT_MILLIS));
-                detail += " WAIT " + replicas + " = " + count;
                 outcome = count >= replicas && confirms(count) ? Outcome.CONFIRMED : outcome;
+                detail += " WAIT " + replicas + (outcome == Outcome.CONFIRMED ? "" : " returned " + count);
             }
         } catch (IOException e) {
             detail += " " + e.getMessage();
