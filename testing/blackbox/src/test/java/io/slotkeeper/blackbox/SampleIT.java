@@ -14,8 +14,11 @@ import org.junit.jupiter.api.Test;
 
 /** A few rounds against the archive that {@code dist} has built. The release tier runs them all. */
 class SampleIT {
-    /** With seed 1, these rounds need only two installations, and hit every target and every class of fault. */
-    private static final String ROUNDS = "11,219,244,329";
+    /**
+     * With seed 1, a group's primary is isolated, loses power and is hidden from its agent, and the leader is lost with a
+     * replica. Then a cluster migrates a slot and switches over during faults.
+     */
+    private static final String ROUNDS = "28,34,219,238,329,335";
 
     @Test
     void theSampleRoundsPass() throws IOException {

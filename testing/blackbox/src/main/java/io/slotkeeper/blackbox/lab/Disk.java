@@ -11,12 +11,13 @@ final class Disk {
     private final Path image;
     private final Path directory;
     private boolean mounted;
+    private boolean powerLost;
+    private boolean blank = true;
 
     Disk(String host) {
         image = Sandbox.SCRATCH.resolve(host + ".img");
         directory = Sandbox.SCRATCH.resolve(host);
         Shell.run("mkdir", directory.toString());
-        erase();
     }
 
     /** A directory that is empty on a new disk, unlike the root with its {@code lost+found}. */
@@ -24,26 +25,32 @@ final class Disk {
         return directory.resolve("data");
     }
 
+    /** Makes the disk usable. The slow part of each fault happens here, so that it does not delay the next fault. */
     void mount() {
+        if (powerLost || blank) {
+            unmount();
+        }
+        if (blank) {
+            Shell.run("rm", "-f", image.toString());
+            Shell.run("mkfs.ext4", "-q", image.toString(), "1G");
+        }
         if (!mounted) {
             Shell.run("mount", "-o", "loop", image.toString(), directory.toString());
             Shell.run("mkdir", "-p", data().toString());
-            mounted = true;
         }
+        mounted = true;
+        powerLost = false;
+        blank = false;
     }
 
     /** Discards the data and the journal entries that have not reached the device. */
     void losePower() {
-        if (mounted) {
-            Shell.run("perl", "-e", SHUT_DOWN, directory.toString());
-            unmount();
-        }
+        Shell.run("perl", "-e", SHUT_DOWN, directory.toString());
+        powerLost = true;
     }
 
     void erase() {
-        unmount();
-        Shell.run("rm", "-f", image.toString());
-        Shell.run("mkfs.ext4", "-q", image.toString(), "1G");
+        blank = true;
     }
 
     private void unmount() {

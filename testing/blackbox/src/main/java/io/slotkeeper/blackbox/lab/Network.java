@@ -13,7 +13,8 @@ public final class Network {
     private final String address;
 
     static void createBridge() {
-        Shell.run("ip", "link", "add", BRIDGE, "up", "type", "bridge");
+        // Without an address of its own, a bridge borrows that of a port, and changes it when that host is unplugged.
+        Shell.run("ip", "link", "add", BRIDGE, "up", "address", "02:00:00:00:00:01", "type", "bridge");
         Shell.run("ip", "address", "add", SUBNET + "254/24", "dev", BRIDGE);
     }
 

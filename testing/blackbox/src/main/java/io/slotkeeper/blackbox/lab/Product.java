@@ -20,8 +20,6 @@ public record Product(Path launcher, Path cache, String server, boolean confirmi
         environment.keySet().removeIf(name -> name.startsWith("SLOTKEEPER_") && !name.equals("SLOTKEEPER_JAVA_OPTS"));
         environment.put("SLOTKEEPER_SKIP_BUILD", "1");
         environment.put("SLOTKEEPER_CACHE_DIR", cache.toString());
-        // All hosts share the CPUs. A starting JVM with a higher priority would stall the servers of other hosts.
-        environment.put("SLOTKEEPER_NICE", "0");
         environment.put("XDG_CACHE_HOME", Sandbox.SCRATCH.toString());
         environment.merge(
                 "SLOTKEEPER_JAVA_OPTS", "-Djava.io.tmpdir=" + Sandbox.SCRATCH, (given, own) -> own + " " + given);

@@ -15,11 +15,17 @@ public final class Sandbox {
     /** Inside the sandbox, a private and empty file system. */
     static final Path SCRATCH = Path.of("/run");
 
-    /** The mount is shared, so that an agent with its own mount namespace does not keep an unmounted disk alive. */
+    /**
+     * The mount is shared, so that an agent with its own mount namespace does not keep an unmounted disk alive. Servers
+     * and clients get the priority that the launcher takes, or else a starting JVM would stall those of all hosts. As
+     * for a service, that priority also applies to the session, because Linux weighs sessions against each other.
+     */
     private static final String INIT = """
             set -e
             mount -t tmpfs --make-shared sandbox /run
             ip link set lo up
+            renice -n -10 -p $$ >/dev/null || :
+            { echo -10 >/proc/self/autogroup; } 2>/dev/null || :
             "$@"
             exit
             """;
@@ -28,7 +34,7 @@ public final class Sandbox {
 
     /** The sandbox also ends with the thread that starts this command. */
     public static List<String> around(List<String> command) {
-        List<String> wrapped = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL"));
+        List<String> wrapped = new ArrayList<>(List.of("setsid", "setpriv", "--pdeathsig", "KILL"));
         wrapped.addAll(List.of("unshare", "--net", "--mount", "--pid", "--fork", "--mount-proc", "--kill-child"));
         wrapped.addAll(List.of("sh", "-c", INIT, "sandbox"));
         wrapped.addAll(command);

@@ -48,6 +48,11 @@ public final class Service {
         signal("STOP");
     }
 
+    /** Makes a JVM write its threads' stacks to its log. */
+    public synchronized void dumpThreads() {
+        signal("QUIT");
+    }
+
     /** Kills and starts the process, unless another fault holds it down. */
     public synchronized void restart() {
         if (!held) {

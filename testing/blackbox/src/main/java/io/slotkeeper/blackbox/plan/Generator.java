@@ -25,8 +25,6 @@ public record Generator(long seed, Optional<Boolean> cluster, Optional<Boolean> 
 
     /** At once, before a lease expires, during the failover, and after it. */
     private static final List<Integer> DELAYS = List.of(0, 300, 1_300, 4_000);
-    /** A switchover or the migration of a small slot takes less than this. */
-    private static final int STEP_MILLIS = 150;
 
     /** Rounds are numbered from 1. */
     public Round round(int number) {
@@ -47,11 +45,12 @@ public record Generator(long seed, Optional<Boolean> cluster, Optional<Boolean> 
         List<Step> steps = clustered
                 ? List.of(Step.MOVE, Step.MOVE, Step.SWITCHOVER, Step.BACKUP)
                 : List.of(Step.SWITCHOVER, Step.SWITCHOVER, Step.BACKUP);
+        Step step = oneOf(steps, random);
         return new Round(
                 number,
                 new Layout(clustered, clustered ? 2 : 1, own),
-                Optional.of(oneOf(steps, random)),
-                injections(random.nextInt(STEP_MILLIS), oneOf(CELLS, random), oneOf(CELLS, random), random));
+                Optional.of(step),
+                injections(random.nextInt(step.typicalMillis()), oneOf(CELLS, random), oneOf(CELLS, random), random));
     }
 
     private static List<Injection> injections(long delay, Cell firstCell, Cell secondCell, SplittableRandom random) {

@@ -9,6 +9,7 @@ import io.slotkeeper.blackbox.history.History;
 import io.slotkeeper.blackbox.lab.Host;
 import io.slotkeeper.blackbox.lab.Installation;
 import io.slotkeeper.blackbox.lab.Shell;
+import io.slotkeeper.blackbox.plan.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,8 @@ public final class Evidence {
 
     public static void save(Path directory, Installation installation, History history) throws IOException {
         Files.createDirectories(directory);
-        Shell.run("cp", "-rT", Installation.LOGS.toString(), directory.toString());
+        installation.coordinators().forEach(host -> host.service(Part.COORDINATOR)
+                .dumpThreads());
         Files.write(
                 directory.resolve("history.txt"),
                 history.events().stream().map(Event::toString).toList());
@@ -39,6 +41,7 @@ public final class Evidence {
                 directory.resolve("product-history.json"),
                 Rest.getFromAny(installation.coordinators(), "/v1/history?limit=1000")
                         .toPrettyString());
+        Shell.run("cp", "-rT", Installation.LOGS.toString(), directory.toString());
     }
 
     /** The history without the requests that had the same result as the client's previous one. */
