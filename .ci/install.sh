@@ -8,6 +8,7 @@ packages=(
   redis-server redis-tools # the servers under test, and redis-cli / redis-benchmark
   iproute2 procps util-linux # ip and ss, ps, unshare and nsenter: fault injection and diagnosis
   nftables faketime # packet loss and wall clock changes
+  e2fsprogs mount # power cuts: ext4 on loop devices
   curl jq ca-certificates # REST calls from scripts
   haproxy # the shipped HAProxy configuration for groups
   prometheus # promtool checks the alerts
