@@ -21,8 +21,9 @@ public record Product(Path launcher, Path cache, String server, boolean confirmi
         environment.put("SLOTKEEPER_SKIP_BUILD", "1");
         environment.put("SLOTKEEPER_CACHE_DIR", cache.toString());
         environment.put("XDG_CACHE_HOME", Sandbox.SCRATCH.toString());
-        environment.merge(
-                "SLOTKEEPER_JAVA_OPTS", "-Djava.io.tmpdir=" + Sandbox.SCRATCH, (given, own) -> own + " " + given);
+        // The JIT warm-up is half of a coordinator's start, and only makes its first failover faster.
+        String options = "-Dslotkeeper.warm-up-rounds=0 -Djava.io.tmpdir=" + Sandbox.SCRATCH;
+        environment.merge("SLOTKEEPER_JAVA_OPTS", options, (given, own) -> own + " " + given);
         return builder;
     }
 }

@@ -80,18 +80,21 @@ record Operator(Installation installation, Recorder recorder, MapFollower maps) 
         return new Result(result.code() == 0, result.output());
     }
 
-    /** Runs {@code failover --force} on those shards of the tags whose status asks for a manual failover. */
+    /** Runs {@code failover --force} on those shards of the tags that wait for a manual failover. */
     void forceWhereAsked(List<String> tags) {
         SlotMap map = maps.map();
         for (SlotMap.Shard shard : tags.stream()
                 .flatMap(tag -> map.shardOf(tag).stream())
                 .distinct()
                 .toList()) {
-            String status = get("/v1/shards/" + shard.id()).toString();
+            String path = "/v1/shards/" + shard.id();
+            // The findings may name only the cause, but a manual failover is refused with the reason for waiting.
+            String status = get(path).path("findings") + " "
+                    + post(path + "/failover", Map.of("dryRun", true)).text();
             if (Stream.of("CONFIRMED_WRITES_AT_RISK", "--force", "slotkeeper failover")
                     .anyMatch(status::contains)) {
                 long sent = recorder.now();
-                Rest.Reply reply = post("/v1/shards/" + shard.id() + "/failover", Map.of("force", true));
+                Rest.Reply reply = post(path + "/failover", Map.of("force", true));
                 recorder.note("failover --force on " + status + " returned " + reply);
                 if (reply.status() / 100 != 4) {
                     recorder.add(new Forced(sent, shard.id()));
