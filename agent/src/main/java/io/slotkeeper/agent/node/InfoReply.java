@@ -193,7 +193,7 @@ public final class InfoReply {
     }
 
     /** Returns the number of online replicas whose acknowledgments arrive. A link that drops packets stays online for a minute. */
-    int responsiveReplicas() {
+    public int responsiveReplicas() {
         return (int) online().map(LAG::matcher)
                 .filter(lag -> lag.find() && Long.parseLong(lag.group(1)) <= RESPONSIVE_LAG_SECONDS)
                 .count();

@@ -44,7 +44,7 @@ final class ClusterEndpoints {
 
     private void shards(RoutingContext ctx) {
         ApiException.requireServed(publisher.standing().servesMap());
-        Responses.json(ctx, operations.overview(), overview -> {
+        Responses.json(ctx, operations.status(), overview -> {
             ClusterState state = operations.state();
             ObjectNode json = ApiJson.object().put("version", state.map().version());
             return json.set("shards", ApiJson.shards(state, overview));
@@ -54,7 +54,7 @@ final class ClusterEndpoints {
     private void shard(RoutingContext ctx) {
         String id = ctx.pathParam("id");
         ApiException.requireServed(publisher.standing().serves(id));
-        Responses.json(ctx, operations.overview(), overview -> {
+        Responses.json(ctx, operations.status(), overview -> {
             SlotMap map = operations.state().map();
             Shard shard = map.shard(id)
                     .orElseThrow(() -> new ApiException(
@@ -110,7 +110,7 @@ final class ClusterEndpoints {
     private void status(RoutingContext ctx) {
         Responses.json(
                 ctx,
-                operations.overview(),
+                operations.status(),
                 overview -> members.addTo(ApiJson.status(operations, overview, memberStates), ctx));
     }
 

@@ -22,6 +22,9 @@ public interface CoordinatorOperations {
     /** Returns the live status of the cluster. A follower builds it from the heartbeats that it receives itself. */
     Future<ClusterOverview> overview();
 
+    /** Like {@link #overview}, but a follower reports the leader's diagnosis, unless the leader does not respond within 500 ms. */
+    Future<ClusterOverview> status();
+
     /** Returns the load metrics of the cluster, for display only. */
     ClusterLoad load();
 

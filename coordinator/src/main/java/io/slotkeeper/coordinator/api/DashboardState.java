@@ -116,7 +116,7 @@ final class DashboardState {
             version = versionNow;
             entry = entryNow;
             cachedAtNanos = now;
-            cached = operations.overview().map(this::buildSnapshot);
+            cached = operations.status().map(this::buildSnapshot);
         }
         return cached;
     }

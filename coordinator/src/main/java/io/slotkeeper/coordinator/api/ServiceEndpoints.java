@@ -84,7 +84,7 @@ final class ServiceEndpoints {
 
     private void ready(RoutingContext ctx) {
         ApiException.requireServed(publisher.standing().withheld().isEmpty());
-        Responses.json(ctx, operations.overview(), ServiceEndpoints::readiness);
+        Responses.json(ctx, operations.status(), ServiceEndpoints::readiness);
     }
 
     private static JsonNode readiness(ClusterOverview overview) {

@@ -56,6 +56,7 @@ public final class Control implements CoordinatorOperations {
     private boolean busShared = true;
     private LeaderForwarder forwarder;
     private LiveProgressCalls liveProgress;
+    private DiagnosisCalls diagnoses;
     private ElectionRetry retry;
 
     /**
@@ -102,6 +103,7 @@ public final class Control implements CoordinatorOperations {
         retry = new ElectionRetry(bus.vertx());
         forwarder = new LeaderForwarder(bus.transport(), new AppliedPosition(() -> state.nextSequence(), retry));
         liveProgress = new LiveProgressCalls(bus.transport());
+        diagnoses = new DiagnosisCalls(bus.transport());
         ControlPorts ports = new ControlPorts(
                 id, this::coordinators, level, bus.transport(), inbox, consensus, publisher, next -> state = next);
         verticle = new ControlVerticle(new ControlLoop(options), ports, leaderDrill, metrics, load);
@@ -120,6 +122,7 @@ public final class Control implements CoordinatorOperations {
                     undeploy = () -> bus.controlVertx().undeploy(deployment);
                     forwarder.serve(id, this::submitLocally);
                     liveProgress.serve(id, this::localProgress);
+                    diagnoses.serve(id, this::overview);
                 })
                 .mapEmpty();
     }
@@ -181,6 +184,13 @@ public final class Control implements CoordinatorOperations {
     @Override
     public Future<ClusterOverview> overview() {
         return onLoop(() -> Future.succeededFuture(verticle.overview()));
+    }
+
+    @Override
+    public Future<ClusterOverview> status() {
+        return overview().compose(own -> leader().filter(leader -> !leader.equals(id))
+                .map(leader -> diagnoses.ask(leader, own).otherwise(own))
+                .orElseGet(() -> Future.succeededFuture(own)));
     }
 
     @Override

@@ -182,6 +182,11 @@ public class FakeOperations implements CoordinatorOperations {
     }
 
     @Override
+    public Future<ClusterOverview> status() {
+        return overview();
+    }
+
+    @Override
     public ClusterLoad load() {
         return load;
     }

@@ -4,6 +4,7 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.SlotCutovers;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.driver.ProbeAddressHandler;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.Outcome;
@@ -50,6 +51,7 @@ public final class ClusterDriver implements NodeDriver {
     private final NodeSettings settings;
     private final NodeWatch node;
     private final RejoinDelayShortener rejoinDelay;
+    private final PeerConnections peers;
     private final NodeAddressProbe addressProbe;
     private final MeetHandler meet;
     private final FollowHandler follow;
@@ -63,7 +65,8 @@ public final class ClusterDriver implements NodeDriver {
         this.settings = settings;
         this.node = node;
         this.rejoinDelay = new RejoinDelayShortener(vertx, node, settings);
-        this.addressProbe = new NodeAddressProbe(vertx, options);
+        this.peers = new PeerConnections(vertx, options);
+        this.addressProbe = new NodeAddressProbe(vertx, options, peers);
         this.meet = new MeetHandler(vertx, node, new HostResolver(vertx), rejoinDelay, addressProbe);
         this.follow = new FollowHandler(node);
         this.imports = new FencedImportCleaner(node);
@@ -129,7 +132,7 @@ public final class ClusterDriver implements NodeDriver {
         registry.on(
                 CommandType.LOOK,
                 AgentCommand.ProbeNode.class,
-                new ProbeAddressHandler(addressProbe::identifyRepeatedly));
+                new ProbeAddressHandler(peers, addressProbe::identifyRepeatedly));
         registry.on(CommandType.SURVEY, AgentCommand.CheckMembers.class, forget::survey);
         registry.on(CommandType.FORGET, AgentCommand.Forget.class, forget);
         registry.on(CommandType.YIELD, AgentCommand.Yield.class, new YieldHandler(node, unfenced));

@@ -3,6 +3,7 @@ package io.slotkeeper.agent.driver.standalone;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.driver.ProbeAddressHandler;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.node.InfoReply;
@@ -127,7 +128,8 @@ public final class StandaloneDriver implements NodeDriver {
         registry.on(
                 CommandType.LOOK,
                 AgentCommand.ProbeNode.class,
-                new ProbeAddressHandler(probe -> ping.withConnectTimeout(probe.connectMillis())
+                new ProbeAddressHandler(new PeerConnections(vertx, options), probe -> ping.withConnectTimeout(
+                                probe.connectMillis())
                         .probeStandalone(probe.node().host(), probe.node().port())
                         .otherwise(Presence.NOBODY)));
     }

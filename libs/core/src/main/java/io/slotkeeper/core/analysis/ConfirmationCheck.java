@@ -3,6 +3,7 @@ package io.slotkeeper.core.analysis;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ObservedWrites;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -18,15 +19,16 @@ public final class ConfirmationCheck {
      * Returns why no write can be confirmed, with the remedy; empty if one can.
      *
      * @param acks the number of acknowledgments that clients wait for; empty if the shard has no in-sync set
+     * @param observed what another agent has read from the primary, if its own cannot report
      */
-    public static Optional<String> obstacle(ShardView view, OptionalInt acks) {
+    public static Optional<String> obstacle(ShardView view, OptionalInt acks, Optional<ObservedWrites> observed) {
         String subject = "No write to " + ShardNames.of(view.shard()) + " can be confirmed: ";
         if (acks.isEmpty()) {
             return Optional.of(subject
                     + "it has no in-sync set, which needs a replica that is in sync and does not have priority 0.");
         }
         long acknowledging = Math.min(
-                countedByPrimary(view),
+                observed.map(ObservedWrites::responsiveReplicas).orElseGet(() -> countedByPrimary(view)),
                 view.replicas().stream()
                         .filter(replica -> mayAcknowledge(view, replica))
                         .count());
@@ -37,7 +39,7 @@ public final class ConfirmationCheck {
                 + " keep up with primary " + view.primary().name() + ". " + remedy(view));
     }
 
-    private static long countedByPrimary(ShardView view) {
+    private static int countedByPrimary(ShardView view) {
         return view.primary()
                 .condition()
                 .filter(condition -> view.primary().isUp())
@@ -61,6 +63,9 @@ public final class ConfirmationCheck {
     }
 
     private static String remedy(ShardView view) {
+        if (!view.primary().isUp()) {
+            return "The in-sync set cannot shrink until the primary's agent reports on it again.";
+        }
         return view.anyReplica(replica -> replica.isUpAs(NodeRole.REPLICA))
                 ? "If the replicas do not catch up, check the network between them and the primary. If only the primary is cut off, run `slotkeeper failover "
                         + view.shard().id() + "`, which keeps all confirmed writes."

@@ -4,6 +4,7 @@ import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ObservedWrites;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
@@ -26,8 +27,10 @@ public final class ServingCheck {
      *
      * @param managed whether Slotkeeper manages the nodes. If not, it neither verifies data nor lifts fences
      * @param continuity whether the primary has restarted; used only while the primary's agent is lost
+     * @param observed what another agent has read from the primary; used only while its own cannot report
      */
-    public static Optional<String> refusal(ShardView view, boolean managed, ProcessContinuity continuity) {
+    public static Optional<String> refusal(
+            ShardView view, boolean managed, ProcessContinuity continuity, Optional<ObservedWrites> observed) {
         if (view.shard().slots().isEmpty()) {
             return Optional.empty();
         }
@@ -37,7 +40,12 @@ public final class ServingCheck {
         }
         ObservedNode primary = view.primary();
         if (primary.agentLost() || primary.isHidden()) {
-            return withoutAgent(view, continuity);
+            return withoutAgent(view, continuity)
+                    .or(
+                            () -> observed.filter(ObservedWrites::fenced)
+                                    .map(
+                                            writes -> "Primary " + primary.name()
+                                                    + " is fenced: it rejects writes until its agent reaches both the server and the leader, or until you stop the server so that a replica takes over."));
         }
         Optional<String> unavailability = unavailability(primary);
         return unavailability.isPresent() || !primary.isUp()

@@ -2,6 +2,7 @@ package io.slotkeeper.core.context;
 
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ProcessContinuity;
+import io.slotkeeper.core.analysis.ServingCheck;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.detect.AgentSession;
@@ -16,6 +17,7 @@ import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.ObservedWrites;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.ClusterState;
@@ -230,6 +232,22 @@ public abstract sealed class ClusterModel permits LoopContext {
                 .flatMap(node -> observed(node).reportedState());
         probeResults.onPeerProbe(from, to, found, nodeState, now);
         views.clear();
+    }
+
+    void onWritesObserved(NodeId primary, ObservedWrites writes) {
+        probeResults.onWritesObserved(primary, writes, now);
+    }
+
+    /** Returns what another agent has recently read from a primary, unless the primary's own agent reports on it. */
+    public Optional<ObservedWrites> observedWrites(ObservedNode primary) {
+        return primary.isUp() ? Optional.empty() : probeResults.observedWrites(primary.id(), now);
+    }
+
+    /** Returns why a client could not read and write the shard's data; empty if it could. */
+    public Optional<String> servingRefusal(Shard shard) {
+        ShardView view = view(shard);
+        return ServingCheck.refusal(
+                view, isManaging(shard), continuity(shard.primary()), observedWrites(view.primary()));
     }
 
     /** Records that a replica has received data from a primary whose agent is lost. */

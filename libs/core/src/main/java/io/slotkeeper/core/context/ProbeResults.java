@@ -4,6 +4,7 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.protocol.ObservedWrites;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.HashMap;
@@ -37,6 +38,10 @@ final class ProbeResults {
     private final Map<Direction, Long> streamedNanos = new HashMap<>();
     private final Map<NodeId, Probe> probes = new HashMap<>();
     private final Map<Direction, PeerProbe> peerProbes = new HashMap<>();
+
+    private final Map<NodeId, Writes> observedWrites = new HashMap<>();
+
+    private record Writes(ObservedWrites state, long atNanos) {}
 
     private record Direction(NodeId from, NodeId to) {}
 
@@ -110,6 +115,16 @@ final class ProbeResults {
                 .map(probe -> probe.found == Presence.SOMEBODY
                         ? peersAcceptAsNode(node, map, now)
                         : probe.found == Presence.ITSELF);
+    }
+
+    void onWritesObserved(NodeId primary, ObservedWrites writes, Moment now) {
+        observedWrites.put(primary, new Writes(writes, now.nanos()));
+    }
+
+    Optional<ObservedWrites> observedWrites(NodeId primary, Moment now) {
+        return Optional.ofNullable(observedWrites.get(primary))
+                .filter(writes -> now.millisSince(writes.atNanos) <= RESULT_TTL_MILLIS)
+                .map(Writes::state);
     }
 
     boolean isProbedSince(NodeId node, long nanos) {

@@ -5,6 +5,7 @@ import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.ObservedWrites;
 import io.slotkeeper.core.protocol.Presence;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -49,6 +50,8 @@ public final class SilentNodeProbe {
     private static void send(
             LoopContext context, Node witness, AgentCommand.ProbeNode probe, Consumer<Presence> callback) {
         context.send(witness, "", 0, probe, Long.MAX_VALUE, TIMEOUT_MILLIS, outcome -> {
+            ObservedWrites.fromStats(outcome.stats())
+                    .ifPresent(writes -> context.onWritesObserved(probe.node().id(), writes));
             if (outcome.report().isPresent()) {
                 callback.accept(Presence.fromStats(outcome.stats())
                         .orElse(outcome.done() ? Presence.SOMEBODY : Presence.NOBODY));

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ServingCheck;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
@@ -44,8 +43,7 @@ final class ServingWaits {
     }
 
     private Optional<PromotionResult> result(Wait wait, Shard shard) {
-        Optional<String> refusal = ServingCheck.refusal(
-                context.view(shard), context.isManaging(shard), context.continuity(shard.primary()));
+        Optional<String> refusal = context.servingRefusal(shard);
         if (refusal.isEmpty()) {
             return Optional.of(new PromotionResult.Promoted(
                     context.state().map().version(),

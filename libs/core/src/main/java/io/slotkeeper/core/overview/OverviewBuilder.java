@@ -2,7 +2,6 @@ package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.ConfirmationCheck;
-import io.slotkeeper.core.analysis.ServingCheck;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.ClusterModel;
@@ -339,10 +338,10 @@ public final class OverviewBuilder {
 
     private ShardStatus shard(Shard shard) {
         ShardView view = context.view(shard);
-        Optional<String> refusal =
-                ServingCheck.refusal(view, context.isManaging(shard), context.continuity(shard.primary()));
+        Optional<String> refusal = context.servingRefusal(shard);
         Optional<String> unconfirmed = refusal.isEmpty() && mustConfirmWrites(shard)
-                ? ConfirmationCheck.obstacle(view, context.state().map().acksOf(shard))
+                ? ConfirmationCheck.obstacle(
+                        view, context.state().map().acksOf(shard), context.observedWrites(view.primary()))
                 : Optional.empty();
         List<ShardStatus.Finding> findings = Stream.of(
                         unconfirmed.map(text -> new ShardStatus.Finding(ConfirmationCheck.CODE, text)).stream(),

@@ -2,6 +2,7 @@ package io.slotkeeper.blackbox.check;
 
 import io.slotkeeper.blackbox.history.Event.Forced;
 import io.slotkeeper.blackbox.history.Event.Injected;
+import io.slotkeeper.blackbox.history.Event.ProcessesInvisible;
 import io.slotkeeper.blackbox.history.Event.StepTaken;
 import io.slotkeeper.blackbox.history.History;
 import io.slotkeeper.blackbox.plan.Fault;
@@ -24,6 +25,17 @@ public enum KnownException {
             return splitBrainAfter(violation, history, KnownException::disablesAgent, KnownException::partitionsHost);
         }
     },
+    /** docs/safety.md, "The gap": neither can an agent that cannot reach the server, and cannot see its process. */
+    HIDDEN_AND_INVISIBLE {
+        @Override
+        boolean excuses(Violation violation, History history) {
+            Predicate<Injected> hidesServer =
+                    fault -> fault.fault() == Fault.HIDE_BY_REJECT || fault.fault() == Fault.HIDE_BY_DROP;
+            return history.all(ProcessesInvisible.class).findAny().isPresent()
+                    && splitBrainAfter(violation, history, hidesServer, KnownException::partitionsHost);
+        }
+    },
+
     /** docs/safety.md, "The gap": the old primary of a switchover loses both its agent and the link to its successor. */
     AGENT_LOST_IN_SWITCHOVER {
         @Override

@@ -9,6 +9,7 @@ import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ObservedWrites;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
@@ -18,6 +19,7 @@ import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Validates and executes the commands for one process of a {@link FakeAgent}. */
 final class FakeExecutor {
@@ -116,8 +118,7 @@ final class FakeExecutor {
             case REPORT ->
                 agent.reportsReplication() && node().hung ? Map.of(AgentCommand.Report.OUTDATED, 1L) : Map.of();
             case DISCLOSE -> node().localConfigStats;
-            case LOOK ->
-                Map.of(Presence.STAT, probe((AgentCommand.ProbeNode) command).number());
+            case LOOK -> probeStats((AgentCommand.ProbeNode) command);
             case SETTLE_SLOTS -> {
                 SlotCommand.SettleSlots settle = (SlotCommand.SettleSlots) command;
                 SlotSet owned = cluster.redis().node(settle.target()).slots;
@@ -125,6 +126,17 @@ final class FakeExecutor {
             }
             default -> Map.of();
         };
+    }
+
+    private Map<String, Long> probeStats(AgentCommand.ProbeNode command) {
+        Presence found = probe(command);
+        Map<String, Long> stats = new TreeMap<>(Map.of(Presence.STAT, found.number()));
+        FakeNode probed = redis.node(command.node().id());
+        if (found == Presence.ITSELF && probed.isPrimary()) {
+            stats.putAll(
+                    new ObservedWrites(probed.fenced, redis.acknowledgments().countOwnReplicas(probed)).toStats());
+        }
+        return stats;
     }
 
     private Presence probe(AgentCommand.ProbeNode probeCommand) {

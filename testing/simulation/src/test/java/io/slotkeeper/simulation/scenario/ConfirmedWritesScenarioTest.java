@@ -97,6 +97,25 @@ class ConfirmedWritesScenarioTest {
 
     @ParameterizedTest(name = "standalone: {0}")
     @ValueSource(booleans = {false, true})
+    void readinessFollowsThePrimaryWhileItsAgentIsDown(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+        shard.agent("a1").stop();
+        shard.agent("a2").stop();
+        shard.run(4000);
+        assertThat(shard.status().ready()).isTrue();
+
+        shard.crash("a2");
+        shard.run(2000);
+        assertThat(shard.findings()).contains("WRITES_UNCONFIRMED");
+
+        shard.agent("a1").node().fenced = true;
+        shard.run(1000);
+        assertThat(shard.status().ready()).isFalse();
+        assertThat(shard.status().text()).contains("is fenced");
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
     void aDivergedReplicaLeavesTheSetAndIsNotPromoted(boolean standalone) {
         ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
         FakeAgent diverged = shard.agent("a2");
