@@ -59,7 +59,9 @@ public final class ConfirmationCheck {
                         .filter(checkpoint ->
                                 !checkpoint.isPending() && !checkpoint.members().contains(replica.id()))
                         .isPresent();
-        return replica.follows(view.primary().id()) && !behind;
+        // A link that drops packets counts as up for a minute.
+        boolean cutOff = !view.primary().isUp() && !replica.seesPrimary().orElse(true);
+        return replica.follows(view.primary().id()) && !behind && !cutOff;
     }
 
     private static String remedy(ShardView view) {

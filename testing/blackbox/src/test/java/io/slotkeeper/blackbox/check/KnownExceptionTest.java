@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.blackbox.history.Event.Forced;
 import io.slotkeeper.blackbox.history.Event.Outcome;
+import io.slotkeeper.blackbox.history.Event.ProcessesInvisible;
 import io.slotkeeper.blackbox.history.Event.StepTaken;
 import io.slotkeeper.blackbox.plan.Fault;
 import io.slotkeeper.blackbox.plan.Part;
@@ -35,6 +36,14 @@ class KnownExceptionTest {
     void theGapDoesNotCoverAHostThatOthersStillReach() {
         splitBrain.inject(100, Fault.KILL, Part.AGENT, "n1").inject(200, Fault.CUT_LINK, Part.SERVER, "n1", "n2");
         assertThat(splitBrain.violations()).containsExactly(Violation.Kind.SPLIT_BRAIN);
+    }
+
+    @Test
+    void aHiddenServerOnAPartitionedHostMustBeKilledIfItsProcessIsVisible() {
+        splitBrain.inject(100, Fault.HIDE_BY_DROP, Part.SERVER, "n1").inject(200, Fault.ISOLATE, Part.SERVER, "n1");
+
+        assertThat(splitBrain.violations()).containsExactly(Violation.Kind.SPLIT_BRAIN);
+        assertExcused(splitBrain.add(new ProcessesInvisible(0)), KnownException.HIDDEN_AND_INVISIBLE);
     }
 
     @Test

@@ -58,6 +58,19 @@ class HiddenServerScenarioTest {
 
     @ParameterizedTest(name = "standalone: {0}")
     @ValueSource(booleans = {false, true})
+    void aHiddenPrimaryThatNoReplicaReachesIsNotReady(boolean standalone) {
+        ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+        shard.agent("a1").loseContact(ContactLoss.NO_REPLY);
+        shard.cluster.network().cutBothWays("a1", "a2");
+        shard.cluster.network().cutBothWays("a1", "a3");
+        shard.run(4000);
+
+        assertThat(shard.findings()).contains("WRITES_UNCONFIRMED", "NODE_HIDDEN");
+        assertThat(shard.status().ready()).isFalse();
+    }
+
+    @ParameterizedTest(name = "standalone: {0}")
+    @ValueSource(booleans = {false, true})
     void aCrashThatTheAgentCannotSeeIsConfirmedByOtherHosts(boolean standalone) {
         ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
         shard.agent("a1").loseContact(ContactLoss.REFUSED);
