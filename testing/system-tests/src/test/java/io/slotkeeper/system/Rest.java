@@ -12,10 +12,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** A client for the coordinators' REST API. A GET tries the next coordinator when one does not respond. Thread-safe. */
+/**
+ * A client for the coordinators' REST API. A GET tries the next coordinator when one does not respond, or refuses
+ * because it has no leader. Thread-safe.
+ */
 final class Rest {
     static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -33,6 +37,11 @@ final class Rest {
     record Response(int status, JsonNode body, HttpHeaders headers) {
         String code() {
             return body == null ? "" : body.path("code").asText();
+        }
+
+        /** A coordinator without a leader refuses what another one may be able to serve. */
+        boolean refersToAnotherCoordinator() {
+            return status == 503 && headers.firstValue("Slotkeeper-Leader").equals(Optional.of("none"));
         }
 
         @Override
@@ -64,7 +73,10 @@ final class Rest {
     Response exchange(String path, String... headers) {
         for (String base : bases.subList(0, bases.size() - 1)) {
             try {
-                return exchangeWith(request(base, path).timeout(FALLBACK_TIMEOUT), headers);
+                Response answer = exchangeWith(request(base, path).timeout(FALLBACK_TIMEOUT), headers);
+                if (!answer.refersToAnotherCoordinator()) {
+                    return answer;
+                }
             } catch (CompletionException e) {
                 if (!(e.getCause() instanceof IOException)) {
                     throw e;
