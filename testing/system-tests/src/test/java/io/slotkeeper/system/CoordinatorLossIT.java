@@ -85,7 +85,7 @@ class CoordinatorLossIT {
             }
             long version = FrameRecorder.versionOf(seen.get(seen.size() - 1));
             load.awaitMore(100, SystemCluster.SOON);
-            long killed = cluster.server(former).kill9();
+            LossCheck.Deposed kill = LossCheck.Deposed.kill(cluster.server(former));
             cluster.restartCoordinator();
             cluster.awaitCoordinator();
             long ready = System.nanoTime();
@@ -98,10 +98,7 @@ class CoordinatorLossIT {
             FrameRecorder.assertGapFree(seen);
             load.awaitAckSentAfter(ready, slot -> cluster.owns("s2", slot), BOUND);
             cluster.heal();
-            assertLosses(
-                    cluster,
-                    load.stop(),
-                    LossCheck.Deposed.killed(cluster.server(former).address(), killed));
+            assertLosses(cluster, load.stop(), kill);
         }
     }
 

@@ -109,8 +109,7 @@ class GroupChangeIT implements PrintLogs.Source {
     private void failOver() {
         String former = cluster.primary("s1");
         long entries = cluster.historyEnd();
-        kills.add(LossCheck.Deposed.killed(
-                cluster.server(former).address(), cluster.server(former).kill9()));
+        kills.add(LossCheck.Deposed.kill(cluster.server(former)));
         cluster.awaitHistory(entries, "s1", "PRIMARY_ACTIVATED", "PRIMARY_CRASHED");
         assertThat(cluster.primary("s1")).isNotEqualTo(former);
         cluster.heal();

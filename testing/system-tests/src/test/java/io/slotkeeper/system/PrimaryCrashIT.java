@@ -52,7 +52,8 @@ class PrimaryCrashIT {
         long entries = cluster.historyEnd();
         String successorId = cluster.nodeId(successor);
 
-        long killed = cluster.server(former).kill9();
+        LossCheck.Deposed kill = LossCheck.Deposed.kill(cluster.server(former));
+        long killed = kill.begin();
         Ack first =
                 load.awaitAckFromOtherNode(cluster.server(former).address(), killed, slot -> owns(before, slot), BOUND);
         System.out.printf(
@@ -69,7 +70,7 @@ class PrimaryCrashIT {
         cluster.heal();
         assertThat(cluster.replicas(shard)).contains(former);
         assertInSync(cluster, former, successor);
-        return LossCheck.Deposed.killed(cluster.server(former).address(), killed);
+        return kill;
     }
 
     private static void assertHistory(SystemCluster cluster, long since, String shard) {

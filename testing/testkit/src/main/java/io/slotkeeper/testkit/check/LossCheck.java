@@ -3,6 +3,7 @@ package io.slotkeeper.testkit.check;
 import io.slotkeeper.testkit.Ack;
 import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.HistoryChecker;
+import io.slotkeeper.testkit.RedisServer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -26,9 +27,10 @@ public final class LossCheck {
      * @param end the last time at which it may have accepted writes; writes sent later must not be lost
      */
     public record Deposed(HostAndPort node, long begin, long end) {
-        /** Returns a primary that was killed with {@code kill -9}. */
-        public static Deposed killed(HostAndPort node, long nanoTime) {
-            return new Deposed(node, nanoTime, nanoTime);
+        /** Kills a primary with {@code kill -9}. It goes on acknowledging writes while the signal is being sent. */
+        public static Deposed kill(RedisServer primary) {
+            long beforeSignal = primary.kill9();
+            return new Deposed(primary.address(), beforeSignal, System.nanoTime());
         }
     }
 
