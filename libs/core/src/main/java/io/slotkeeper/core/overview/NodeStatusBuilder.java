@@ -68,11 +68,10 @@ final class NodeStatusBuilder {
         ProcessState process = observed.isReplacedAtAddress()
                 ? ProcessState.GONE
                 : observed.agentLost() ? ProcessState.UNKNOWN : observed.process();
-        NodeProblem problem = gathering && belongsToOtherCluster(observed)
-                ? NodeProblem.FOREIGN_CLUSTER
-                : observed.report().map(AgentReport::problem).orElse(NodeProblem.NONE);
+        NodeProblem reported = observed.report().map(AgentReport::problem).orElse(NodeProblem.NONE);
+        NodeProblem problem = gathering && belongsToOtherCluster(observed) ? NodeProblem.FOREIGN_CLUSTER : reported;
         String role = shard.map(s -> s.primary().id().equals(node.id()) ? "primary" : "replica")
-                .orElse("spare");
+                .orElse(reported == NodeProblem.NONE ? "spare" : "unusable");
         long lag = shard.filter(s -> role.equals("replica"))
                 .map(s -> context.view(s).lagBytes(observed))
                 .orElse(-1L);

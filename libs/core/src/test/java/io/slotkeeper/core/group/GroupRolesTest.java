@@ -39,6 +39,22 @@ class GroupRolesTest {
     }
 
     @Test
+    void aRegisteredSpareIsUnusableWhileItHasAProblem() {
+        groups.form("jobs", "a1", "a2");
+        FakeServer spare = groups.start("a3", "other");
+        groups.settle();
+        assertThat(groups.overview().nodes().get(2).role()).isEqualTo("spare");
+
+        spare.clusterEnabled = true;
+        groups.settle();
+        assertThat(groups.overview().nodes().get(2).role()).isEqualTo("unusable");
+
+        spare.clusterEnabled = false;
+        groups.settle();
+        assertThat(groups.overview().nodes().get(2).role()).isEqualTo("spare");
+    }
+
+    @Test
     void aServerInClusterModeIsUnusableBesideGroups() {
         groups.form("jobs", "a1", "a2");
         FakeServer other = groups.start("a3", "");
