@@ -22,8 +22,9 @@ public record Eligibility(ClusterState state) {
     }
 
     /**
-     * Like {@link #notPromotable()}, but also excludes diverged replicas. A joining replica may replace a primary whose own agent reports its failure. That primary
-     * gets no lease with which to admit the replica, and the election does not rely on the expiry of a lease.
+     * Like {@link #notPromotable()}, but also excludes diverged replicas. A joining replica may replace a primary whose
+     * own agent reports its failure. That primary gets no lease with which to admit the replica, and the election does
+     * not rely on the expiry of a lease.
      */
     public Map<NodeId, Exclusion> notPromotable(ShardView view) {
         Map<NodeId, Exclusion> excluded = notPromotable();

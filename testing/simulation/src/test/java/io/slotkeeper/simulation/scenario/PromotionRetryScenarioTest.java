@@ -8,6 +8,7 @@ import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.HistoryEntry;
 import io.slotkeeper.core.record.PrimaryElected;
+import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCoordinator;
 import io.slotkeeper.simulation.cluster.Reaction;
@@ -70,6 +71,21 @@ class PromotionRetryScenarioTest {
                 .extracting(Effect.Send::agent)
                 .doesNotContain(primary.name());
         assertReplicaServesAllKeys();
+    }
+
+    @Test
+    void failedElectionsOfADemotedPrimaryBackOff() {
+        for (int i = 0; i < 1000; i++) {
+            primary.scheduleReaction(CommandType.PROMOTE, Reaction.FAIL);
+        }
+        cluster.resetReplica(replica);
+        replica.node().syncHeld = true;
+        primary.node().follow(replica.node().id());
+        primary.node().primarySlots = SlotSet.all();
+
+        cluster.run(60_000);
+
+        assertThat(historyCodes()).filteredOn("PROMOTION_FAILED"::equals).hasSizeBetween(2, 10);
     }
 
     /** The slow commit lets the leader lose the replica's agent before it sends the first command. */
