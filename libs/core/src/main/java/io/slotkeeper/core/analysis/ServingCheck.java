@@ -26,11 +26,17 @@ public final class ServingCheck {
      * Returns the reason why a client could not read and write the shard's data, or empty if it could.
      *
      * @param managed whether Slotkeeper manages the nodes. If not, it neither verifies data nor lifts fences
+     * @param overdue whether the heartbeats of the primary's agent are overdue. An extended lease delays a failover, but
+     *     must not delay this check
      * @param continuity whether the primary has restarted; used only while the primary's agent is lost
      * @param observed what another agent has read from the primary; used only while its own cannot report
      */
     public static Optional<String> refusal(
-            ShardView view, boolean managed, ProcessContinuity continuity, Optional<ObservedWrites> observed) {
+            ShardView view,
+            boolean managed,
+            boolean overdue,
+            ProcessContinuity continuity,
+            Optional<ObservedWrites> observed) {
         if (view.shard().slots().isEmpty()) {
             return Optional.empty();
         }
@@ -39,7 +45,11 @@ public final class ServingCheck {
                     + view.shard().state().label() + ".");
         }
         ObservedNode primary = view.primary();
-        if (primary.agentLost() || primary.isHidden()) {
+        boolean unreported = primary.agentLost() || primary.isHidden();
+        if ((unreported || overdue) && primary.reachable().equals(Optional.of(false))) {
+            return Optional.of("Primary " + primary.name() + " is unreachable.");
+        }
+        if (unreported) {
             return withoutAgent(view, continuity)
                     .or(
                             () -> observed.filter(ObservedWrites::fenced)
@@ -55,9 +65,6 @@ public final class ServingCheck {
 
     private static Optional<String> withoutAgent(ShardView view, ProcessContinuity continuity) {
         ObservedNode primary = view.primary();
-        if (primary.reachable().equals(Optional.of(false))) {
-            return Optional.of("Primary " + primary.name() + " is unreachable.");
-        }
         if (primary.report().isEmpty() && primary.reachable().isEmpty()) {
             return noHeartbeat(primary);
         }

@@ -247,7 +247,11 @@ public abstract sealed class ClusterModel permits LoopContext {
     public Optional<String> servingRefusal(Shard shard) {
         ShardView view = view(shard);
         return ServingCheck.refusal(
-                view, isManaging(shard), continuity(shard.primary()), observedWrites(view.primary()));
+                view,
+                isManaging(shard),
+                detector.isOverdue(shard.primary().agent(), now),
+                continuity(shard.primary()),
+                observedWrites(view.primary()));
     }
 
     /** Records that a replica has received data from a primary whose agent is lost. */

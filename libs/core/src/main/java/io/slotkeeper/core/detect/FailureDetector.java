@@ -167,6 +167,12 @@ public final class FailureDetector {
                 || silentMillis <= settings.silenceAfterMillis() * silenceFactor.applyAsLong(agent);
     }
 
+    /** Returns whether the agent has been silent for the configured timeout, although a longer one may apply to it. */
+    public boolean isOverdue(String agent, Moment now) {
+        AgentSession session = sessions.get(agent);
+        return session != null && now.millisSince(session.receivedNanos()) > settings.silenceAfterMillis();
+    }
+
     private boolean hasShortLeaseRunOut(AgentSession session, long silentMillis) {
         return shortLeaseOf(session)
                 .filter(lease -> silentMillis > lease.leaseMillis() + lease.fenceWithinMillis())

@@ -63,6 +63,20 @@ class LeaseLengthScenarioTest {
                 .isTrue();
     }
 
+    @Test
+    void aLongerLeaseDoesNotKeepAnUnreachablePrimaryReady() {
+        primary.process().limitCpu(1);
+        cluster.run(1500);
+        assertThat(leaseMillis()).isEqualTo(8000);
+        assertThat(cluster.leader().loop().overview(cluster.now()).ready()).isTrue();
+
+        cluster.isolate(primary);
+        cluster.run(2500);
+
+        assertThat(cluster.primaryOf("s1")).isEqualTo(primary);
+        assertThat(cluster.leader().loop().overview(cluster.now()).ready()).isFalse();
+    }
+
     /** Otherwise the invariant checks would detect a split-brain. */
     @Test
     void aNewLeaderWaitsForTheLongerLeasesOfItsPredecessor() {
