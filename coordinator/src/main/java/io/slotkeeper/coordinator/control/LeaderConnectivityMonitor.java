@@ -44,24 +44,36 @@ final class LeaderConnectivityMonitor {
      */
     void observe(int reachable, int agents, boolean leading) {
         reachableAgents = reachable;
-        if (leading && LeaderConnectivityCheck.isPoor(reachableAgents, agents)) {
-            askOthers(agents);
-        } else {
-            check.onRound(Map.of(), agents);
-        }
+        List<String> queried = ports.peers().get().stream()
+                .filter(id -> leading && !id.equals(ports.id()))
+                .toList();
+        Map<String, Integer> replies = new HashMap<>();
+        Future.join(queried.stream()
+                        .map(id -> ask(id).map(count -> replies.put(id, count)))
+                        .toList())
+                .onComplete(all -> {
+                    check.onRound(LeaderConnectivityCheck.isPoor(reachable, agents) ? replies : Map.of(), agents)
+                            .ifPresent(successor -> transferLeadership(successor, replies.get(successor), agents));
+                    if (check.onReplies(replies.size(), queried.size())) {
+                        transferLeadership(replies.size(), queried.size());
+                    }
+                });
     }
 
-    private void askOthers(int agents) {
-        Map<String, Integer> others = new HashMap<>();
-        List<Future<Integer>> answers = ports.peers().get().stream()
-                .filter(id -> !id.equals(ports.id()))
-                .map(id -> ports.transport()
-                        .request(AddressNames.connectivity(id), EMPTY, TIMEOUT_MILLIS)
-                        .map(answer -> Integer.valueOf(new String(answer, StandardCharsets.US_ASCII)))
-                        .andThen((count, failure) -> others.put(id, failure == null ? count : 0)))
-                .toList();
-        Future.join(answers).onComplete(all -> check.onRound(others, agents)
-                .ifPresent(successor -> transferLeadership(successor, others.get(successor), agents)));
+    private Future<Integer> ask(String coordinator) {
+        return ports.transport()
+                .request(AddressNames.connectivity(coordinator), EMPTY, TIMEOUT_MILLIS)
+                .map(answer -> Integer.valueOf(new String(answer, StandardCharsets.US_ASCII)));
+    }
+
+    private void transferLeadership(int replies, int queried) {
+        LOG.warn(
+                "Only {} of the {} other coordinators answer this leader's messages, so it cannot grant leases. Transferring the"
+                        + " leadership. Check the network between this host and the other coordinators.",
+                replies,
+                queried);
+        Blocking.call("transfer-leadership", () -> ports.log().transferLeadership())
+                .onFailure(e -> LOG.warn("Could not transfer the leadership", e));
     }
 
     private void transferLeadership(String successor, int reachableFromSuccessor, int agents) {

@@ -10,8 +10,10 @@ import java.util.Optional;
  * and perform no failovers.
  *
  * <p>A leader that receives heartbeats from fewer than half of the agents therefore steps down in favour of a
- * coordinator that has received them from more than half for {@link #ROUNDS} consecutive rounds. An instance belongs to
- * one coordinator.
+ * coordinator that has received them from more than half for {@link #ROUNDS} consecutive rounds.
+ *
+ * <p>A leader whose message connections to the other coordinators are down can keep its term too, but cannot confirm it,
+ * and so grants no leases. It steps down after as many rounds. An instance belongs to one coordinator.
  */
 public final class LeaderConnectivityCheck {
     /**
@@ -22,7 +24,9 @@ public final class LeaderConnectivityCheck {
 
     private final Map<String, Integer> goodRounds = new HashMap<>();
 
-    /** Returns whether a leader that receives heartbeats from this many agents should query the other coordinators. */
+    private int roundsWithoutQuorum;
+
+    /** Returns whether a leader that receives heartbeats from this many agents should make way for a better one. */
     public static boolean isPoor(int connectedAgents, int agents) {
         return 2 * connectedAgents < agents;
     }
@@ -30,8 +34,8 @@ public final class LeaderConnectivityCheck {
     /**
      * Processes one round. Rounds are about a second apart.
      *
-     * @param others the number of agents from which each other coordinator receives heartbeats; empty if no coordinator
-     *     was queried in this round
+     * @param others the number of agents from which each other coordinator receives heartbeats; empty on a follower,
+     *     and unless the leader's connectivity {@linkplain #isPoor is poor}
      * @return the coordinator to transfer the leadership to, if any
      */
     public Optional<String> onRound(Map<String, Integer> others, int agents) {
@@ -44,5 +48,17 @@ public final class LeaderConnectivityCheck {
                 .map(Map.Entry::getKey);
         successor.ifPresent(id -> goodRounds.clear());
         return successor;
+    }
+
+    /**
+     * Processes the number of replies in one round.
+     *
+     * @param queried how many other coordinators the leader has queried; 0 on a follower
+     * @return whether to transfer the leadership to any follower
+     */
+    public boolean onReplies(int replies, int queried) {
+        boolean quorum = 2 * (1 + replies) > 1 + queried;
+        roundsWithoutQuorum = quorum ? 0 : roundsWithoutQuorum + 1;
+        return !quorum && roundsWithoutQuorum % ROUNDS == 0;
     }
 }

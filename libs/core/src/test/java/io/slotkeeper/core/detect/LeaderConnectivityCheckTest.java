@@ -40,6 +40,27 @@ class LeaderConnectivityCheckTest {
                 .isEmpty();
     }
 
+    @Test
+    void aLeaderWhoseMessagesReachNoQuorumMakesWayAfterEnoughRounds() {
+        assertThat(transfers(LeaderConnectivityCheck.ROUNDS - 1, 0, 2)).isZero();
+        assertThat(transfers(1, 1, 2)).isZero();
+        assertThat(transfers(LeaderConnectivityCheck.ROUNDS - 1, 1, 4)).isZero();
+        assertThat(transfers(2, 1, 4)).isOne();
+    }
+
+    @Test
+    void aQuorumOfRepliesKeepsTheLeadership() {
+        assertThat(transfers(100, 0, 0)).isZero();
+        assertThat(transfers(100, 1, 2)).isZero();
+        assertThat(transfers(100, 2, 4)).isZero();
+    }
+
+    private long transfers(int rounds, int replies, int queried) {
+        return IntStream.range(0, rounds)
+                .filter(round -> check.onReplies(replies, queried))
+                .count();
+    }
+
     private List<String> successors(int rounds, Map<String, Integer> others) {
         return IntStream.range(0, rounds)
                 .boxed()
