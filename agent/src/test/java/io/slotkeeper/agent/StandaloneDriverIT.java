@@ -2,6 +2,7 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -131,6 +132,28 @@ class StandaloneDriverIT {
             assertThat(harness.execute(1, new AgentCommand.Unfence()).text()).contains("stays fenced");
             assertThatThrownBy(() -> group.client(1).command("SET", "a", "1")).hasMessageStartingWith("NOREPLICAS");
             harness.awaitCondition(1, condition -> condition.bootGuard() == BootGuard.PRESENT || binary.major() < 7);
+        }
+    }
+
+    @Test
+    void aNewAgentDoesNotTakeAYoungPromotedServerForARestartedPrimary() {
+        RedisBinary binary = RedisBinary.find();
+        assumeTrue(binary.major() >= 7, "Redis 6.2 does not count replicated bytes");
+        try (GroupHarness group = GroupHarness.formed(binary, 2, UnaryOperator.identity())) {
+            AgentHarness harness = group.harness;
+            group.client(0).command("SET", "a", "1");
+            assertThat(harness.promote(1, group.pause(0)).result()).isEqualTo(CommandReply.Result.DONE);
+            harness.expectDone(1, new AgentCommand.AllowSync());
+
+            harness.agents.get(1).stop().await();
+            harness.startAgent(harness.options(1).withGroup("jobs"));
+            harness.awaitState(2, state -> true);
+            group.configure(2);
+
+            assertThat(harness.received(2)).noneMatch(received -> received.report()
+                    .nodeState()
+                    .filter(ReportedNodeState::isUnverified)
+                    .isPresent());
         }
     }
 

@@ -174,7 +174,10 @@ public final class NodeProbe {
      * serve a full sync.
      */
     private boolean mayOverwriteReplicas() {
-        return start.isRecent() && replication.isPrimary() && (!syncHeld || ignoresSyncDelay) && topology.ownsKeys();
+        return start.mayHaveStartupRole()
+                && replication.isPrimary()
+                && (!syncHeld || ignoresSyncDelay)
+                && topology.ownsKeys();
     }
 
     /**
@@ -258,7 +261,8 @@ public final class NodeProbe {
         if (!details.isEmpty()) {
             start.onInitialProbe(
                     InfoReply.parse(details.get(0).text()),
-                    InfoReply.parse(details.get(1).text()));
+                    InfoReply.parse(details.get(1).text()),
+                    InfoReply.parse(requests.stats(replies).text()));
             identified = true;
             unusable = serverProblem().or(() -> configProblem(requests.settings(replies)));
         }
@@ -316,7 +320,7 @@ public final class NodeProbe {
     private void recordStartupRole() {
         if (!start.server().text("run_id").equals(knownRunId)) {
             knownRunId = start.server().text("run_id");
-            holdsStartupData = start.isRecent() && replication.isPrimary();
+            holdsStartupData = start.mayHaveStartupRole() && replication.isPrimary();
         }
     }
 

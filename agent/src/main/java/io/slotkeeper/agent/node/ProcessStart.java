@@ -7,12 +7,14 @@ final class ProcessStart {
     private InfoReply server = InfoReply.parse("");
     private boolean restarted;
     private boolean configUnchanged;
+    private boolean hasReplicated;
 
-    /** Processes {@code INFO server} and {@code INFO commandstats} from a new connection. */
-    void onInitialProbe(InfoReply current, InfoReply commandStats) {
+    /** Processes the {@code INFO} sections {@code server}, {@code commandstats} and {@code stats} from a new connection. */
+    void onInitialProbe(InfoReply current, InfoReply commandStats, InfoReply stats) {
         String before = server.text("run_id");
         restarted = !before.isEmpty() && !before.equals(current.text("run_id"));
         server = current;
+        hasReplicated = stats.number("total_net_repl_input_bytes", 0) > 0; // Redis 6.2 lacks the field.
         // Redis 6.2 does not count subcommands, and its CONFIG counter includes the agent's own CONFIG GET calls.
         configUnchanged = commandStats.has("cmdstat_config|get")
                 && !commandStats.has("cmdstat_config|set")
@@ -29,8 +31,9 @@ final class ProcessStart {
         return restarted;
     }
 
-    boolean isRecent() {
-        return restarted || server.number("uptime_in_seconds", Long.MAX_VALUE) < RECENT_SECONDS;
+    /** Returns whether the process may have just started in its current role. One that has replicated and is a primary was promoted. */
+    boolean mayHaveStartupRole() {
+        return restarted || (server.number("uptime_in_seconds", Long.MAX_VALUE) < RECENT_SECONDS && !hasReplicated);
     }
 
     /** Returns whether the settings read on connecting are certain to be those that the process started with. */
