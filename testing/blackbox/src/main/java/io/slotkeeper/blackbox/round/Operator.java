@@ -35,6 +35,8 @@ record Operator(Installation installation, Recorder recorder, MapFollower maps) 
         for (int i = 1; i < attempts && !result.succeeded(); i++) {
             recorder.note("the step is repeated: " + result.detail());
             Wait.millis(2_000);
+            // A request that got no answer may have started an operation.
+            Wait.until(OPERATION_MILLIS, () -> !operationRunning());
             result = attempt(step);
         }
         recorder.add(new StepTaken(started, recorder.now(), step, result.succeeded(), result.detail()));
