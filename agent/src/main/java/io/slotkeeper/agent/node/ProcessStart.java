@@ -9,7 +9,7 @@ final class ProcessStart {
     private boolean configUnchanged;
     private boolean hasReplicated;
 
-    /** Processes the {@code INFO} sections {@code server}, {@code commandstats} and {@code stats} from a new connection. */
+    /** Processes {@code INFO server}, {@code INFO commandstats} and {@code INFO stats} from a new connection. */
     void onInitialProbe(InfoReply current, InfoReply commandStats, InfoReply stats) {
         String before = server.text("run_id");
         restarted = !before.isEmpty() && !before.equals(current.text("run_id"));
