@@ -207,7 +207,9 @@ class NodeProblemIT {
     private static Buffer withOldVersion(Buffer reply) {
         String text = reply.toString(StandardCharsets.ISO_8859_1);
         return Buffer.buffer(
-                text.replaceAll("redis_version:\\d\\.", "redis_version:5."), StandardCharsets.ISO_8859_1.name());
+                text.replaceAll("redis_version:\\d\\.", "redis_version:5.")
+                        .replace("valkey_version:", "hidden_version:"),
+                StandardCharsets.ISO_8859_1.name());
     }
 
     @ParameterizedTest

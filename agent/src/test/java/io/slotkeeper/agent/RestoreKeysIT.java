@@ -1,6 +1,7 @@
 package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +58,11 @@ class RestoreKeysIT {
 
     /** A position that is not in the replication history of the owner's data. */
     private static final Optional<ReplicationPosition> LOST = Optional.of(new ReplicationPosition(1, 1));
+
+    @BeforeAll
+    static void requireLeftoverKeys() {
+        assumeFalse(RedisBinary.find().isValkey(), "Valkey deletes the source's keys at the cutover");
+    }
 
     @ParameterizedTest
     @MethodSource("binaries")

@@ -41,6 +41,8 @@ class RestoreIT {
     void start() {
         cluster = SystemCluster.start(SystemOptions.of("restore", 2, 0).inOneJvm());
         redis = RedisClusterClient.create(Set.copyOf(cluster.addresses()));
+        // The backlog counts towards maxmemory, and Valkey's default is 10 MB.
+        atPrimaries("CONFIG", "SET", "repl-backlog-size", "1mb");
     }
 
     @BeforeEach
