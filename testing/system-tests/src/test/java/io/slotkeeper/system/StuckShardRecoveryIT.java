@@ -9,6 +9,7 @@ import io.slotkeeper.testkit.RedisServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +86,11 @@ class StuckShardRecoveryIT {
             assertThat(cluster.primary("s1")).isEqualTo(primary);
             assertThat(probe.command("GET", "written")).isEqualTo("meanwhile");
         }
+        // The primary has forgotten the replica, and newer servers keep that ban for a minute.
+        Await.asserted(Duration.ofMinutes(2), () -> {
+            Rest.Response plan = cluster.rest().promoteNow("switchover", "s1", "{\"dryRun\":true}");
+            assertThat(plan.status()).as(plan.toString()).isEqualTo(200);
+        });
     }
 
     /**
