@@ -9,10 +9,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The running writer of a {@link ClientPod}, controlled through the pipes of {@code kubectl exec}. Not thread-safe. */
 final class Load implements AutoCloseable {
+    /** What kubectl logs itself, for example about a missed ping. */
+    private static final Pattern KUBECTL_LOG = Pattern.compile("[IWE]\\d{4} \\d\\d:.*");
+
     private final Process process;
     private final BufferedReader output;
 
@@ -37,7 +42,7 @@ final class Load implements AutoCloseable {
     /** Waits until more writes have been acknowledged. The writers go round all shards, so all of them serve. */
     void awaitProgress() {
         send("\n");
-        String line = output.lines().findFirst().orElse("");
+        String line = lines().findFirst().orElse("");
         assertThat(line)
                 .as(() -> output.lines().collect(Collectors.joining("\n")))
                 .isEqualTo(ClientMain.PROGRESS);
@@ -49,7 +54,11 @@ final class Load implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("the writer has exited", e);
         }
-        return HistoryText.parse(output.lines().toList());
+        return HistoryText.parse(lines().toList());
+    }
+
+    private Stream<String> lines() {
+        return output.lines().filter(KUBECTL_LOG.asMatchPredicate().negate());
     }
 
     @Override
