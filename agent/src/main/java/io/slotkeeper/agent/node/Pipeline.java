@@ -36,6 +36,15 @@ final class Pipeline implements NodeCommands {
     private final RedisAddress address;
     private final ReplyDecoder decoder = new ReplyDecoder(MAX_BULK_BYTES, this::keptBytes, this::onReply);
     private final Deque<Batch> unanswered = new ArrayDeque<>();
+
+    /**
+     * A login that waits until all earlier replies have arrived, and the batches behind it. Redis 8 sends no reply to a failed
+     * {@code AUTH} while other replies are pending, so every later reply would be matched to the wrong request.
+     */
+    private final Deque<HeldBatch> held = new ArrayDeque<>();
+
+    private record HeldBatch(Batch batch, List<Request> requests) {}
+
     private Runnable closeCallback = () -> {};
     private boolean terminated;
 
@@ -81,6 +90,20 @@ final class Pipeline implements NodeCommands {
             return Future.succeededFuture(List.of());
         }
         Batch batch = new Batch(requests.size());
+        held.add(new HeldBatch(batch, requests));
+        sendHeld();
+        return batch.promise.future();
+    }
+
+    private void sendHeld() {
+        while (!held.isEmpty()
+                && (unanswered.isEmpty() || !held.peek().requests.get(0).isLogin())) {
+            HeldBatch next = held.remove();
+            send(next.batch, next.requests);
+        }
+    }
+
+    private void send(Batch batch, List<Request> requests) {
         unanswered.add(batch);
         RespWriter out = new RespWriter();
         int index = 0;
@@ -89,7 +112,6 @@ final class Pipeline implements NodeCommands {
             append(request, out);
         }
         write(out);
-        return batch.promise.future();
     }
 
     /** Appends a request in chunks, because the key names of one command may take megabytes. */
@@ -133,7 +155,9 @@ final class Pipeline implements NodeCommands {
         }
         batch.replies.add(reply);
         if (batch.replies.size() == batch.keptBytes.length) {
-            complete(unanswered.remove(), null);
+            unanswered.remove();
+            sendHeld();
+            complete(batch, null);
         }
     }
 
@@ -148,6 +172,8 @@ final class Pipeline implements NodeCommands {
         }
         terminated = true;
         socket.close();
+        held.forEach(waiting -> unanswered.add(waiting.batch));
+        held.clear();
         while (!unanswered.isEmpty()) {
             complete(unanswered.remove(), NodeLostException.broken(address, cause));
         }

@@ -58,6 +58,10 @@ public final class Request {
         return this;
     }
 
+    boolean isLogin() {
+        return command.equals("AUTH");
+    }
+
     long keptBytes() {
         return keptBytes;
     }
