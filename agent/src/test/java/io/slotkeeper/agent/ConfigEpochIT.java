@@ -110,19 +110,15 @@ class ConfigEpochIT {
                 RedisProbe source = probe(harness, 0);
                 RedisProbe target = probe(harness, 1);
                 RedisProbe other = probe(harness, 2)) {
-            // Both nodes must bump their epoch at the same moment. That takes several attempts, and each waits for
-            // gossip.
+            // Both nodes must bump their epoch before they receive the gossip of the other.
             Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> {
                 other.command("CLUSTER", "BUMPEPOCH");
                 String highest = other.clusterInfo("cluster_current_epoch");
                 Awaitility.await().until(() -> Stream.of(source, target)
                         .allMatch(node ->
                                 node.clusterInfo("cluster_current_epoch").equals(highest)));
-                CompletableFuture<Object> promoted =
-                        CompletableFuture.supplyAsync(() -> source.command("CLUSTER", "BUMPEPOCH"));
-                target.command("CLUSTER", "BUMPEPOCH");
-                promoted.join();
-                return epoch(source) == epoch(target);
+                CompletableFuture<Object> promoted = CompletableFuture.supplyAsync(() -> bumpEpochSlowly(source));
+                return bumpEpochSlowly(target).equals(promoted.join());
             });
             source.command(
                     "CLUSTER",
@@ -137,6 +133,14 @@ class ConfigEpochIT {
                     2, state -> state.viewDigest() == harness.state(1).viewDigest());
             assertThat(harness.state(1).slots()).isEqualTo(slots);
         }
+    }
+
+    /** Bumps the epoch after a script, during which the node reads no gossip. Returns the replies. */
+    private static String bumpEpochSlowly(RedisProbe node) {
+        node.command("MULTI");
+        node.command("EVAL", "for i = 1, 2e7 do end return 1", "0");
+        node.command("CLUSTER", "BUMPEPOCH");
+        return node.command("EXEC").toString();
     }
 
     /**

@@ -3,6 +3,8 @@ package io.slotkeeper.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.core.context.ForgetBlacklist;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,6 +27,9 @@ final class Promote {
 
     /** More timeouts or unknown outcomes in a row indicate a real failure. */
     private static final int MAX_FAILURES = 1;
+
+    /** After an earlier failover, the only replica may be banned by {@code CLUSTER FORGET}, and cannot take over until that ends. */
+    private static final Duration TIMEOUT = SystemCluster.SOON.plusMillis(ForgetBlacklist.MILLIS);
 
     private Promote() {}
 
@@ -52,7 +57,7 @@ final class Promote {
 
     private static JsonNode by(String kind, Rest rest, String shard, String body) {
         AtomicInteger failures = new AtomicInteger();
-        return Await.value(SystemCluster.SOON, () -> "a " + kind + " of " + rest.get("/v1/shards/" + shard), () -> {
+        return Await.value(TIMEOUT, () -> "a " + kind + " of " + rest.get("/v1/shards/" + shard), () -> {
             Rest.Response answer = rest.promoteNow(kind, shard, body);
             if (answer.status() == 200) {
                 return Optional.of(answer.body());
