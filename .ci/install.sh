@@ -13,6 +13,7 @@ packages=(
   haproxy # the shipped HAProxy configuration for groups
   prometheus # promtool checks the alerts
   chromium chromium-driver # browser tests of the dashboard
+  spin gcc libc6-dev # the model checker, which compiles each model
   git shellcheck # the previous release is built from git; .ci/lint
 )
 

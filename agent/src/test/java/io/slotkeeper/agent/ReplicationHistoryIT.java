@@ -8,10 +8,10 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
@@ -96,7 +96,7 @@ class ReplicationHistoryIT {
 
             ReplicationPosition position = ReplicationPosition.of(before.replicationId(), before.offset());
             ReplicationHistory next = harness.awaitData(
-                            0, data -> data.history().orElseThrow().isPast(position))
+                            0, data -> position.isBeforeMarkerIn(data.history().orElseThrow()))
                     .history()
                     .orElseThrow();
             assertThat(next.election()).isEqualTo(own.election());

@@ -266,7 +266,7 @@ class StandaloneDriverIT {
             AgentHarness harness = group.harness;
             harness.expectDone(0, new AgentCommand.PauseWrites(10_000));
             harness.expectDone(0, new AgentCommand.ResumeWrites(false));
-            harness.awaitState(0, state -> state.syncGuard() == SyncGuard.OPEN);
+            harness.awaitState(0, state -> state.syncGuard() == SyncGuard.ON_DEMAND);
 
             harness.expectDone(0, new AgentCommand.PauseWrites(500));
             AgentHarness.get(harness.agents.get(0).stop());

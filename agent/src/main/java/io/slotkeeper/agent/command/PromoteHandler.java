@@ -63,9 +63,15 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
         return poller.until(info -> info.hasRole()
                         ? catchUp.checkCaughtUp(info.linkUp(), info.readOffset(), System.nanoTime())
                         : catchUp.checkTimedOutAfterRefusal(System.nanoTime()))
-                .compose(last -> last.hasRole()
-                        ? takeOverIfStillValid(command, permit)
-                        : node.refresh().map(read -> outcomeAfterRejectedInfo()));
+                .compose(last -> {
+                    if (!last.hasRole()) {
+                        return node.refresh().map(read -> outcomeAfterRejectedInfo());
+                    }
+                    // The outcome is unknown, so that the leader judges the new data and tries again.
+                    return last.isPrimary() || command.acceptsReplicationId(last.text("master_replid"))
+                            ? takeOverIfStillValid(command, permit)
+                            : Future.succeededFuture(Outcome.unknown("the node has synced since it was chosen"));
+                });
     }
 
     /**

@@ -156,6 +156,7 @@ public final class LeaseGuard implements WriteGuard {
                 onTermAccepted(grant.term());
                 settings.managed(true);
                 fences.onLeaseGranted();
+                data.onLeaseGranted();
                 step(new LeaseEvent.Granted(grant));
             }
         } catch (MalformedEncodingException e) {

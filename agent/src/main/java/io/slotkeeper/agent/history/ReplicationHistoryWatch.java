@@ -14,8 +14,8 @@ import io.slotkeeper.core.lease.HistoryMarker;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -110,13 +110,16 @@ public final class ReplicationHistoryWatch {
                 // The two connections lead to different processes, so one of them is about to break.
                 return Future.succeededFuture();
             }
-            long changes = InfoReply.parse(replies.get(2).text()).number("rdb_changes_since_last_save", 0);
+            InfoReply persistence = InfoReply.parse(replies.get(2).text());
+            long changes = persistence.number("rdb_changes_since_last_save", 0);
+            // A save resets the count of changes.
+            dataTracker.onChangeCount(changes + (persistence.number("rdb_last_save_time", 0) << 30));
             Optional<ReplicationHistory> history = parseHistory(replies.get(3));
             publish(report(server, replication, history), replication);
             diagnoseLink(replication, server.number("uptime_in_seconds", 0));
             boolean due = history.isPresent()
                     && (changes != changesAtLastMarker || dataTracker.isUnmarked())
-                    && DataTracker.mayWriteMarker(nodeState)
+                    && dataTracker.mayWriteMarker(nodeState)
                     && replication.isPrimary();
             return due ? writeMarker(server, replication, changes) : Future.succeededFuture();
         });
@@ -187,13 +190,16 @@ public final class ReplicationHistoryWatch {
 
     private DataReport report(InfoReply server, InfoReply replication, Optional<ReplicationHistory> history) {
         return new DataReport(
-                agent,
-                server.text("run_id"),
-                replication.text("master_replid"),
-                history,
-                server.number("uptime_in_seconds", 0),
-                replication.isPrimary() || replication.linkUp() ? -1 : Math.max(0, replication.linkDownSeconds()),
-                Math.max(0, replication.resumed().offset() - 1),
-                linkProblem);
+                        agent,
+                        server.text("run_id"),
+                        replication.text("master_replid"),
+                        history,
+                        server.number("uptime_in_seconds", 0),
+                        replication.isPrimary() || replication.linkUp()
+                                ? -1
+                                : Math.max(0, replication.linkDownSeconds()),
+                        Math.max(0, replication.resumed().offset() - 1),
+                        linkProblem)
+                .withPreviousReplicationId(replication.resumed().replicationId());
     }
 }

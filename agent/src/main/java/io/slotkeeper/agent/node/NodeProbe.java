@@ -204,11 +204,17 @@ public final class NodeProbe {
     }
 
     /**
-     * Returns whether a client that may have an RDB of a replica is waiting for one. In a group, no server may: it could be
-     * the primary, restarted with an outdated {@code replicaof} line.
+     * Returns whether a client that may have an RDB is waiting for one. No server may have that of a group's replica: it could
+     * be the primary, restarted with an outdated {@code replicaof} line.
      */
     boolean isSyncRequested() {
-        return topology.isStandalone() ? replication.hasWaitingTool() : replication.hasWaitingReplica();
+        return topology.isStandalone() && replication.isReplica()
+                ? replication.hasWaitingTool()
+                : replication.hasWaitingReplica();
+    }
+
+    boolean hasPreviousStream() {
+        return !replication.resumed().replicationId().isEmpty();
     }
 
     /**

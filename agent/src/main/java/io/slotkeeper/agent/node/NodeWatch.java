@@ -279,8 +279,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         problems.onProblem(outcome.problem());
         listener.onStateRead();
         // Run this after the listener, which restores a fence that was lifted manually.
-        if (outcome.complete() && probe.isFull(probeReplies) && probe.mayKeepSyncGuard()) {
-            nodeState.ifPresent(fresh -> syncGuard.onView(fresh, probe.isSyncRequested()));
+        if (outcome.complete() && probe.mayKeepSyncGuard()) {
+            // A replica of a group waits for its full sync until the agent has seen the request.
+            nodeState
+                    .filter(fresh -> probe.isFull(probeReplies) || (fresh.isStandalone() && probe.isSyncRequested()))
+                    .ifPresent(fresh -> syncGuard.onView(fresh, probe));
         }
         return outcome.complete();
     }

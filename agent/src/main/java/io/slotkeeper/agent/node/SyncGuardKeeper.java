@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.core.lease.SyncGuardPolicy;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -15,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs the {@link SyncGuard} transitions that need no leader. Also stands in for a missing boot guard. Runs
+ * Performs the transitions of {@link SyncGuardPolicy}. Also stands in for a missing boot guard. Runs
  * on the agent's event loop.
  */
 final class SyncGuardKeeper {
@@ -26,10 +27,9 @@ final class SyncGuardKeeper {
     private final Supplier<List<Request>> fence;
     private final BooleanSupplier confirmedPrimary;
     private final BooleanSupplier managed;
+    private final SyncGuardPolicy policy = new SyncGuardPolicy();
     private boolean changing;
     private boolean fencing;
-    /** The run ID of the process if it has accepted writes since it became a primary; otherwise empty. */
-    private String servingRunId = "";
 
     SyncGuardKeeper(
             NodeCommands node,
@@ -89,58 +89,22 @@ final class SyncGuardKeeper {
                         LOG.warn("Lost the connection to the node at {} before its full syncs were blocked", address));
     }
 
-    /**
-     * Applies the transition that a fresh view of the node calls for, if any.
-     *
-     * @param syncRequested whether a client is waiting for an RDB from this node
-     */
-    void onView(ReportedNodeState nodeState, boolean syncRequested) {
-        SyncGuard guard = nodeState.syncGuard();
-        if (nodeState.role() != NodeRole.PRIMARY) {
-            servingRunId = "";
-        } else if (!nodeState.fenced()) {
-            servingRunId = nodeState.runId();
+    /** Applies the transition that a fresh view of the node calls for, if any. */
+    void onView(ReportedNodeState nodeState, NodeProbe probe) {
+        boolean leased = confirmedPrimary.getAsBoolean();
+        SyncGuard next = policy.next(
+                new SyncGuardPolicy.View(nodeState, probe.isSyncRequested(), probe.hasPreviousStream(), leased));
+        if (next != nodeState.syncGuard()) {
+            change(
+                    nodeState,
+                    next,
+                    (info, fenced) -> fenced == nodeState.fenced()
+                            && info.isPrimary() == (nodeState.role() == NodeRole.PRIMARY)
+                            && info.linkUp() == nodeState.linkUp()
+                            && info.text("master_replid").equals(nodeState.replicationId())
+                            && leased == confirmedPrimary.getAsBoolean()
+                            && (!nodeState.isStandalone() || managed.getAsBoolean()));
         }
-        if (nodeState.isStandalone() && nodeState.role() == NodeRole.REPLICA) {
-            guardGroupReplica(nodeState, syncRequested);
-        } else if (guard == SyncGuard.FENCED && !nodeState.fenced()) {
-            if (isCurrent(nodeState)) {
-                change(
-                        nodeState,
-                        SyncGuard.OPEN,
-                        (info, fenced) ->
-                                !fenced && isCurrent(nodeState) && (info.isPrimary() || !nodeState.isStandalone()));
-            }
-        } else if (guard == SyncGuard.OPEN && nodeState.fenced() && mayHaveSuccessor(nodeState)) {
-            // A fenced primary may have been replaced and still win through gossip. Its successor then becomes its
-            // replica and must keep its data.
-            change(nodeState, SyncGuard.FENCED, (info, fenced) -> fenced);
-        } else if (guard.awaitsLeader() && nodeState.linkUp() && syncRequested) {
-            // The client is a backup tool, such as redis-cli --rdb. The replica holds its primary's data, so there is
-            // nothing to verify.
-            change(nodeState, SyncGuard.OPEN, (info, fenced) -> info.linkUp());
-        }
-    }
-
-    /** A group's replica serves a full sync only to a backup or an import, and only while its link is up. */
-    private void guardGroupReplica(ReportedNodeState nodeState, boolean syncRequested) {
-        boolean open = nodeState.syncGuard() == SyncGuard.OPEN;
-        if (!open && syncRequested && nodeState.linkUp()) {
-            change(nodeState, SyncGuard.OPEN, (info, fenced) -> info.linkUp());
-        } else if (open && !syncRequested) {
-            change(nodeState, SyncGuard.FENCED, (info, fenced) -> !info.isPrimary() && managed.getAsBoolean());
-        }
-    }
-
-    /** Returns whether the node's data cannot be that of a replaced primary. In a cluster, gossip takes care of that. */
-    private boolean isCurrent(ReportedNodeState nodeState) {
-        return !nodeState.isStandalone() || confirmedPrimary.getAsBoolean();
-    }
-
-    /** The primary of a new group keeps its boot fence until its replicas have synced, and has no successor. */
-    private boolean mayHaveSuccessor(ReportedNodeState nodeState) {
-        return nodeState.role() == NodeRole.PRIMARY
-                && (!nodeState.isStandalone() || nodeState.runId().equals(servingRunId));
     }
 
     /**

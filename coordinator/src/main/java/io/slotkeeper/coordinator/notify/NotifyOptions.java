@@ -36,6 +36,7 @@ public record NotifyOptions(Optional<Path> webhook, Optional<Path> command, Set<
                             "CANNOT_FENCE",
                             "PARTITION_POLICY",
                             "COPY_WITHHELD",
+                            "FOREIGN_DATA",
                             "SHARD_LOST",
                             "SHARD_WITHOUT_REPLICA",
                             "AGENT_LOST",

@@ -217,6 +217,7 @@ class GoldenDataDirectoryIT {
                 List.of(),
                 state.nextSequence(),
                 state.maintenance(),
-                state.featureLevel());
+                state.featureLevel(),
+                state.dataSets());
     }
 }

@@ -17,6 +17,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Collection;
@@ -26,6 +28,8 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.BaseStream;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -167,6 +171,39 @@ class ArchitectureTest {
     @Test
     void packagesOfCoreFormNoCycle() {
         NO_CYCLES.check(CORE);
+    }
+
+    @Test
+    void theSafetyKernelHasNoDependencies() {
+        classes()
+                .that()
+                .resideInAPackage("..core.safety")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("..core.safety", "java..")
+                .check(CORE);
+    }
+
+    @Test
+    void dangerousCommandsAreBuiltOnlyWithAPermit() {
+        Set<String> commands = Stream.of(
+                        AgentCommand.Promote.class,
+                        AgentCommand.Unfence.class,
+                        AgentCommand.AllowSync.class,
+                        AgentCommand.Replicate.class,
+                        AgentCommand.Follow.class,
+                        AgentCommand.Yield.class,
+                        AgentCommand.Retire.class)
+                .map(Class::getName)
+                .collect(Collectors.toSet());
+
+        assertThat(CORE.stream()
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(access -> access.getName().equals("<init>")
+                                && commands.contains(access.getTargetOwner().getName()))
+                        .map(access -> access.getOriginOwner().getName())
+                        .filter(caller -> !commands.contains(caller)))
+                .containsOnly(PermittedCommands.class.getName());
     }
 
     @Test

@@ -22,7 +22,6 @@ class DriverBoundaryTest {
             "SlotCommand.*",
             "AgentCommand\\$Promote",
             "AgentCommand\\$Follow",
-            "AgentCommand\\$Fence",
             "AgentCommand\\$Forget",
             "AgentCommand\\$Meet",
             "AgentCommand\\$BumpEpoch");

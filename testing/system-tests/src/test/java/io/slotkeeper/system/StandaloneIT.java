@@ -4,6 +4,9 @@ import static io.slotkeeper.system.ClusterRestView.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.core.protocol.SyncGuard;
+import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisConf;
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.History;
@@ -225,6 +228,85 @@ class StandaloneIT implements PrintLogs.Source {
             workload.verify();
             assertThat(workload.elections(GROUP)).isEmpty();
         }
+    }
+
+    @Test
+    void foreignDataOnThePrimaryReachesNoReplica() {
+        History history = write();
+        String former = cluster.primary(GROUP);
+        Map<String, String> digests = replicaDigests();
+        awaitSyncsOnDemand(former);
+        cluster.agent(former).kill9();
+
+        syncFromUnrelatedServer(former, () -> assertKeepData(digests));
+        cluster.startMissing();
+
+        replaceForeignData(former);
+        assertReplaced(former, history);
+    }
+
+    @Test
+    void aReplicaWithForeignDataIsNotPromoted() {
+        History history = write();
+        String former = cluster.primary(GROUP);
+        String misled = cluster.replicas(GROUP).get(0);
+        String sibling = cluster.replicas(GROUP).get(1);
+        cluster.agent(misled).kill9();
+        syncFromUnrelatedServer(misled, () -> {});
+        cluster.startMissing();
+        awaitForeignData();
+
+        cluster.server(former).kill9();
+        Await.asserted(SOON, () -> assertThat(cluster.primary(GROUP)).isEqualTo(sibling));
+
+        replaceForeignData(misled);
+        assertReplaced(former, history);
+    }
+
+    private void awaitSyncsOnDemand(String primary) {
+        try (RedisProbe probe = cluster.probe(primary)) {
+            Await.asserted(
+                    SOON, () -> assertThat(probe.config(SyncGuard.SETTING)).isEqualTo(SyncGuard.ON_DEMAND.value()));
+        }
+    }
+
+    /** Runs {@code REPLICAOF} with a server outside the group, and then the check while that server still runs. */
+    private void syncFromUnrelatedServer(String agent, Runnable check) {
+        int port = FreePorts.reserve();
+        RedisServerOptions options = RedisServerOptions.standaloneIn(
+                        cluster.scratch().resolve("unrelated-" + port), port)
+                .withRedisDefaults()
+                .withPassword(PASSWORD)
+                .withLine("repl-diskless-sync-delay 0");
+        try (RedisServer unrelated =
+                        new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SOON);
+                RedisProbe source = new RedisProbe(unrelated.address(), cluster.login());
+                RedisProbe node = cluster.probe(agent)) {
+            source.command("SET", "foreign", "1");
+            node.command("REPLICAOF", unrelated.address().getHost(), Integer.toString(port));
+            Await.asserted(
+                    SOON, () -> assertThat(node.command("EXISTS", "foreign")).isEqualTo(1L));
+            check.run();
+        } finally {
+            FreePorts.release(port);
+        }
+    }
+
+    private void awaitForeignData() {
+        Await.asserted(
+                SOON, () -> assertThat(cluster.rest().get("/v1/shards/" + GROUP).toString())
+                        .contains("FOREIGN_DATA"));
+    }
+
+    /** Checks that the node still has its foreign key, and gives it up with the command from the status. */
+    private void replaceForeignData(String agent) {
+        awaitForeignData();
+        Await.asserted(SOON, () -> assertThat(cluster.primary(GROUP)).isNotEqualTo(agent));
+        try (RedisProbe probe = cluster.probe(agent)) {
+            assertThat(probe.command("EXISTS", "foreign")).isEqualTo(1L);
+        }
+        CommandResult result = Promote.byCommand(cluster, "failover", GROUP, "--to", cluster.primary(GROUP));
+        assertThat(result.code()).as(result.toString()).isZero();
     }
 
     @Test

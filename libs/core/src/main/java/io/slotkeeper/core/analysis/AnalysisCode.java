@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * SHARD_LOST               the agents report that every node is down                              alert
  * PRIMARY_KILLED           the primary is down because its agent killed it                        promote
  * PRIMARY_CRASHED          the primary is down, or a different node answers at its address        promote
- * PRIMARY_RESTARTED_EMPTY  the primary restarted with less data than a replica has                fence and promote
+ * PRIMARY_RESTARTED_EMPTY  the primary has foreign data, or less than a replica                   fence and promote
  * PRIMARY_LOADING          the primary is loading after a restart, and a replica has the data     fence and promote
  * PRIMARY_HUNG             the primary is stopped or stuck, or unresponsive beyond busy-after     fence and promote
  * PRIMARY_BUSY             the primary does not respond; it is busy, or its state is unknown      alert
@@ -29,6 +29,7 @@ import java.util.function.Predicate;
  * PRIMARY_REFUSES_WRITES   the primary rejects writes or clients, for example on a full disk      switch over
  * AGENT_LOST               an agent sends no heartbeats, and no row above explains it             alert
  * NODE_HIDDEN              a node is running, but its own agent cannot reach it                   alert
+ * FOREIGN_DATA             a node holds data that does not come from the shard                    alert
  * SPLIT_CLAIM              a node other than the primary claims slots of the shard                reconcile
  * WRONG_PRIMARY            a replica replicates from the wrong node, or from none                 reconcile
  * OPEN_SLOT                slots are IMPORTING or MIGRATING without an operation                  reconcile
@@ -48,7 +49,7 @@ public enum AnalysisCode {
     PRIMARY_KILLED(PROMOTE, view -> view.primary().isKilled(), FindingMessages::primaryKilled),
     PRIMARY_CRASHED(
             PROMOTE, view -> view.primary().isDown() && !view.primary().isKilled(), FindingMessages::primaryCrashed),
-    PRIMARY_RESTARTED_EMPTY(FENCE_AND_PROMOTE, ShardConditions::restartedEmpty, FindingMessages::restartedEmpty),
+    PRIMARY_RESTARTED_EMPTY(FENCE_AND_PROMOTE, ShardConditions::primaryLacksData, DataMessages::primaryLacksData),
     PRIMARY_LOADING(FENCE_AND_PROMOTE, ShardConditions::loading, FindingMessages::primaryLoading),
     PRIMARY_HUNG(FENCE_AND_PROMOTE, view -> view.primary().isIn(ProcessState.HUNG), FindingMessages::primaryHung),
     PRIMARY_BUSY(ALERT, ShardConditions::primaryBusy, FindingMessages::primaryBusy),
@@ -57,19 +58,20 @@ public enum AnalysisCode {
     PRIMARY_REFUSES_WRITES(SWITCH_OVER, ShardConditions::refusesWrites, FindingMessages::refusesWrites),
     AGENT_LOST(ALERT, ShardConditions::agentLost, FindingMessages::agentLost),
     NODE_HIDDEN(ALERT, view -> view.anyNode(ObservedNode::isHidden), FindingMessages::nodeHidden),
+    FOREIGN_DATA(ALERT, ShardConditions::foreignData, DataMessages::foreignData),
     SPLIT_CLAIM(RECONCILE, ShardConditions::splitClaim, FindingMessages::splitClaim),
     WRONG_PRIMARY(RECONCILE, ShardConditions::wrongPrimary, FindingMessages::wrongPrimary),
     OPEN_SLOT(RECONCILE, view -> !view.orphanedSlots().isEmpty(), FindingMessages::openSlot),
     FOREIGN_CHANGE(RECONCILE, view -> !view.foreignSlots().isEmpty(), FindingMessages::foreignChange),
     NODE_UNUSABLE(ALERT, view -> view.anyNode(ObservedNode::isUnusable), FindingMessages::nodeUnusable),
-    COPY_WITHHELD(ALERT, ShardConditions::fullSyncWithheld, FindingMessages::fullSyncWithheld),
+    COPY_WITHHELD(ALERT, ShardConditions::fullSyncWithheld, DataMessages::fullSyncWithheld),
     REPLICA_REFUSES_WRITES(
             ALERT, view -> view.anyReplica(r -> r.obstacle().isPresent()), FindingMessages::replicaRefusesWrites),
     REPLICA_DIVERGED(ALERT, view -> view.anyReplica(ObservedNode::hasDiverged), FindingMessages::replicaDiverged),
     REPLICA_DOWN(ALERT, ShardConditions::replicaDown, FindingMessages::replicaDown),
     REPLICA_CUT_OFF(ALERT, ShardConditions::replicaCutOff, FindingMessages::replicaCutOff),
     SHARD_WITHOUT_REPLICA(ALERT, ShardConditions::withoutReplica, FindingMessages::withoutReplica),
-    COPY_POSTPONED(ALERT, ShardConditions::fullSyncPostponed, FindingMessages::fullSyncPostponed);
+    COPY_POSTPONED(ALERT, ShardConditions::fullSyncPostponed, DataMessages::fullSyncPostponed);
 
     private final Action action;
     private final Predicate<ShardView> condition;

@@ -45,32 +45,6 @@ final class FindingMessages {
                 + view.primary().killReason().text() + ".";
     }
 
-    static String restartedEmpty(ShardView view) {
-        return "Primary " + view.primary().name()
-                + (view.hasPrimaryRestarted()
-                        ? " has restarted and may lack confirmed writes."
-                        : " has restarted and lacks, or may lack, data that a replica still holds.");
-    }
-
-    /** Names both commands with which the operator can choose the data to keep. */
-    static String fullSyncWithheld(ShardView view) {
-        String shard = view.shard().id();
-        String replicas = names(view, replica -> ShardConditions.isUndecided(view.primary(), replica));
-        return "Primary " + view.primary().name() + " and " + replicas
-                + " may each hold writes that the other lacks, so full syncs are blocked. To keep the data of "
-                + replicas + ", run `slotkeeper failover " + shard
-                + "`. To keep the primary's data, run `slotkeeper failover " + shard + " --to "
-                + view.primary().node().agent() + "`.";
-    }
-
-    static String fullSyncPostponed(ShardView view) {
-        return "Primary " + view.primary().name()
-                + " has restarted, and full syncs to its replicas are blocked because "
-                + names(view, replica -> !replica.isUpWithState())
-                + " may hold newer data and cannot be checked. Wait until that replica has loaded its data, or start it and its agent."
-                + " To continue without it, stop it and remove it with `slotkeeper remove-replica`.";
-    }
-
     /** Names the cause if it is known, and otherwise the most common causes. */
     static String replicaCutOff(ShardView view) {
         return view.replicas().stream()
@@ -198,19 +172,9 @@ final class FindingMessages {
                 + view.primary().name() + " but does not."
                 + view.replicas().stream()
                         .filter(replica -> ShardConditions.wouldLoseKeysAsReplica(view, replica))
-                        .map(replica -> keysAtRisk(view, replica))
+                        .filter(replica -> !ShardConditions.holdsForeignData(view, replica))
+                        .map(replica -> DataMessages.keysAtRisk(view, replica))
                         .collect(Collectors.joining());
-    }
-
-    private static String keysAtRisk(ShardView view, ObservedNode former) {
-        String agent = former.node().agent();
-        String holds = ShardConditions.hasFarMoreKeys(view, former)
-                ? " holds far more keys than the primary"
-                : " may hold writes that the primary lacks";
-        return " " + agent + holds
-                + ", and would lose that data by becoming a replica. To accept the loss, run `slotkeeper failover "
-                + view.shard().id() + " --to " + view.primary().node().agent()
-                + "`. Otherwise run `slotkeeper remove-replica " + agent + "` to remove the node with its keys intact.";
     }
 
     static String openSlot(ShardView view) {
@@ -293,7 +257,7 @@ final class FindingMessages {
         return ShardNames.noun(view.shard());
     }
 
-    private static String names(ShardView view, Predicate<ObservedNode> filter) {
+    static String names(ShardView view, Predicate<ObservedNode> filter) {
         return view.replicas().stream().filter(filter).map(ObservedNode::name).collect(Collectors.joining(", "));
     }
 

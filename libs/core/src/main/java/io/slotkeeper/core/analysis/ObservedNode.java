@@ -114,8 +114,12 @@ public record ObservedNode(
         return isUp() && reportedState().isPresent();
     }
 
-    /**
-     * Returns whether a live agent reports that the node responds but is unusable, for example because of a wrong
+    /** Returns whether the node is up, and the report on its data is about to arrive. */
+    public boolean isDataExpected() {
+        return dataAwaited && isUp();
+    }
+
+    /** Returns whether a live agent reports that the node responds but is unusable, for example because of a wrong
      * password.
      */
     public boolean isUnusable() {

@@ -1,17 +1,16 @@
 package io.slotkeeper.core.analysis;
 
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.safety.Origin;
+import io.slotkeeper.core.safety.Relation;
+import io.slotkeeper.core.safety.WaitReason;
 import java.util.Optional;
 
 /** The conditions of the analysis table. All methods are pure. */
 public final class ShardConditions {
-    /** A node with more than this multiple of the primary's keys is assumed to hold data that the primary has lost. */
-    private static final long FAR_MORE_KEYS_FACTOR = 2;
 
     private ShardConditions() {}
 
@@ -20,33 +19,23 @@ public final class ShardConditions {
     }
 
     /**
-     * Returns whether the primary is up but has lost data that a replica still holds under an earlier replication id.
+     * Returns whether the primary is up, but its data is foreign or lacks writes that a replica still holds.
      *
-     * <p>A primary that was emptied by {@code FLUSHALL} does not match, because it keeps the replication id that its
-     * replicas share. A primary that has just started, and therefore blocks full syncs, is judged by {@link DataComparison}:
-     * it may have loaded old data, or accepted a few writes before it was checked. A shard without slots has no data to lose. If the shard protects confirmed writes, every
-     * restart matches.
+     * <p>A primary that was emptied by {@code FLUSHALL} does not match, because it keeps the replication id that its replicas
+     * share. A shard without slots has no data to lose. If the shard protects confirmed writes, every restart matches.
      */
-    public static boolean restartedEmpty(ShardView view) {
+    public static boolean primaryLacksData(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
                 && !view.shard().slots().isEmpty()
                 && (view.hasPrimaryRestarted()
-                        || view.anyReplica(replica -> blocksFullSyncs(view)
-                                ? hasMoreData(view, replica)
-                                : holdsLostData(
-                                        replica, view.primary().reportedState().orElseThrow())));
-    }
-
-    private static boolean blocksFullSyncs(ShardView view) {
-        return view.primary()
-                .reportedState()
-                .filter(ReportedNodeState::fullSyncBlocked)
-                .isPresent();
+                        || view.data().isForeign(view.primary())
+                        || view.anyReplica(replica ->
+                                view.blocksFullSyncs() ? hasMoreData(view, replica) : holdsLostData(view, replica)));
     }
 
     private static boolean hasMoreData(ShardView view, ObservedNode replica) {
         return replica.isUpAs(NodeRole.REPLICA)
-                ? DataComparison.of(view.primary(), replica) == DataComparison.LESS
+                ? view.data().hasMoreThanPrimary(replica)
                 : isFormerPrimaryWithMoreData(view, replica);
     }
 
@@ -61,7 +50,7 @@ public final class ShardConditions {
                         .reportedState()
                         .filter(ReportedNodeState::isUnverified)
                         .isPresent()
-                && DataComparison.of(view.primary(), replica) == DataComparison.LESS;
+                && view.data().hasMoreThanPrimary(replica);
     }
 
     /**
@@ -76,7 +65,7 @@ public final class ShardConditions {
         boolean synced =
                 replica.reportedState().filter(ReportedNodeState::synced).isPresent();
         return view.anyReplica(former -> isFormerPrimaryWithMoreData(view, former)
-                && (haveSameSlots(former, view.primary()) || !(synced || covers(replica, former))));
+                && (haveSameSlots(former, view.primary()) || !(synced || covers(view, replica, former))));
     }
 
     private static boolean haveSameSlots(ObservedNode one, ObservedNode other) {
@@ -85,12 +74,11 @@ public final class ShardConditions {
                 .equals(other.reportedState().map(ReportedNodeState::slots));
     }
 
-    private static boolean covers(ObservedNode one, ObservedNode other) {
-        Optional<ReplicationHistory> otherHistory = other.data().flatMap(DataReport::history);
-        return otherHistory.flatMap(ReplicationHistory::last).isPresent()
-                && one.data()
-                        .flatMap(DataReport::history)
-                        .filter(newer -> newer.covers(otherHistory.get()))
+    private static boolean covers(ShardView view, ObservedNode one, ObservedNode other) {
+        return one.reportedState().isPresent()
+                && view.data()
+                        .compare(one, other)
+                        .filter(Relation::includesOther)
                         .isPresent();
     }
 
@@ -100,38 +88,35 @@ public final class ShardConditions {
      */
     static boolean fullSyncWithheld(ShardView view) {
         return view.primary().isUpAs(NodeRole.PRIMARY)
-                && blocksFullSyncs(view)
-                && view.anyReplica(replica -> isUndecided(view.primary(), replica));
+                && view.blocksFullSyncs()
+                && view.anyReplica(replica -> isUndecided(view, replica));
     }
 
-    /** Returns whether a restarted primary blocks full syncs because a replica cannot be compared with it yet. */
-    static boolean fullSyncPostponed(ShardView view) {
-        return view.anyReplica(replica -> !replica.isUpWithState() && mayOverwrite(view, replica));
+    /** Returns whether a primary blocks full syncs because a replica cannot be compared with it yet. */
+    public static boolean fullSyncPostponed(ShardView view) {
+        return view.anyReplica(replica -> !replica.isUpWithState()
+                && (view.isPrimaryUnverified() || !replica.awaitsFirstHeartbeat())
+                && mayOverwrite(view, replica));
     }
 
     /**
      * Returns whether the primary blocks full syncs, and a full sync could overwrite data that only this replica has.
      */
     public static boolean mayOverwrite(ShardView shard, ObservedNode replica) {
-        ObservedNode primary = shard.primary();
-        if (shard.shard().slots().isEmpty()
-                || !primary.isUpAs(NodeRole.PRIMARY)
-                || primary.reportedState()
-                        .filter(ReportedNodeState::fullSyncBlocked)
-                        .isEmpty()) {
-            return false;
-        }
-        return replica.isUpWithState()
-                ? DataComparison.of(primary, replica) != DataComparison.ALL
-                : primary.reportedState()
-                        .filter(ReportedNodeState::isUnverified)
-                        .isPresent();
+        return shard.blocksFullSyncs()
+                && !shard.shard().slots().isEmpty()
+                && shard.primary().isUpAs(NodeRole.PRIMARY)
+                && shard.data().fullSyncObstacle(replica).isPresent();
     }
 
     /** Returns whether it is impossible to determine which of the two nodes has the authoritative data. */
-    static boolean isUndecided(ObservedNode primary, ObservedNode replica) {
+    static boolean isUndecided(ShardView view, ObservedNode replica) {
         return replica.isUpAs(NodeRole.REPLICA)
-                && DataComparison.of(primary, replica).isUndecided();
+                && view.data()
+                        .fullSyncObstacle(replica)
+                        .filter(WaitReason::protectsData)
+                        .isPresent()
+                && !view.data().hasMoreThanPrimary(replica);
     }
 
     /** Returns whether a replica has received no replication data for a while, although its primary is up. */
@@ -143,9 +128,11 @@ public final class ShardConditions {
      * Ignores a replica that has never synced: it is about to run a full sync, and the primary's data set may be
      * legitimately empty.
      */
-    private static boolean holdsLostData(ObservedNode replica, ReportedNodeState primary) {
-        return replica.isUpAs(NodeRole.REPLICA)
-                && primary.keys() == 0
+    private static boolean holdsLostData(ShardView view, ObservedNode replica) {
+        ReportedNodeState primary = view.primary().reportedState().orElseThrow();
+        return primary.keys() == 0
+                && replica.isUpAs(NodeRole.REPLICA)
+                && !view.data().isForeign(replica)
                 && replica.reportedState()
                         .filter(v -> v.keys() > 0 && v.synced())
                         .filter(v -> !v.replicationId().equals(primary.replicationId()))
@@ -238,54 +225,51 @@ public final class ShardConditions {
                         .isPresent();
     }
 
-    /**
-     * Returns whether a node has far more keys than its shard's primary, and the replication histories do not show that
-     * the primary's data is newer. If they do, the extra keys are only copies from a migration to that node.
-     */
-    public static boolean hasFarMoreKeys(ShardView view, ObservedNode node) {
-        long keys = node.reportedState().map(ReportedNodeState::keys).orElse(0L);
-        long served =
-                view.primary().reportedState().map(ReportedNodeState::keys).orElse(0L);
-        return keys / FAR_MORE_KEYS_FACTOR > served && !covers(view.primary(), node);
-    }
-
-    /**
-     * Returns whether a former primary can become a replica only by deleting keys that the current primary may lack.
-     * Only the operator can allow that.
-     */
+    /** Returns whether a node stays detached from the primary, because only the operator may give up its keys. */
     public static boolean wouldLoseKeysAsReplica(ShardView view, ObservedNode node) {
-        if (view.shard().isStandalone()) {
-            // While the primary blocks full syncs, the node keeps its keys as a replica, and the two are compared.
-            return node.isUpAs(NodeRole.PRIMARY)
-                    && view.primary().isUpAs(NodeRole.PRIMARY)
-                    && !blocksFullSyncs(view)
-                    && node.reportedState().orElseThrow().keys() > 0
-                    && hasFarMoreKeys(view, node);
+        if (!node.isUpWithState() || view.isAttached(node) || !view.primary().isUpAs(NodeRole.PRIMARY)) {
+            return false;
         }
-        return node.isUpAs(NodeRole.PRIMARY)
-                && view.primary().isUpAs(NodeRole.PRIMARY)
-                && (claims(view, node)
-                        ? outranksWithOtherData(view.primary(), node)
-                        : node.reportedState().filter(v -> v.slots().isEmpty()).isPresent()
-                                && (hasFarMoreKeys(view, node) || mayLack(view.primary(), node)));
-    }
-
-    private static boolean mayLack(ObservedNode primary, ObservedNode node) {
-        return primary.reportedState().filter(ReportedNodeState::isUnverified).isPresent()
-                && (DataComparison.of(primary, node).isUndecided()
-                        || DataComparison.of(primary, node) == DataComparison.LESS);
+        return (keepsKeysWhenAttached(view, node)
+                        ? view.data().attach(node)
+                        : view.data().wipe(node))
+                .waitReason()
+                .filter(WaitReason::protectsData)
+                .isPresent();
     }
 
     /**
-     * Returns whether gossip would demote the primary if the two nodes met, while it is unknown which of them has the
-     * authoritative data.
+     * A cluster primary keeps its keys only if gossip demotes it, which needs a successor with the same slots. If the node
+     * would win instead, the two meet only if the successor is about to be replaced anyway.
      */
-    private static boolean outranksWithOtherData(ObservedNode primary, ObservedNode former) {
-        ReportedNodeState serving = primary.reportedState().orElseThrow();
-        return serving.isUnverified()
-                && former.reportedState().orElseThrow().configEpoch() >= serving.configEpoch()
-                && haveSameSlots(former, primary)
-                && DataComparison.of(primary, former).isUndecided();
+    private static boolean keepsKeysWhenAttached(ShardView view, ObservedNode node) {
+        if (view.shard().isStandalone() || node.isUpAs(NodeRole.REPLICA)) {
+            return true;
+        }
+        return view.isPrimaryUnverified()
+                && haveSameSlots(node, view.primary())
+                && (node.reportedState().orElseThrow().configEpoch()
+                                < view.primary().reportedState().orElseThrow().configEpoch()
+                        || view.data().hasMoreThanPrimary(node));
+    }
+
+    /** A replica's copy of another shard does not count, because it is repaired without the operator. */
+    static boolean foreignData(ShardView view) {
+        return view.anyNode(node -> holdsForeignData(view, node));
+    }
+
+    static boolean holdsForeignData(ShardView view, ObservedNode node) {
+        // Nothing can stop the full sync of a node that already follows an open primary.
+        return view.data().originOf(node) == Origin.FOREIGN
+                && node.isUp()
+                && !(view.isAttached(node) && view.primary().isUpAs(NodeRole.PRIMARY) && !view.blocksFullSyncs());
+    }
+
+    /** Returns whether the operator has to choose between the primary's data and another node's. */
+    public static boolean hasDataConflict(ShardView view) {
+        return fullSyncWithheld(view)
+                || view.anyReplica(replica -> wouldLoseKeysAsReplica(view, replica))
+                || (view.primary().isUpAs(NodeRole.PRIMARY) && view.data().isForeign(view.primary()));
     }
 
     static boolean wrongPrimary(ShardView view) {

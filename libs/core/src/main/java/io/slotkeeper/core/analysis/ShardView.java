@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param unclaimedSlots the slots that this shard received from a lost shard, and that its primary may not have claimed yet
  * @param isOnlyShard this is the only shard of the cluster
  * @param checkpoint present if the shard protects confirmed writes
+ * @param committed what the Raft log says about the shard's data
  */
 public record ShardView(
         Shard shard,
@@ -31,12 +32,13 @@ public record ShardView(
         SlotSet moving,
         SlotSet unclaimedSlots,
         boolean isOnlyShard,
-        Optional<Checkpoint> checkpoint) {
+        Optional<Checkpoint> checkpoint,
+        CommittedData committed) {
     public ShardView {
         replicas = List.copyOf(replicas);
     }
 
-    /** Creates the view of a shard that does not protect confirmed writes. */
+    /** Creates the view of a shard that has no data set, and does not protect confirmed writes. */
     public ShardView(
             Shard shard,
             ObservedNode primary,
@@ -44,7 +46,23 @@ public record ShardView(
             SlotSet moving,
             SlotSet unclaimedSlots,
             boolean isOnlyShard) {
-        this(shard, primary, replicas, moving, unclaimedSlots, isOnlyShard, Optional.empty());
+        this(shard, primary, replicas, moving, unclaimedSlots, isOnlyShard, Optional.empty(), CommittedData.NONE);
+    }
+
+    public ShardData data() {
+        return new ShardData(this);
+    }
+
+    /** Returns whether the primary, as last reported, blocks full syncs until the leader allows them. */
+    public boolean blocksFullSyncs() {
+        return primary.reportedState()
+                .filter(ReportedNodeState::fullSyncBlocked)
+                .isPresent();
+    }
+
+    /** Returns whether the node, as last reported, is set to replicate from the primary. Its link may be down. */
+    public boolean isAttached(ObservedNode node) {
+        return node.reportedState().flatMap(ReportedNodeState::primary).equals(Optional.of(primary.id()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.context;
 
+import io.slotkeeper.core.analysis.CommittedData;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ProcessContinuity;
 import io.slotkeeper.core.analysis.ServingCheck;
@@ -335,7 +336,12 @@ public abstract sealed class ClusterModel permits LoopContext {
                 moving,
                 state.maintenance().unclaimedSlots(shard.id()),
                 state.map().shards().size() == 1,
-                shard.slots().isEmpty() ? Optional.empty() : state.checkpoint(shard.id()));
+                shard.slots().isEmpty() ? Optional.empty() : state.checkpoint(shard.id()),
+                new CommittedData(
+                        Optional.ofNullable(state.dataSets().get(shard.id())),
+                        state.dataSets().values(),
+                        FencingToken.of(state.generation(), shard.epoch()),
+                        FencingToken.of(state.generation(), state.nextElectionEpoch(shard) - 1)));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.slotkeeper.core.decide.Exclusion;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.safety.Origin;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,7 +23,7 @@ public record Eligibility(ClusterState state) {
     }
 
     /**
-     * Like {@link #notPromotable()}, but also excludes diverged replicas. A joining replica may replace a primary whose
+     * Like {@link #notPromotable()}, but also excludes diverged and foreign replicas. A joining replica may replace a primary whose
      * own agent reports its failure. That primary gets no lease with which to admit the replica, and the election does
      * not rely on the expiry of a lease.
      */
@@ -32,7 +33,10 @@ public record Eligibility(ClusterState state) {
             excluded.values().removeIf(Exclusion.JOINING::equals);
         }
         for (ObservedNode replica : view.replicas()) {
-            if (replica.hasDiverged()) {
+            Origin origin = view.data().originOf(replica);
+            if (origin.isForeign() || origin == Origin.UNREAD) {
+                excluded.putIfAbsent(replica.id(), origin.isForeign() ? Exclusion.FOREIGN_DATA : Exclusion.DATA_UNREAD);
+            } else if (replica.hasDiverged()) {
                 excluded.putIfAbsent(replica.id(), Exclusion.DIVERGED);
             }
         }
@@ -41,7 +45,7 @@ public record Eligibility(ClusterState state) {
 
     private static boolean isFailureReported(ShardView view) {
         return view.primary().agentAlive()
-                && (!view.primary().isUpAs(NodeRole.PRIMARY) || ShardConditions.restartedEmpty(view));
+                && (!view.primary().isUpAs(NodeRole.PRIMARY) || ShardConditions.primaryLacksData(view));
     }
 
     /** Returns whether a node has priority 0, according to the log or to a report that the log does not reflect yet. */

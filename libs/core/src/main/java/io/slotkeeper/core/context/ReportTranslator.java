@@ -39,6 +39,21 @@ public final class ReportTranslator {
         this.model = model;
     }
 
+    /** Returns the member of a managed group whose agent has the name in the report, if that member has another address. */
+    public Optional<Node> memberAtOtherAddress(AgentReport report) {
+        SlotMap map = model.state().map();
+        if (!map.isStandalone()) {
+            return Optional.empty();
+        }
+        return report.nodeState()
+                .map(state -> Optional.ofNullable(model.state().nodes().get(state.id())))
+                .orElseGet(() -> model.state().nodeOfAgent(report.identity().name()))
+                .filter(node -> !report.identity().isAtAddressOf(node))
+                .filter(node -> map.shardOf(node.id())
+                        .filter(group -> group.state().isManaged())
+                        .isPresent());
+    }
+
     /** Translates the report of a heartbeat. */
     public Heartbeat translate(Heartbeat heartbeat) {
         return isUnaffected(heartbeat.report())

@@ -162,8 +162,10 @@ public final class ControlLoop {
 
     private void onReply(CommandReply received) {
         CommandReply reply = received.withReport(context.translator().translate(received.report()));
-        checkForChange(reply.report());
-        context.detector().onReport(reply.report(), context.now());
+        if (context.translator().memberAtOtherAddress(reply.report()).isEmpty()) {
+            checkForChange(reply.report());
+            context.detector().onReport(reply.report(), context.now());
+        }
         context.completeCommand(reply.commandId(), CommandOutcome.of(reply));
     }
 
@@ -171,6 +173,11 @@ public final class ControlLoop {
         AgentReport report = heartbeat.report();
         if (heartbeat.level() < FeatureLevel.OLDEST_AGENT) {
             leadership.ifPresent(leader -> leader.refuseOutdated(report.identity()));
+            return;
+        }
+        Optional<Node> moved = context.translator().memberAtOtherAddress(report);
+        if (moved.isPresent()) {
+            leadership.ifPresent(leader -> leader.onAgentMoved(moved.get(), heartbeat));
             return;
         }
         boolean changed = checkForChange(report);

@@ -16,10 +16,12 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.maintenance.Drains;
 import io.slotkeeper.core.maintenance.MaintenanceRequests;
 import io.slotkeeper.core.maintenance.Pauses;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.DownNodes;
 import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.membership.MovedAgents;
 import io.slotkeeper.core.membership.Registration;
 import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.migrate.Migrations;
@@ -36,6 +38,7 @@ import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.record.ApplyOutcome;
 import io.slotkeeper.core.record.ClusterInitialized;
 import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.record.DataSetChanged;
 import io.slotkeeper.core.record.LeaderNoOp;
 import io.slotkeeper.core.record.Maintenance;
 import io.slotkeeper.core.record.PrimaryActivated;
@@ -68,6 +71,7 @@ final class Leadership {
     private final String freshClusterId;
     private final Registration registration;
     private final Formation formation;
+    private final MovedAgents movedAgents;
     private final RetiredNodes retiredNodes;
     private final DownNodes downNodes;
     private final SentinelClients sentinelClients;
@@ -109,6 +113,7 @@ final class Leadership {
         registration = new Registration(context);
         formation = new Formation(context);
         leases = new Leases(context);
+        movedAgents = new MovedAgents(context, leases, registration);
         retiredNodes = new RetiredNodes(context, leases);
         downNodes = new DownNodes(context);
         sentinelClients = new SentinelClients(context);
@@ -225,6 +230,10 @@ final class Leadership {
         idleDetector.onNodeChanged(report);
     }
 
+    void onAgentMoved(Node node, Heartbeat heartbeat) {
+        movedAgents.onHeartbeat(node, heartbeat);
+    }
+
     void refuseOutdated(AgentIdentity agent) {
         if (context.state().initialized()) {
             registration.refuseOutdated(agent);
@@ -317,6 +326,9 @@ final class Leadership {
         if (record instanceof ReplicasRequired required) {
             // Reconcile at once: the primary may reject writes until it receives the new setting.
             context.state().map().shard(required.shard()).ifPresent(this::reconcile);
+        } else if (record instanceof DataSetChanged changed
+                && outcome.rejection().isEmpty()) {
+            context.state().map().shard(changed.shard()).ifPresent(this::reconcile);
         } else if (record instanceof PrimaryActivated activated) {
             // No gossip tells the other nodes of a group about their new primary.
             context.state()

@@ -5,10 +5,11 @@ import io.slotkeeper.core.lease.StrictWrites;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.ReplicaAdmission;
 import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.replication.DataSets;
 import io.slotkeeper.core.replication.InSyncSets;
 import io.slotkeeper.core.replication.Standbys;
 
-/** Commits which replicas of a shard its writes, its lease and its failovers rely on. */
+/** Commits the identity of a shard's data, and which replicas its writes, its lease and its failovers rely on. */
 final class ReplicaDuties {
     private final LoopContext context;
     private final InSyncSets inSyncSets;
@@ -31,6 +32,7 @@ final class ReplicaDuties {
     void reconcile(Shard shard) {
         inSyncSets.reconcile(shard);
         if (context.isManaging(shard)) {
+            new DataSets(context).reconcile(shard);
             strictWrites.reconcile(shard);
             standbys.reconcile(shard);
             admission.reconcile(shard);

@@ -21,6 +21,8 @@ public enum Exclusion {
     STANDBY("it has priority 0, so it is promoted only by a request that names it"),
     MAY_LACK_CONFIRMED_WRITES("it may lack confirmed writes"),
     DIVERGED("it has failed to apply commands of its primary"),
+    FOREIGN_DATA("its data does not come from this shard"),
+    DATA_UNREAD("its agent has not read its history marker yet"),
     FAILED_RECENTLY("its promotion failed a moment ago");
 
     private final String text;

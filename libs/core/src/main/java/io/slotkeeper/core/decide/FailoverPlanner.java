@@ -3,6 +3,7 @@ package io.slotkeeper.core.decide;
 import io.slotkeeper.core.analysis.Action;
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.DataLossAdvice;
+import io.slotkeeper.core.analysis.DataMessages;
 import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
@@ -161,10 +162,12 @@ public record FailoverPlanner(FailoverSettings settings) {
             case CONFIRMED_WRITES_AT_RISK ->
                 " " + forceAdvice(view) + standbyAdvice(ranking).orElse("");
             case NO_ELIGIBLE_REPLICA ->
-                view.anyReplica(ObservedNode::isBlocked)
-                        ? " A blocked replica is promoted as soon as it answers."
-                        : " Start " + view.primary().name() + " again."
-                                + standbyAdvice(ranking).orElseGet(() -> lastResort(view));
+                view.data().isForeign(view.primary())
+                        ? DataMessages.adviceForForeignPrimary(view)
+                        : view.anyReplica(ObservedNode::isBlocked)
+                                ? " A blocked replica is promoted as soon as it answers."
+                                : " Start " + view.primary().name() + " again."
+                                        + standbyAdvice(ranking).orElseGet(() -> lastResort(view));
             default -> "";
         };
     }

@@ -12,13 +12,10 @@ import java.util.Optional;
  * <pre>
  * if the candidate                        the failover waits for a replica that
  * is not known to have all writes         has not yet sent a heartbeat to a new leader
- * has only data that it loaded from disk  is running but has not reported its data, or is down
- *                                         during the first minute after the primary's start
+ * has only data that it loaded from disk  has not reported its data, however long that takes
  * </pre>
  */
 public final class PendingReplicas {
-    /** How long after a primary's start a replica that is down may still be starting too. */
-    public static final long STARTING_MILLIS = 60_000;
 
     private PendingReplicas() {}
 
@@ -41,13 +38,6 @@ public final class PendingReplicas {
             // history.
             return other.dataAwaited();
         }
-        return other.isRunningButUnavailable() || (!other.isReplacedAtAddress() && hasJustStarted(view.primary()));
-    }
-
-    private static boolean hasJustStarted(ObservedNode primary) {
-        return primary.dataAwaited()
-                || primary.data()
-                        .filter(data -> data.uptimeSeconds() < STARTING_MILLIS / 1000)
-                        .isPresent();
+        return !other.isReplacedAtAddress();
     }
 }

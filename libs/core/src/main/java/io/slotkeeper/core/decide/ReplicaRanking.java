@@ -6,9 +6,7 @@ import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.analysis.VersionSkew;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +50,7 @@ public record ReplicaRanking(
         Comparator<ObservedNode> preference = PrimaryPreference.order(preferredZone);
         boolean lossless = view.primary().isUp() && !lastResort && !view.hasPrimaryRestarted();
         Comparator<ObservedNode> best = Comparator.comparing((ObservedNode replica) -> lastResort && holdsKeys(replica))
-                .thenComparingLong(replica -> lastResort ? coveredHistories(replica) : 0)
+                .thenComparingLong(replica -> lastResort ? view.data().countIncluded(replica) : 0)
                 .thenComparing(ReplicaRanking::isSynced)
                 .thenComparing(replica -> lossless && replica.obstacle().isEmpty())
                 .thenComparing(replica -> lossless && servesAllReplicas(replica))
@@ -82,18 +80,6 @@ public record ReplicaRanking(
         return replica.reportedState().filter(nodeState -> nodeState.keys() > 0).isPresent();
     }
 
-    /**
-     * Returns how many replicas' replication histories this replica's history covers. Offsets of data from different
-     * disks cannot be compared, but replication histories can.
-     */
-    private long coveredHistories(ObservedNode replica) {
-        Optional<ReplicationHistory> history = replica.data().flatMap(DataReport::history);
-        return view.replicas().stream()
-                .flatMap(other -> other.data().flatMap(DataReport::history).stream())
-                .filter(other -> history.filter(mine -> mine.covers(other)).isPresent())
-                .count();
-    }
-
     private static boolean isSynced(ObservedNode replica) {
         return replica.reportedState().filter(ReportedNodeState::synced).isPresent();
     }
@@ -104,7 +90,7 @@ public record ReplicaRanking(
      */
     private boolean isNoBetter(ObservedNode replica, ReportedNodeState state) {
         return view.primary().isUp()
-                && (state.keys() == 0 || (view.lagBytes(replica) >= 0 && ShardConditions.restartedEmpty(view)));
+                && (state.keys() == 0 || (view.lagBytes(replica) >= 0 && ShardConditions.primaryLacksData(view)));
     }
 
     /**

@@ -5,8 +5,11 @@ import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import java.util.Optional;
 
 /**
@@ -35,11 +38,11 @@ public interface ShardDriver {
     Optional<String> switchoverObstacle(ShardView view, ObservedNode replica);
 
     /**
-     * Builds the command that promotes the candidate. The last three parameters are those of {@link AgentCommand.Promote}.
+     * Returns the slots that the candidate claims with its promotion, and what it must know about other claims.
      *
      * @param shard the shard as it was when the election began
      */
-    AgentCommand promote(Shard shard, Election election, long minOffset, String history, String harmlessRun);
+    PermittedCommands.Claim claim(Shard shard, Election election);
 
     // --- follow --------------------------------------------------------------------------------------------------
 
@@ -47,18 +50,12 @@ public interface ShardDriver {
      * Builds the command that ends a switchover on the paused old primary. The command completes when that node
      * replicates from its successor and has resumed its clients.
      */
-    AgentCommand demote(Node successor);
+    AgentCommand demote(Permit<Facts.Overwrite> permit, Node successor);
 
-    /**
-     * Makes the other nodes replicate from the shard's new primary. Called when the activation of that primary is
-     * committed.
-     */
-    void followNewPrimary(String shardId);
+    /** Builds the command with which a detached node gives up its data. Repairs attach it to the primary, if that is still needed. */
+    AgentCommand giveUpData(Permit<Facts.Overwrite> permit, ObservedNode node, Node primary);
 
     // --- fence ---------------------------------------------------------------------------------------------------
-
-    /** Builds the command that makes a node reject writes. */
-    AgentCommand fence();
 
     /**
      * Builds the command that prevents the old primary from ever replicating from an abandoned candidate, which may

@@ -43,21 +43,27 @@ final class CandidateProof {
         this.shard = shard;
         this.onReply = onReply;
         this.beganNanos = context.now().nanos();
-        this.proven = election.cause().equals(Promotions.FAILOVER_FORCED);
     }
 
-    /** Returns whether the proof is complete, and requests the reports that it needs. The caller then pins the process. */
-    boolean advance() {
-        proven = proven || doubt().isEmpty();
+    boolean holds() {
+        return proven || doubt().isEmpty();
+    }
+
+    /** Records that a Promote relies on the proof. The caller pins the process, so later reports cannot refute it. */
+    void onUsed() {
+        proven = true;
+    }
+
+    /** Requests the reports that the proof needs, once they can be final. */
+    void requestReports() {
         ShardView view = context.view(shard);
         boolean quiet = view.primary().isDown()
                 || view.hasPrimaryRestarted()
                 || context.now().millisSince(beganNanos) >= InSyncSet.EXPIRY_MILLIS;
-        if (!proven && !requested && quiet) {
+        if (!requested && quiet) {
             requested = true;
             view.replicas().stream().filter(ObservedNode::agentAlive).forEach(this::requestReport);
         }
-        return proven;
     }
 
     private void requestReport(ObservedNode replica) {

@@ -4,9 +4,11 @@ import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
+import java.util.Optional;
 
 /**
  * Checks that the candidate of a failover is still the node that was elected: the same process, with the same data, and
@@ -53,6 +55,16 @@ final class CandidateWatch {
             runId = context.observed(candidate).runId();
         }
         return runId;
+    }
+
+    /** Returns the replication ID of the data that the gate has judged, if the agent of the candidate can check it. */
+    Optional<String> replicationIdToPin() {
+        ObservedNode observed = context.observed(candidate);
+        boolean supported = observed.report()
+                .flatMap(report -> context.heartbeats().latest(report.identity()))
+                .filter(heartbeat -> heartbeat.level() >= FeatureLevel.V0_4)
+                .isPresent();
+        return observed.reportedState().filter(state -> supported).map(ReportedNodeState::replicationId);
     }
 
     boolean hasRestarted() {

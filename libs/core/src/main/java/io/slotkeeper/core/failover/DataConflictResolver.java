@@ -1,17 +1,22 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ShardConditions;
+import io.slotkeeper.core.analysis.DataMessages;
+import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.Effect.ReportEvent.Level;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.PermittedCommands;
+import io.slotkeeper.core.replication.DataSets;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Gate;
+import io.slotkeeper.core.safety.WaitReason;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -22,9 +27,11 @@ final class DataConflictResolver {
     private static final long YIELD_TIMEOUT_MILLIS = 1000;
 
     private final LoopContext context;
+    private final ShardDrivers drivers;
     private final ServingWaits servingWaits;
 
-    DataConflictResolver(LoopContext context, ServingWaits servingWaits) {
+    DataConflictResolver(LoopContext context, ShardDrivers drivers, ServingWaits servingWaits) {
+        this.drivers = drivers;
         this.context = context;
         this.servingWaits = servingWaits;
     }
@@ -32,8 +39,11 @@ final class DataConflictResolver {
     /** Makes the current primary's data authoritative. Its replicas do a full sync from it, whatever data they hold. */
     void keepPrimary(Shard shard, PromotionRequest request, Consumer<PromotionResult> answer) {
         Node primary = shard.primary();
+        ShardView view = context.view(shard);
         String lossText =
-                "The replicas do a full sync from " + primary.label() + ", so writes that only they hold are lost.";
+                "The replicas do a full sync from " + primary.label() + ", so writes that only they hold are lost."
+                        + DataMessages.bothSides(
+                                view, replica -> !view.data().wipe(replica).isPermitted());
         long version = context.state().map().version();
         if (request.dryRun()) {
             answer.accept(new PromotionResult.Planned(version, primary, lossText));
@@ -41,16 +51,28 @@ final class DataConflictResolver {
         }
         long began = context.now().nanos();
         long epoch = context.state().nextElectionEpoch(shard);
+        // Only the nodes that the operator was shown are overwritten.
+        List<ObservedNode> detached = view.replicas().stream()
+                .filter(replica -> replica.isUpWithState()
+                        && !view.isAttached(replica)
+                        && view.data()
+                                .wipe(replica)
+                                .waitReason()
+                                .filter(WaitReason::protectsData)
+                                .isPresent())
+                .toList();
+        new DataSets(context).accept(view);
         context.send(
                 primary,
                 shard.id(),
                 epoch,
-                new AgentCommand.AllowSync(),
+                PermittedCommands.allowSync(
+                        Gate.decide(Facts.FullSync.REQUESTED).permit().orElseThrow()),
                 context.allowSyncDeadline(primary),
                 request.timeoutMillis(),
                 outcome -> {
                     if (outcome.done()) {
-                        flushFormerPrimaries(shard, epoch);
+                        detached.forEach(node -> overwrite(shard, node, epoch));
                         context.recordEvent(
                                 Level.INFO,
                                 shard.id(),
@@ -65,23 +87,14 @@ final class DataConflictResolver {
                 });
     }
 
-    /**
-     * Makes former primaries delete their keys if gossip will not demote them. Such a node cannot become a replica
-     * while it holds keys.
-     */
-    private void flushFormerPrimaries(Shard shard, long epoch) {
-        ShardView view = context.view(shard);
-        view.replicas().stream()
-                .filter(replica -> ShardConditions.wouldLoseKeysAsReplica(view, replica))
-                .forEach(former -> context.send(
-                        former.node(),
-                        shard.id(),
-                        epoch,
-                        shard.isStandalone()
-                                ? new AgentCommand.Replicate(Endpoint.of(shard.primary()), former.runId())
-                                : new AgentCommand.Yield(),
-                        context.onAgentClock(former.node(), context.now().nanosAfter(YIELD_TIMEOUT_MILLIS)),
-                        YIELD_TIMEOUT_MILLIS,
-                        outcome -> {}));
+    private void overwrite(Shard shard, ObservedNode node, long epoch) {
+        context.send(
+                node.node(),
+                shard.id(),
+                epoch,
+                drivers.of(shard).giveUpData(Gate.overwriteOnRequest(), node, shard.primary()),
+                context.onAgentClock(node.node(), context.now().nanosAfter(YIELD_TIMEOUT_MILLIS)),
+                YIELD_TIMEOUT_MILLIS,
+                outcome -> {});
     }
 }

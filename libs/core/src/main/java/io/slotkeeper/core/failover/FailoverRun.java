@@ -5,69 +5,83 @@ import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Gate;
+import io.slotkeeper.core.safety.Permit;
+import io.slotkeeper.core.safety.Verdict;
+import io.slotkeeper.core.safety.WaitReason;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * Carries out a failover after its election is committed: first it makes sure that the old primary accepts no writes,
- * then it promotes the candidate.
+ * Carries out a failover after its election is committed. It asks the {@link Gate} for a permit, and works on whatever the
+ * gate is waiting for.
  *
  * <pre>
- * phase      condition                                       action
- * FENCING    the old primary answers                         send Fence
- *            it hangs, or it is busy and the operator        send KillNode
- *            requested the failover
- *            the command succeeds, or the process is down    go to PROMOTING
- *            the command fails                               give up
- *            its lease has expired, its agent is still lost  go to PROMOTING
- *            it was never seen down, and its agent is lost   give up
- *            or it has hung for too long
- * PROMOTING  another node accepts writes for the slots       send Fence to that node first; it may be an
- *                                                            earlier primary that has come back
- *            the candidate may lack confirmed writes         wait or give up; see {@link CandidateProof}
- *            otherwise                                       send Promote
- *            Promote succeeds                                activate the new primary
- *            Promote fails                                   abort
- *            the outcome is unknown, or the candidate has    retry
- *            granted the old primary a peer lease
- * any        the candidate reports that it is a primary      activate the new primary
- *            it is down, has restarted or is blocked         give up; see {@link CandidateWatch}
- *            its agent is lost, and no Promote was sent      abort
- *            its agent is lost after a Promote was sent      see {@link SilentCandidate}
+ * phase      event or answer of the gate                   action                              next phase
+ * Waiting    the old primary may write, and answers        send Fence, or KillNode if it hangs Fencing
+ *            the old primary may write, and is silent      wait for its lease, or give up      Waiting, Checking
+ *            another node accepts writes                   send Fence to that node             Fencing
+ *            the leadership or a report is awaited                                             Waiting
+ *            the candidate may lack confirmed writes       see {@link CandidateProof}          Waiting, Checking
+ *            the candidate's data is foreign               give up                             Checking
+ *            a permit                                      send Promote                        Promoting
+ * Fencing    any outcome                                   ask the gate again, or give up      Waiting, Checking
+ * Promoting  success                                       activate the new primary
+ *            failure                                       abort, or give up                   Waiting, Checking
+ *            unknown outcome, or a peer lease is in effect retry                               Waiting
+ * Checking   the candidate reports its role                activate or abort
+ *            no reply                                                                          Waiting
+ * any other  the candidate reports that it is a primary    activate the new primary
+ *            it is down, has restarted or is blocked       give up; see {@link CandidateWatch} Checking
+ * any        its agent is lost after a Promote             see {@link SilentCandidate}
  * </pre>
  *
- * <p>Giving up aborts the election at once if no Promote was sent. Otherwise the leader first sends the candidate a
- * Report command with the next shard epoch, so that its agent rejects any delayed Promote. The election is then
- * aborted, unless the reply shows that the candidate is a primary.
- *
- * <p>A Promote with an unknown outcome is retried as long as the old primary is known to accept no writes. Electing
- * another replica instead could cause a split-brain, because the candidate may already be a primary. When the old
- * primary may accept writes again, the leader gives up as described above, and the candidate's reply decides the
- * outcome.
+ * <p>Giving up aborts the election at once if no Promote was sent. Otherwise the leader sends the candidate a Report command
+ * with the next shard epoch, so that its agent rejects any delayed Promote. Electing another replica before that reply could
+ * cause a split-brain, because the candidate may already be a primary.
  */
 final class FailoverRun extends PromotionRun {
+
     private static final long COMMAND_TIMEOUT_MILLIS = 2000;
     private static final long RETRY_AFTER_MILLIS = 100;
     private static final long FENCE_WITHIN_MILLIS = 3000;
+
+    private sealed interface Phase {
+
+        /** No command is pending. The reason is the gate's last answer, if the run waits for that. */
+        record Waiting(Optional<WaitReason> reason) implements Phase {}
+
+        record Fencing(Node node) implements Phase {}
+
+        record Promoting(long sentNanos) implements Phase {}
+
+        /** The run has given up, and waits for the candidate's report. */
+        record Checking(AbortCode code, String reason) implements Phase {}
+    }
+
+    /** What is known about the Promote commands of this leader and the previous one. */
+    private enum Promotes {
+        NONE_SENT,
+        MAY_BE_IN_FLIGHT,
+        MAY_HAVE_SUCCEEDED
+    }
+
+    private static final Phase IDLE = new Phase.Waiting(Optional.empty());
 
     private final Leases leases;
     private final long beganNanos;
     private final CandidateWatch watch;
     private final FenceEvidence evidence;
     private final CandidateProof proof;
-
-    private boolean commandPending;
-    private boolean abortCheckPending;
-    private boolean waitsForConfirmation;
-
-    /** Whether a Promote from this leader or the previous one may be in flight. */
-    private boolean promoteMayBeInFlight;
-    /** Whether a Promote may have succeeded without this leader's knowledge. */
-    private boolean mayBePromoted;
-
+    private Phase phase = IDLE;
+    private Promotes promotes = Promotes.NONE_SENT;
     private long lastAttemptNanos;
+
     /** The latest deadline of any Promote from this leader or the previous one. */
     private long promoteDeadlineNanos;
 
@@ -80,7 +94,7 @@ final class FailoverRun extends PromotionRun {
         promoteDeadlineNanos = beganNanos;
         watch = new CandidateWatch(context, election, shard, times.candidateRunId());
         evidence = new FenceEvidence(context, leases, election, shard, times.downRunId());
-        proof = new CandidateProof(context, election, shard, this::advanceIfIdle);
+        proof = new CandidateProof(context, election, shard, this::advance);
         evidence.recordIfDown(context.observed(oldPrimary));
     }
 
@@ -99,8 +113,7 @@ final class FailoverRun extends PromotionRun {
 
     @Override
     void resume() {
-        promoteMayBeInFlight = true;
-        mayBePromoted = true;
+        promotes = Promotes.MAY_HAVE_SUCCEEDED;
         long deposedLeaderMillis =
                 Math.max(COMMAND_TIMEOUT_MILLIS, context.options().leases().leaseMillis());
         promoteDeadlineNanos = context.now().nanosAfter(deposedLeaderMillis + COMMAND_TIMEOUT_MILLIS);
@@ -110,15 +123,15 @@ final class FailoverRun extends PromotionRun {
     @Override
     void reconcile() {
         if (isEnding()
-                || (promoteMayBeInFlight && tryEndForSilentCandidate(promoteDeadlineNanos))
-                || abortCheckPending) {
+                || (promotes != Promotes.NONE_SENT && tryEndForSilentCandidate(promoteDeadlineNanos))
+                || phase instanceof Phase.Checking) {
             return;
         }
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
             finish();
         } else if (context.observed(candidate).isDown()) {
             giveUp(AbortCode.CANDIDATE_GONE, "nothing listens at " + candidate.address());
-        } else if (!promoteMayBeInFlight && context.observed(candidate).agentLost()) {
+        } else if (promotes == Promotes.NONE_SENT && context.observed(candidate).agentLost()) {
             abort(AbortCode.CANDIDATE_GONE, "the agent of " + candidate.address() + " has stopped sending heartbeats");
         } else if (watch.hasRestarted()) {
             giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " has restarted and may have older data");
@@ -126,84 +139,102 @@ final class FailoverRun extends PromotionRun {
             giveUp(
                     AbortCode.PROMOTION_FAILED,
                     candidate.address() + " does not answer, and another replica is available");
-        } else if (!commandPending && context.now().millisSince(lastAttemptNanos) >= RETRY_AFTER_MILLIS) {
+        } else if (context.now().millisSince(lastAttemptNanos) >= RETRY_AFTER_MILLIS) {
             advance();
         }
     }
 
     @Override
     void onLeadershipConfirmed() {
-        if (waitsForConfirmation) {
-            advanceIfIdle();
-        }
-    }
-
-    private void advanceIfIdle() {
-        if (!isEnding() && !abortCheckPending && !commandPending) {
+        if (phase.equals(new Phase.Waiting(Optional.of(WaitReason.LEADERSHIP_UNCONFIRMED)))) {
             advance();
         }
     }
 
     private void advance() {
-        commandPending = true;
+        if (isEnding() || !(phase instanceof Phase.Waiting)) {
+            return;
+        }
         lastAttemptNanos = context.now().nanos();
         ObservedNode old = context.observed(oldPrimary);
         evidence.recordIfDown(old);
-        if (RequestChecks.canBeFenced(old) && !evidence.isFenced(old)) {
-            sendCommand(oldPrimary, driver.fence(), Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, this::onFenceOutcome);
-        } else if (evidence.mustBeKilled(old) && !evidence.isFenced(old)) {
-            sendCommand(
-                    oldPrimary,
-                    new AgentCommand.KillNode(old.runId()),
-                    Long.MAX_VALUE,
-                    COMMAND_TIMEOUT_MILLIS,
-                    this::onFenceOutcome);
-        } else if (evidence.acceptsNoWrites(old)) {
-            writableClaimant().ifPresentOrElse(this::fence, this::promote);
-        } else if (old.agentLost() && !(evidence.mayRelyOnLeaseExpiry() && evidence.isUnreachable())) {
-            giveUpAfter(
-                    evidence.mayRelyOnLeaseExpiry() ? FENCE_WITHIN_MILLIS : -1,
-                    "its agent has stopped sending heartbeats");
-        } else {
-            giveUpAfter(old.agentLost() ? Long.MAX_VALUE : FENCE_WITHIN_MILLIS, "it does not answer");
+        Verdict<Facts.Promotion> verdict = Gate.decide(new Facts.Promotion(
+                evidence.writeStop(old),
+                otherPrimary().isPresent(),
+                leases.maySendCommand(candidate) && isLeadershipRecent(),
+                evidence.isLeasePeer(),
+                originOfCandidate(),
+                proof.holds(),
+                election.isForced()));
+        phase = new Phase.Waiting(verdict.waitReason());
+        verdict.permit().ifPresent(this::promote);
+        verdict.waitReason().ifPresent(reason -> workOn(reason, old));
+    }
+
+    private void workOn(WaitReason reason, ObservedNode old) {
+        switch (reason) {
+            case OLD_PRIMARY_MAY_WRITE, NO_LEASE_PEER -> stopWrites(old);
+            case OTHER_PRIMARY -> fenceOther(otherPrimary().orElseThrow());
+            case FOREIGN_DATA -> giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " now holds foreign data");
+            case MAY_LACK_CONFIRMED_WRITES -> {
+                proof.requestReports();
+                proof.failure().ifPresent(doubt -> giveUp(AbortCode.CANDIDATE_BEHIND, doubt));
+            }
+            default -> {
+                // The next confirmation or report ends the wait.
+            }
         }
     }
 
-    /** Returns another node of the shard that accepts writes for the shard's keys, if there is one. */
-    private Optional<ObservedNode> writableClaimant() {
-        return context.view(shard).replicas().stream()
-                .filter(node -> !node.id().equals(candidate.id()) && node.isUpAs(NodeRole.PRIMARY))
-                .filter(node -> node.reportedState()
-                        .filter(v -> driver.acceptsWrites(shard, v))
-                        .isPresent())
-                .findFirst();
+    private void stopWrites(ObservedNode old) {
+        Optional<AgentCommand> fence = evidence.fenceCommand(old);
+        if (fence.isPresent()) {
+            send(new Phase.Fencing(oldPrimary), fence.get(), this::onFenceOutcome);
+        } else if (!old.agentLost()) {
+            giveUpAfter(FENCE_WITHIN_MILLIS, "it does not answer");
+        } else if (!evidence.mayRelyOnLeaseExpiry()) {
+            giveUp(AbortCode.FENCE_FAILED, "its agent has stopped sending heartbeats");
+        } else if (!evidence.isUnreachable()) {
+            giveUpAfter(FENCE_WITHIN_MILLIS, "its agent has stopped sending heartbeats");
+        }
     }
 
-    private void fence(ObservedNode writableClaimant) {
-        sendCommand(writableClaimant.node(), driver.fence(), Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, outcome -> {
-            commandPending = false;
-            if (!isEnding() && outcome.done()) {
-                advance();
-            } else if (!isEnding()) {
-                giveUpAfter(
-                        FENCE_WITHIN_MILLIS,
-                        writableClaimant.name() + " still claims the shard's slots: " + outcome.text());
+    /** Sends a fence. Its outcome is dropped if the run has given up or is ending by then. */
+    private void send(Phase.Fencing fencing, AgentCommand fence, Consumer<CommandOutcome> callback) {
+        phase = fencing;
+        sendCommand(fencing.node(), fence, Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, outcome -> {
+            if (leave(fencing) && !isEnding()) {
+                callback.accept(outcome);
             }
         });
     }
 
-    private void giveUpAfter(long millis, String reason) {
-        commandPending = false;
-        if (context.now().millisSince(beganNanos) > millis) {
-            giveUp(AbortCode.FENCE_FAILED, reason);
-        }
+    /** Ends the phase, and returns whether the run was still in it. */
+    private boolean leave(Phase ended) {
+        boolean current = phase.equals(ended);
+        phase = current ? IDLE : phase;
+        return current;
+    }
+
+    /** Returns a third node that accepts writes for the shard's keys, such as an earlier primary that has come back. */
+    private Optional<ObservedNode> otherPrimary() {
+        return context.view(shard).replicas().stream()
+                .filter(node -> !node.id().equals(candidate.id()) && node.isUpAs(NodeRole.PRIMARY))
+                .filter(node -> driver.acceptsWrites(shard, node.reportedState().orElseThrow()))
+                .findFirst();
+    }
+
+    private void fenceOther(ObservedNode other) {
+        send(new Phase.Fencing(other.node()), new AgentCommand.Fence(), outcome -> {
+            if (outcome.done()) {
+                advance();
+            } else {
+                giveUpAfter(FENCE_WITHIN_MILLIS, other.name() + " still claims the shard's slots: " + outcome.text());
+            }
+        });
     }
 
     private void onFenceOutcome(CommandOutcome outcome) {
-        commandPending = false;
-        if (isEnding()) {
-            return;
-        }
         if (outcome.done()) {
             evidence.onFenced(outcome);
             advance();
@@ -212,81 +243,77 @@ final class FailoverRun extends PromotionRun {
             giveUp(AbortCode.FENCE_FAILED, outcome.text());
         } else if (outcome.kind() == CommandOutcome.Kind.NOT_DONE
                 && !context.observed(oldPrimary).isDown()) {
-            giveUpAfter(promoteMayBeInFlight ? FENCE_WITHIN_MILLIS : -1, outcome.text());
+            giveUpAfter(promotes == Promotes.NONE_SENT ? -1 : FENCE_WITHIN_MILLIS, outcome.text());
+        }
+    }
+
+    private void giveUpAfter(long millis, String reason) {
+        if (context.now().millisSince(beganNanos) > millis) {
+            giveUp(AbortCode.FENCE_FAILED, reason);
         }
     }
 
     private void giveUp(AbortCode code, String reason) {
-        commandPending = false;
-        if (!promoteMayBeInFlight) {
+        if (promotes == Promotes.NONE_SENT) {
+            phase = IDLE;
             abort(code, reason);
             return;
         }
-        abortCheckPending = true;
-        long nextEpoch = election.epoch() + 1;
+        Phase.Checking checking = new Phase.Checking(code, reason);
+        phase = checking;
         context.send(
                 candidate,
                 shard.id(),
-                nextEpoch,
+                election.epoch() + 1,
                 new AgentCommand.Report(),
                 Long.MAX_VALUE,
                 COMMAND_TIMEOUT_MILLIS,
-                outcome -> onAbortCheckOutcome(outcome, code, reason));
+                outcome -> {
+                    if (leave(checking) && !isEnding()) {
+                        onCheckOutcome(checking, outcome);
+                    }
+                });
     }
 
-    private void onAbortCheckOutcome(CommandOutcome outcome, AbortCode code, String reason) {
-        abortCheckPending = false;
-        if (isEnding()) {
-            return;
-        }
+    private void onCheckOutcome(Phase.Checking checking, CommandOutcome outcome) {
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
             finish();
         } else if (outcome.report().isPresent() && outcome.kind() != CommandOutcome.Kind.UNKNOWN) {
             if (mayHaveLostPromotion()) {
                 abandonCandidate("may have restarted");
             } else {
-                abort(code, reason);
+                abort(checking.code(), checking.reason());
             }
         }
     }
 
-    private void promote() {
-        waitsForConfirmation = !leases.maySendCommand(candidate) || !isLeadershipRecent();
-        if (waitsForConfirmation || !watch.hasRecentHeartbeat()) {
-            commandPending = false;
+    private void promote(Permit<Facts.Promotion> permit) {
+        if (!watch.hasRecentHeartbeat()) {
             return;
         }
         if (watch.hasLessThanWhenElected()) {
             giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " may have lost data since it was chosen");
             return;
         }
-        if (!proof.advance()) {
-            commandPending = false;
-            proof.failure().ifPresent(doubt -> giveUp(AbortCode.CANDIDATE_BEHIND, doubt));
-            return;
-        }
-        String candidateRunId = watch.pinProcess();
+        proof.onUsed();
         promoteSent = Optional.of(context.now());
-        promoteMayBeInFlight = true;
+        promotes = promotes == Promotes.NONE_SENT ? Promotes.MAY_BE_IN_FLIGHT : promotes;
         long commandDeadline = context.now().nanosAfter(COMMAND_TIMEOUT_MILLIS);
         long notAfter = evidence.isLeaseExpired(context.observed(oldPrimary))
                 ? commandDeadline
                 : Math.min(commandDeadline, evidence.evidenceExpiresNanos());
         promoteDeadlineNanos = promoteDeadlineNanos - commandDeadline > 0 ? promoteDeadlineNanos : commandDeadline;
+        Phase promoting = new Phase.Promoting(context.now().nanos());
+        phase = promoting;
+        AgentCommand command =
+                promoteCommand(permit, 0, watch.pinProcess(), evidence.harmlessRunId(), watch.replicationIdToPin());
         sendCommand(
-                candidate,
-                promoteCommand(0, candidateRunId, evidence.harmlessRunId()),
-                notAfter,
-                COMMAND_TIMEOUT_MILLIS,
-                outcome -> {
-                    commandPending = false;
-                    onPromoteOutcome(outcome);
-                });
+                candidate, command, notAfter, COMMAND_TIMEOUT_MILLIS, outcome -> onPromoteOutcome(promoting, outcome));
     }
 
     /**
-     * Returns whether a recent confirmation or commit proves this leadership. A deposed leader must soon stop sending
-     * Promote commands, because its successor may give up on a silent candidate.
+     * Returns whether a recent confirmation or commit proves this leadership. A deposed leader must soon stop sending Promote
+     * commands, because its successor may give up on a silent candidate.
      */
     private boolean isLeadershipRecent() {
         boolean ownDecision = !times.candidateRunId().isEmpty();
@@ -300,21 +327,20 @@ final class FailoverRun extends PromotionRun {
         EmptyPromotionCheck.recordLossIfEmpty(context, shard.id(), candidate, oldPrimary);
     }
 
-    private void onPromoteOutcome(CommandOutcome outcome) {
+    private void onPromoteOutcome(Phase promoting, CommandOutcome outcome) {
+        boolean current = leave(promoting);
         if (isEnding()) {
             return;
         }
         if (outcome.done()) {
             finish();
-            return;
-        }
-        switch (outcome.kind()) {
-            case NOT_DONE -> onPromoteFailed(outcome.text());
+        } else if (outcome.kind() == CommandOutcome.Kind.UNKNOWN) {
+            promotes = Promotes.MAY_HAVE_SUCCEEDED;
+        } else if (current && outcome.kind() == CommandOutcome.Kind.STALE) {
             // A retry cannot succeed: a leader has already started to abort this election.
-            case STALE -> giveUp(AbortCode.PROMOTION_FAILED, outcome.text());
-            case DONE, UNKNOWN -> mayBePromoted = true;
-            // Retried shortly. From now on, the candidate's agent grants the old primary no more peer leases.
-            case LATER -> {}
+            giveUp(AbortCode.PROMOTION_FAILED, outcome.text());
+        } else if (current && outcome.kind() == CommandOutcome.Kind.NOT_DONE) {
+            onPromoteFailed(outcome.text());
         }
     }
 
@@ -323,9 +349,9 @@ final class FailoverRun extends PromotionRun {
         ObservedNode observed = context.observed(candidate);
         if (watch.hasRestarted() || evidence.isOldPrimaryBackWithoutData()) {
             reconcile();
-        } else if (mayBePromoted && observed.isUp()) {
+        } else if (promotes == Promotes.MAY_HAVE_SUCCEEDED && observed.isUp()) {
             giveUp(AbortCode.PROMOTION_FAILED, reason);
-        } else if (!mayBePromoted && !observed.isDown()) {
+        } else if (promotes != Promotes.MAY_HAVE_SUCCEEDED && !observed.isDown()) {
             abort(AbortCode.PROMOTION_FAILED, reason);
         }
     }

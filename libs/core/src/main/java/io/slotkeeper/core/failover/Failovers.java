@@ -206,7 +206,7 @@ public final class Failovers {
                 .forEach(replica -> excluded.put(replica.id(), Exclusion.FORMER_HOLDS_MORE));
         promotions.failedRecently().forEach(node -> excluded.put(node, Exclusion.FAILED_RECENTLY));
         excluded.putAll(context.eligibility().notPromotableAutomatically(view));
-        if (ShardConditions.restartedEmpty(view)
+        if (ShardConditions.primaryLacksData(view)
                 && !view.anyReplica(other -> other.isUp() && !excluded.containsKey(other.id()))) {
             // Retry at once: only an election fences the restarted primary, and any writes that it accepts until then
             // are lost.

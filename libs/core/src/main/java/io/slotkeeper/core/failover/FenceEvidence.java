@@ -10,10 +10,13 @@ import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.safety.Facts;
+import java.util.Optional;
 
 /**
  * Decides for a {@link FailoverRun} whether the old primary may still accept writes. It accepts none if its process is
@@ -69,27 +72,46 @@ final class FenceEvidence {
      * Returns whether the old primary must be killed because it cannot be fenced. A manual failover does not wait for a
      * busy primary to finish, or for its agent to reconnect to it.
      */
-    boolean mustBeKilled(ObservedNode old) {
-        return old.isIn(ProcessState.HUNG) || (isRequested() && RequestChecks.mustBeKilled(old));
+    private boolean mustBeKilled(ObservedNode old) {
+        return old.isIn(ProcessState.HUNG) || (election.isRequested() && RequestChecks.mustBeKilled(old));
     }
 
     /**
-     * Returns whether the old primary certainly accepts no writes. This is checked again before every Promote,
-     * regardless of earlier commands. A process that was recently seen down qualifies, because a restarted server
-     * rejects writes for long enough after its start.
+     * Returns why the old primary accepts no writes. This is checked again before every Promote, regardless of earlier commands.
+     * A process that was recently seen down qualifies, because a restarted server rejects writes for long enough after its start.
      */
-    boolean acceptsNoWrites(ObservedNode old) {
-        if (!old.agentAlive()
-                && context.lagMillis() > context.options().failover().maxLeaderLagMillis()) {
-            // The leader was stalled, and may not have processed the agent's latest heartbeats yet.
-            return false;
+    Facts.OldPrimary writeStop(ObservedNode old) {
+        // A stalled leader may not have processed the agent's latest heartbeats yet.
+        boolean stalled = !old.agentAlive()
+                && context.lagMillis() > context.options().failover().maxLeaderLagMillis();
+        if (stalled || fenceCommand(old).isPresent()) {
+            return Facts.OldPrimary.MAY_WRITE;
         }
-        boolean seenDown = old.isDown() || (!harmlessRunId.isEmpty() && harmlessRunId.equals(old.runId()));
-        return (seenDown && context.now().nanos() - evidenceExpiresNanos() < 0) || isLeaseExpired(old);
+        boolean stopped = old.isDown() || (!harmlessRunId.isEmpty() && harmlessRunId.equals(old.runId()));
+        if (stopped && context.now().nanos() - evidenceExpiresNanos() < 0) {
+            return isFenced(old) ? Facts.OldPrimary.FENCED : Facts.OldPrimary.EXITED;
+        }
+        return hasLeaderLeaseExpired(old) ? Facts.OldPrimary.LEASE_EXPIRED : Facts.OldPrimary.MAY_WRITE;
     }
 
+    /** Returns the command that stops the old primary's writes, if its current process still needs one and can take one. */
+    Optional<AgentCommand> fenceCommand(ObservedNode old) {
+        if (isFenced(old)) {
+            return Optional.empty();
+        }
+        if (RequestChecks.canBeFenced(old)) {
+            return Optional.of(new AgentCommand.Fence());
+        }
+        return mustBeKilled(old) ? Optional.of(new AgentCommand.KillNode(old.runId())) : Optional.empty();
+    }
+
+    /** Returns whether the old primary stays closed for good, so that a Promote needs no short deadline. */
     boolean isLeaseExpired(ObservedNode old) {
-        return mayRelyOnLeaseExpiry() && old.agentLost() && leases.isExpired(oldPrimary) && isUnreachable();
+        return mayRelyOnLeaseExpiry() && hasLeaderLeaseExpired(old);
+    }
+
+    private boolean hasLeaderLeaseExpired(ObservedNode old) {
+        return isAboutSilence() && old.agentLost() && leases.isExpired(oldPrimary) && isUnreachable();
     }
 
     long evidenceExpiresNanos() {
@@ -106,7 +128,7 @@ final class FenceEvidence {
                 .map(Finding::code)
                 .anyMatch(code -> code == AnalysisCode.PRIMARY_UNREACHABLE
                         || (code == AnalysisCode.PRIMARY_PARTITIONED
-                                && (isRequested()
+                                && (election.isRequested()
                                         || context.options().failover().promotePartitioned())));
     }
 
@@ -127,10 +149,18 @@ final class FenceEvidence {
 
     /** The old primary may outlast a candidate that is no peer of its lease. Only the operator can rule that out. */
     boolean mayRelyOnLeaseExpiry() {
-        if (context.eligibility().isOutsidePeerLease(election.candidate())) {
-            return election.cause().equals(Promotions.FAILOVER_FORCED);
-        }
-        return isRequested() || isCause(AnalysisCode.PRIMARY_UNREACHABLE) || isCause(AnalysisCode.PRIMARY_PARTITIONED);
+        return isAboutSilence() && (isLeasePeer() || election.isForced());
+    }
+
+    boolean isLeasePeer() {
+        return !context.eligibility().isOutsidePeerLease(election.candidate());
+    }
+
+    /** Any other election was decided on a report of the old primary's agent, and did not consider its silence. */
+    private boolean isAboutSilence() {
+        return election.isRequested()
+                || isCause(AnalysisCode.PRIMARY_UNREACHABLE)
+                || isCause(AnalysisCode.PRIMARY_PARTITIONED);
     }
 
     /**
@@ -142,11 +172,6 @@ final class FenceEvidence {
         return !isFenced(context.observed(oldPrimary))
                 && ShardAnalyzer.analyze(context.view(shard)).stream()
                         .anyMatch(finding -> finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY);
-    }
-
-    private boolean isRequested() {
-        return election.cause().equals(Promotions.FAILOVER_REQUESTED)
-                || election.cause().equals(Promotions.FAILOVER_FORCED);
     }
 
     private boolean isCause(AnalysisCode code) {

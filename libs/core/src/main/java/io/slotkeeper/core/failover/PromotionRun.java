@@ -1,6 +1,7 @@
 package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.CommandOutcome;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.driver.ShardDriver;
@@ -8,11 +9,17 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionAborted;
 import io.slotkeeper.core.record.PrimaryActivated;
+import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Origin;
+import io.slotkeeper.core.safety.Permit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -29,8 +36,14 @@ abstract class PromotionRun {
     final PromotionTimes times;
     private final Map<String, Long> stats = new TreeMap<>();
     private final SilentCandidate silentCandidate;
-    private boolean ending;
-    private boolean isolating;
+    private End end = End.OPEN;
+
+    /** The steps with which every election ends, whatever the phase of its run. */
+    private enum End {
+        OPEN,
+        ISOLATING,
+        PROPOSED
+    }
 
     PromotionRun(LoopContext context, ShardDrivers drivers, Election election, PromotionTimes times) {
         this.context = context;
@@ -65,7 +78,7 @@ abstract class PromotionRun {
      * that.
      */
     boolean isEnding() {
-        return ending || isolating;
+        return end != End.OPEN;
     }
 
     void recordStat(String name, long value) {
@@ -141,9 +154,9 @@ abstract class PromotionRun {
      * primary stays fenced until the abort is committed.
      */
     void isolateAndAbort(AbortCode code, String reason) {
-        isolating = true;
+        end = End.ISOLATING;
         sendCommand(oldPrimary, driver.isolate(candidate), Long.MAX_VALUE, ISOLATE_TIMEOUT_MILLIS, outcome -> {
-            isolating = false;
+            end = End.OPEN;
             ObservedNode old = context.observed(oldPrimary);
             if (outcome.done()
                     || old.isDown()
@@ -163,18 +176,35 @@ abstract class PromotionRun {
         context.send(node, shard.id(), election.epoch(), command, deadline, timeoutMillis, callback);
     }
 
-    AgentCommand promoteCommand(long minOffset, String history, String harmlessRunId) {
-        return driver.promote(shard, election, minOffset, history, harmlessRunId);
+    AgentCommand promoteCommand(
+            Permit<Facts.Promotion> permit,
+            long minOffset,
+            String expectedData,
+            String fencedRunId,
+            Optional<String> replicationId) {
+        return PermittedCommands.promote(
+                permit,
+                driver.claim(shard, election),
+                minOffset,
+                expectedData,
+                fencedRunId,
+                context.leaseOf(shard.id()),
+                replicationId);
+    }
+
+    Origin originOfCandidate() {
+        ShardView view = context.view(shard);
+        return view.data().originOf(view.replica(candidate.id()).orElse(view.primary()));
     }
 
     void activate() {
-        ending = context.propose(new PrimaryActivated(
+        proposeEnd(new PrimaryActivated(
                 shard.id(), election.epoch(), stats, context.now().epochMillis()));
     }
 
     void abort(AbortCode code, String reason) {
         String text = code.text() + (reason.isEmpty() ? "." : ": " + reason + ".");
-        ending = context.propose(new ElectionAborted(
+        proposeEnd(new ElectionAborted(
                 shard.id(), election.epoch(), code.name(), text, context.now().epochMillis()));
     }
 
@@ -182,6 +212,10 @@ abstract class PromotionRun {
      * Handles a failed proposal of the activation or abort. The proposal is repeated when the shard is next reconciled.
      */
     void onEndProposalFailed() {
-        ending = false;
+        end = End.OPEN;
+    }
+
+    private void proposeEnd(SlotMapRecord record) {
+        end = context.propose(record) ? End.PROPOSED : End.OPEN;
     }
 }

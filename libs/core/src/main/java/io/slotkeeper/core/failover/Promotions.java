@@ -18,6 +18,7 @@ import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.PrimaryElected;
 import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.replication.DataSets;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;
@@ -34,11 +35,6 @@ import java.util.function.Consumer;
  * them.
  */
 public final class Promotions {
-    /** The cause of a manual failover. */
-    static final String FAILOVER_REQUESTED = "FAILOVER_REQUESTED";
-
-    /** The cause of a manual failover that gives up a guarantee. */
-    static final String FAILOVER_FORCED = "FAILOVER_FORCED";
 
     private static final long FAILED_RECENTLY_MILLIS = 3000;
     /** How long a promotion may exceed its timeout before its request is answered with {@code OUTCOME_UNKNOWN}. */
@@ -87,8 +83,8 @@ public final class Promotions {
         this.drivers = new ShardDrivers(context);
         this.checks = new RequestChecks(context, drivers);
         this.servingWaits = new ServingWaits(context);
-        this.conflicts = new DataConflictResolver(context, servingWaits);
-        this.restartOverride = new RestartOverride(context, servingWaits);
+        this.conflicts = new DataConflictResolver(context, drivers, servingWaits);
+        this.restartOverride = new RestartOverride(context, servingWaits, this::onRequest);
     }
 
     /**
@@ -122,7 +118,7 @@ public final class Promotions {
             conflicts.keepPrimary(decided.get(), request, answer);
             return;
         }
-        String cause = request.kind() == ElectionKind.SWITCHOVER ? "SWITCHOVER_REQUESTED" : FAILOVER_REQUESTED;
+        String cause = request.kind() == ElectionKind.SWITCHOVER ? "SWITCHOVER_REQUESTED" : Election.FAILOVER_REQUESTED;
         begin(request, cause, "was requested.", answer);
     }
 
@@ -156,7 +152,12 @@ public final class Promotions {
                 + (request.kind() == ElectionKind.SWITCHOVER ? warning : " " + lossText);
         long loss = request.kind() == ElectionKind.SWITCHOVER ? 0 : LossEstimate.bytes(context.view(shard), candidate);
         PrimaryElected record = record(
-                shard, candidate, request.kind(), checked.givenUp().isEmpty() ? cause : FAILOVER_FORCED, loss, text);
+                shard,
+                candidate,
+                request.kind(),
+                checked.givenUp().isEmpty() ? cause : Election.FAILOVER_FORCED,
+                loss,
+                text);
         propose(
                 record,
                 new Origin(
@@ -234,7 +235,10 @@ public final class Promotions {
             return;
         }
         context.emit(new Effect.Promoted(shardId, run.election.epoch(), run.election.cause(), "promoted", run.stats()));
-        run.driver.followNewPrimary(shardId);
+        if (run.election.kind() == ElectionKind.FAILOVER) {
+            context.state().map().shard(shardId).ifPresent(shard -> new DataSets(context)
+                    .onFailover(shard, run.oldPrimary));
+        }
         if (mustDelayAnswer(run)) {
             rejoining.put(shardId, run);
         } else {

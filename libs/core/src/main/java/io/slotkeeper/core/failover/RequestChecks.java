@@ -1,8 +1,6 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.context.LoopContext;
@@ -112,22 +110,25 @@ final class RequestChecks {
                 .map()
                 .shard(request.shard())
                 .filter(shard -> context.leader() && context.isManaging() && request.kind() == ElectionKind.FAILOVER)
-                .filter(shard -> request.to()
-                        .flatMap(names::resolve)
-                        .filter(shard.primary()::equals)
-                        .isPresent())
                 .filter(shard -> shard.state() == ShardState.ACTIVE
                         && !context.isProposing(ProposalSubject.shard(shard.id()))
-                        && hasDataConflict(context.view(shard)));
+                        && keepsPrimary(request, context.view(shard)));
     }
 
-    /**
-     * Returns whether the shard has a data conflict: Slotkeeper cannot determine whether the primary's data or a
-     * replica's should be kept.
-     */
-    static boolean hasDataConflict(ShardView view) {
-        return ShardAnalyzer.analyze(view).stream().anyMatch(finding -> finding.code() == AnalysisCode.COPY_WITHHELD)
-                || view.anyReplica(replica -> ShardConditions.wouldLoseKeysAsReplica(view, replica));
+    /** Only a forced request gives up a replica that may just be starting. It needs no name, if no other data is in question. */
+    private boolean keepsPrimary(PromotionRequest request, ShardView view) {
+        boolean postponed = request.force() && ShardConditions.fullSyncPostponed(view);
+        if (request.to().isEmpty()) {
+            return postponed
+                    && request.zone().isEmpty()
+                    && !ShardConditions.primaryLacksData(view)
+                    && !view.anyReplica(
+                            replica -> replica.isUpWithState() && ShardConditions.mayOverwrite(view, replica));
+        }
+        return request.to()
+                        .flatMap(names::resolve)
+                        .equals(Optional.of(view.primary().node()))
+                && (postponed || ShardConditions.hasDataConflict(view));
     }
 
     private Optional<Checked> checkPrimary(PromotionRequest request, ShardView view) {

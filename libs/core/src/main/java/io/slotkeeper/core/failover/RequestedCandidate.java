@@ -12,6 +12,7 @@ import io.slotkeeper.core.decide.ReplicaRanking;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.failover.RequestChecks.Checked;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -92,8 +93,10 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
         Map<NodeId, Exclusion> excluded = context.eligibility().notPromotable(view);
         if (request.force()) {
             excluded.values()
-                    .removeIf(exclusion ->
-                            exclusion == Exclusion.JOINING || (exclusion == Exclusion.DIVERGED && !isSwitchover()));
+                    .removeIf(exclusion -> exclusion == Exclusion.JOINING
+                            || (exclusion == Exclusion.DIVERGED && !isSwitchover())
+                            || (exclusion == Exclusion.FOREIGN_DATA
+                                    && request.to().isPresent()));
         }
         if (request.to().isEmpty() && request.zone().isEmpty()) {
             view.replicas().stream()
@@ -102,8 +105,8 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
         }
         boolean lastResort = !isSwitchover()
                 && (!view.primary().isUp()
-                        || RequestChecks.hasDataConflict(view)
-                        || ShardConditions.restartedEmpty(view)
+                        || ShardConditions.hasDataConflict(view)
+                        || ShardConditions.primaryLacksData(view)
                         || driver.hasNoPrimary(view));
         FailoverSettings settings = context.options().failover();
         return new ReplicaRanking(
@@ -138,6 +141,11 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
                             + " no part in the lease of "
                             + view.primary().name()
                             + ", which keeps accepting writes if it is only cut off; make sure that it has stopped"));
+        }
+        if (view.data().isForeign(candidate)) {
+            risks.add(new Risk(
+                    RefusalCode.REPLICA_NOT_IN_SYNC,
+                    "the foreign data of " + candidate.name() + " becomes that of " + ShardNames.of(view.shard())));
         }
         if (candidate.hasDiverged()) {
             risks.add(new Risk(
@@ -195,8 +203,16 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
             case STANDBY -> RefusalCode.NO_ELIGIBLE_REPLICA;
             case MAY_LACK_CONFIRMED_WRITES -> RefusalCode.CONFIRMED_WRITES_AT_RISK;
             case DRAINED -> RefusalCode.NODE_DRAINED;
-            case NOT_A_REPLICA, FOLLOWS_ANOTHER, NOT_SYNCED, CUT_OFF, LAGGING, FORMER_HOLDS_MORE, JOINING, DIVERGED ->
-                RefusalCode.REPLICA_NOT_IN_SYNC;
+            case NOT_A_REPLICA,
+                    FOLLOWS_ANOTHER,
+                    NOT_SYNCED,
+                    CUT_OFF,
+                    LAGGING,
+                    FORMER_HOLDS_MORE,
+                    JOINING,
+                    DIVERGED,
+                    FOREIGN_DATA,
+                    DATA_UNREAD -> RefusalCode.REPLICA_NOT_IN_SYNC;
         };
     }
 

@@ -1,9 +1,11 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.context.NodeNames;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.InSyncSetEnded;
 import io.slotkeeper.core.record.SlotMapRecord;
@@ -14,6 +16,7 @@ import io.slotkeeper.core.request.Result;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -23,11 +26,16 @@ import java.util.function.Consumer;
 final class RestartOverride {
     private final LoopContext context;
     private final ServingWaits servingWaits;
+    private final BiConsumer<PromotionRequest, Consumer<PromotionResult>> ordinaryHandler;
     private final Map<InSyncSetEnded, Requester> waiting = new HashMap<>();
 
     private record Requester(PromotionRequest request, long beganNanos, Consumer<PromotionResult> answer) {}
 
-    RestartOverride(LoopContext context, ServingWaits servingWaits) {
+    RestartOverride(
+            LoopContext context,
+            ServingWaits servingWaits,
+            BiConsumer<PromotionRequest, Consumer<PromotionResult>> ordinaryHandler) {
+        this.ordinaryHandler = ordinaryHandler;
         this.context = context;
         this.servingWaits = servingWaits;
     }
@@ -58,7 +66,7 @@ final class RestartOverride {
                 + " has loaded is compared with its replicas', and the newest is kept."
                 + " Confirmed writes that are on none of the available nodes are lost.";
         InSyncSetEnded record = new InSyncSetEnded(
-                request.shard(), Promotions.FAILOVER_FORCED, loss, context.now().epochMillis());
+                request.shard(), Election.FAILOVER_FORCED, loss, context.now().epochMillis());
         if (!request.force()) {
             answer.accept(new Result.Refused(
                     RefusalCode.CONFIRMED_WRITES_AT_RISK,
@@ -75,7 +83,17 @@ final class RestartOverride {
     void onApplied(SlotMapRecord record) {
         if (record instanceof InSyncSetEnded ended && waiting.containsKey(ended)) {
             Requester requester = waiting.remove(ended);
-            servingWaits.add(requester.request, requester.beganNanos, ended.text(), requester.answer);
+            if (context.state()
+                    .map()
+                    .shard(ended.shard())
+                    .map(context::view)
+                    .filter(ShardConditions::fullSyncPostponed)
+                    .isPresent()) {
+                // The comparison would wait for an absent replica, which the operator has already given up.
+                ordinaryHandler.accept(requester.request, requester.answer);
+            } else {
+                servingWaits.add(requester.request, requester.beganNanos, ended.text(), requester.answer);
+            }
         }
     }
 

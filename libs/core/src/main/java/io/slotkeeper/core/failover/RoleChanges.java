@@ -3,7 +3,6 @@ package io.slotkeeper.core.failover;
 import io.slotkeeper.core.analysis.AnalysisCode;
 import io.slotkeeper.core.analysis.Checkpoint;
 import io.slotkeeper.core.analysis.ConfirmedWrites;
-import io.slotkeeper.core.analysis.DataComparison;
 import io.slotkeeper.core.analysis.Finding;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardView;
@@ -18,9 +17,14 @@ import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
+import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.record.Election;
 import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.safety.Origin;
+import io.slotkeeper.core.safety.Relation;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,14 +53,16 @@ final class RoleChanges {
     boolean handle(ShardView view) {
         ShardDriver driver = drivers.of(view.shard());
         Optional<ObservedNode> successor = driver.unelectedPrimary(view);
-        if (successor.isPresent()) {
+        boolean bothForeign = successor.filter(view.data()::isForeign).isPresent()
+                && view.data().isForeign(view.primary());
+        if (successor.isPresent() && !bothForeign) {
             if (checkBothReportedAgain(view.primary(), successor.get())) {
                 onUnelectedPrimary(view, successor.get());
             }
             return true;
         }
         replacedSince.remove(view.shard().id());
-        if (driver.hasNoPrimary(view)) {
+        if (bothForeign || driver.hasNoPrimary(view)) {
             reinstate(view);
             return true;
         }
@@ -83,14 +89,8 @@ final class RoleChanges {
             acceptSuccessor(view, successor);
             return;
         }
-        DataComparison comparison = successor
-                        .reportedState()
-                        .filter(ReportedNodeState::isUnverified)
-                        .isPresent()
-                ? DataComparison.of(successor, view.primary())
-                : DataComparison.ofWinner(successor, view.primary());
-        if (comparison == DataComparison.LESS
-                || (comparison == DataComparison.ALL && DataComparison.isAtLeastAsCurrent(view.primary(), successor))) {
+        Optional<Boolean> outdated = isOutdated(view, successor);
+        if (outdated.orElse(false)) {
             if (backoff.isBackingOff(view.shard())) {
                 return;
             }
@@ -99,9 +99,49 @@ final class RoleChanges {
                     view.primary(),
                     view.primary().name() + " was demoted to a replica of " + successor.name()
                             + ", which may lack some of its data. The demoted primary is promoted again.");
-        } else if (comparison != DataComparison.AWAITED) {
+        } else if (outdated.isPresent()) {
             acceptSuccessor(view, successor);
         }
+    }
+
+    /**
+     * Returns whether the demoted primary has better data than its successor; empty while a report is awaited. A cluster node
+     * that is neither fenced nor unverified was promoted by the operator. In a group, a {@code replicaof} line can do the same.
+     */
+    private static Optional<Boolean> isOutdated(ShardView view, ObservedNode successor) {
+        ReportedNodeState state = successor.reportedState().orElseThrow();
+        if (view.data().isForeign(successor) || view.data().isForeign(view.primary())) {
+            return Optional.of(view.data().isForeign(successor));
+        }
+        if (!state.isUnverified() && !state.fenced() && !state.isStandalone()) {
+            return Optional.of(false);
+        }
+        boolean deposed = newestElection(successor) < newestElection(view.primary());
+        if (!state.isUnverified()) {
+            return successor.dataAwaited() || view.primary().dataAwaited() ? Optional.empty() : Optional.of(deposed);
+        }
+        ReportedNodeState demoted = view.primary().reportedState().orElseThrow();
+        // If both have restarted, the demoted primary may have served since, which no marker shows.
+        boolean mayHaveServed = view.isPrimaryUnverified()
+                && state.fenced()
+                && demoted.keys() > 0
+                && !demoted.replicationId().equals(state.replicationId());
+        return view.data()
+                .compare(successor, view.primary())
+                .map(relation -> relation == Relation.BEHIND
+                        || (relation.isConflict() && (deposed || hasOnlyOwnData(view, successor)))
+                        || (relation == Relation.SAME && mayHaveServed));
+    }
+
+    private static long newestElection(ObservedNode node) {
+        return node.data()
+                .flatMap(DataReport::history)
+                .map(ReplicationHistory::newestElection)
+                .orElse(0L);
+    }
+
+    private static boolean hasOnlyOwnData(ShardView view, ObservedNode successor) {
+        return view.data().originOf(view.primary()) == Origin.OWN && view.data().originOf(successor) != Origin.OWN;
     }
 
     /**
@@ -118,8 +158,13 @@ final class RoleChanges {
             electWithConfirmedWrites(view);
             return;
         }
+        if (view.anyNode(node -> view.data().originOf(node) == Origin.UNREAD)) {
+            return;
+        }
         ObservedNode candidate = chooseByData(view);
-        if (!drivers.of(view.shard()).canTakeOver(candidate)) {
+        if (view.data().isForeign(candidate)) {
+            askOperator(view, "no node that is up has its data", " --to NODE --force");
+        } else if (!drivers.of(view.shard()).canTakeOver(candidate)) {
             askOperator(view, candidate.name() + " cannot be promoted because it is a replica of no node", "");
         } else if (!candidate.equals(view.primary()) && context.eligibility().isStandby(candidate)) {
             askOperator(
@@ -180,18 +225,19 @@ final class RoleChanges {
     }
 
     /**
-     * Returns the node to promote: the demoted primary, unless a replica has data that the primary has lost. In that
-     * case, returns the replica with the most keys, and a standby only if no other has any.
+     * Returns the node to promote: the demoted primary, unless a replica has data that the primary has lost. In that case, returns the replica with the newest data, and a standby only if no other has any.
      */
     private ObservedNode chooseByData(ShardView view) {
         return view.replicas().stream()
                 .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && keysOf(replica) > 0)
+                .filter(replica -> !view.data().isForeign(replica))
                 .filter(replica -> keysOf(view.primary()) == 0
-                        || (view.isPrimaryUnverified()
-                                && DataComparison.of(view.primary(), replica) == DataComparison.LESS))
+                        || view.data().isForeign(view.primary())
+                        || (view.isPrimaryUnverified() && view.data().hasMoreThanPrimary(replica)))
                 .max(Comparator.comparing(
                                 (ObservedNode replica) -> !context.eligibility().isStandby(replica))
-                        .thenComparingLong(RoleChanges::keysOf))
+                        .thenComparingLong(view.data()::countIncluded)
+                        .thenComparingLong(ObservedNode::offset))
                 .orElse(view.primary());
     }
 
@@ -247,6 +293,7 @@ final class RoleChanges {
                         : "");
         PromotionTimes times = PromotionTimes.now(context.now(), successor);
         promotions.elect(
-                promotions.record(view.shard(), successor, ElectionKind.FAILOVER, "PRIMARY_REPLACED", -1, text), times);
+                promotions.record(view.shard(), successor, ElectionKind.FAILOVER, Election.PRIMARY_REPLACED, -1, text),
+                times);
     }
 }

@@ -11,6 +11,13 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Gate;
+import io.slotkeeper.core.safety.Origin;
+import io.slotkeeper.core.safety.Permit;
+import io.slotkeeper.core.safety.Relation;
+import io.slotkeeper.core.safety.Verdict;
+import io.slotkeeper.core.safety.WaitReason;
 import java.util.Optional;
 
 /**
@@ -19,21 +26,21 @@ import java.util.Optional;
  *
  * <pre>
  * phase and command             outcome                                            next
- * PREPARING                     success, or no success within 3 s                  PAUSING
+ * Preparing                     success, or no success within 3 s                  Pausing
  *   the driver's preparation    no reply                                           abort
- * PAUSING                       success; the reply has the offset to wait for      PROMOTING
- *   PauseWrites to the          failure, the old primary has restarted, or the     roll back
+ * Pausing                       success; the reply has the offset to wait for      Promoting
+ *   PauseWrites to the          failure, the old primary has restarted, or the     RollingBack
  *   old primary                 candidate has a different replication ID
- * PROMOTING                     success                                            RESUMING
- *   Promote to the candidate    failure                                            roll back
- *                               unknown                                            CHECKING
+ * Promoting                     success                                            Demoting
+ *   Promote to the candidate    failure                                            RollingBack
+ *                               unknown                                            Checking
  *                               refused because of a peer lease for an earlier     retry until the deadline
  *                               primary
- * RESUMING                      the candidate is down, and the old primary has     isolate
+ * Demoting                      the candidate is down, and the old primary has     isolate
  *   the driver demotes the      not learned of the promotion
  *   old primary                 any other outcome                                  activate
- * CHECKING                      the candidate is a primary                         RESUMING
- *   Report to the candidate,    the candidate is a replica                         roll back
+ * Checking                      the candidate is a primary                         Demoting
+ *   Report to the candidate,    the candidate is a replica                         RollingBack
  *   with the next shard epoch   no reply                                           retry, until the old primary's
  *   so that no delayed Promote                                                     state shows the outcome
  *   can follow                  the candidate is down, or silent for longer than   isolate
@@ -69,17 +76,32 @@ final class SwitchoverRun extends PromotionRun {
     /** The old primary's run ID at the start of the switchover. A later process may have started with older data. */
     private final String oldPrimaryRunId;
 
-    private boolean preparing;
-    private boolean checking;
-    private boolean commandPending;
+    private Phase phase = new Phase.Pausing();
+
     /** Whether ResumeWrites was sent to the old primary before the abort. */
     private boolean resumed;
 
-    private long preparingSinceNanos;
     private long pauseSentNanos;
     private long lastAttemptNanos;
-    /** The Promote to retry, which the candidate's agent has refused because of a peer lease. */
-    private Optional<AgentCommand> refusedPromote = Optional.empty();
+
+    /** Each phase but {@link Waiting} has one pending command. */
+    private sealed interface Phase {
+
+        record Preparing(long sinceNanos) implements Phase {}
+
+        record Pausing() implements Phase {}
+
+        record Promoting(AgentCommand command) implements Phase {}
+
+        record Demoting() implements Phase {}
+
+        record Checking() implements Phase {}
+
+        record RollingBack(AbortCode code, String reason) implements Phase {}
+
+        /** The run enters the next phase once that much time has passed since its last attempt. */
+        record Waiting(Phase next, long millis) implements Phase {}
+    }
 
     SwitchoverRun(
             LoopContext context,
@@ -97,29 +119,48 @@ final class SwitchoverRun extends PromotionRun {
     @Override
     void start() {
         recordStat("commitMicros", context.now().microsSince(times.decidedNanos()));
-        prepare(context.now().nanos());
+        enter(new Phase.Preparing(context.now().nanos()));
     }
 
-    private void prepare(long beganNanos) {
-        Optional<ShardDriver.Preparation> preparation = driver.prepareSwitchover();
-        preparingSinceNanos = beganNanos;
+    /** Starts a phase by sending its command. */
+    private void enter(Phase next) {
+        phase = next;
         lastAttemptNanos = context.now().nanos();
-        if (preparation.isEmpty() || context.now().millisSince(beganNanos) >= PREPARE_TIMEOUT_MILLIS) {
-            preparing = false;
+        if (next instanceof Phase.Preparing preparing) {
+            prepare(preparing);
+        } else if (next instanceof Phase.Pausing) {
             pause();
+        } else if (next instanceof Phase.Promoting promoting) {
+            promote(promoting);
+        } else if (next instanceof Phase.Demoting) {
+            demote();
+        } else if (next instanceof Phase.Checking) {
+            check();
+        } else if (next instanceof Phase.RollingBack rollback) {
+            rollBack(rollback);
+        }
+    }
+
+    /** Makes the run check the candidate again, in case the election is still open by then. */
+    private void checkLater() {
+        phase = new Phase.Waiting(new Phase.Checking(), CHECK_RETRY_MILLIS);
+    }
+
+    private void prepare(Phase.Preparing preparing) {
+        Optional<ShardDriver.Preparation> preparation = driver.prepareSwitchover();
+        if (preparation.isEmpty() || context.now().millisSince(preparing.sinceNanos()) >= PREPARE_TIMEOUT_MILLIS) {
+            enter(new Phase.Pausing());
             return;
         }
-        commandPending = true;
         sendCommand(candidate, preparation.get().command(), Long.MAX_VALUE, timeoutMillis, outcome -> {
-            commandPending = false;
-            preparing = !outcome.done() && isThirdNodeUp();
+            phase = new Phase.Waiting(preparing, PREPARE_RETRY_MILLIS);
             if (outcome.done()) {
                 preparation.get().onDone().run();
             }
             if (outcome.kind() == CommandOutcome.Kind.UNKNOWN) {
                 abort(AbortCode.SWITCHOVER_TIMED_OUT, outcome.text());
-            } else if (!preparing) {
-                pause();
+            } else if (outcome.done() || !isThirdNodeUp()) {
+                enter(new Phase.Pausing());
             }
         });
     }
@@ -145,21 +186,15 @@ final class SwitchoverRun extends PromotionRun {
     @Override
     void resume() {
         pauseSentNanos = context.now().nanos();
-        check();
+        enter(new Phase.Checking());
     }
 
     @Override
     void reconcile() {
-        if (isEnding() || commandPending) {
-            return;
-        }
-        if (preparing && context.now().millisSince(lastAttemptNanos) >= PREPARE_RETRY_MILLIS) {
-            prepare(preparingSinceNanos);
-        } else if (checking && context.now().millisSince(lastAttemptNanos) >= CHECK_RETRY_MILLIS) {
-            check();
-        } else if (refusedPromote.isPresent()
-                && context.now().millisSince(lastAttemptNanos) >= PEER_LEASE_RETRY_MILLIS) {
-            promote(refusedPromote.get());
+        if (!isEnding()
+                && phase instanceof Phase.Waiting waiting
+                && context.now().millisSince(lastAttemptNanos) >= waiting.millis()) {
+            enter(waiting.next());
         }
     }
 
@@ -178,24 +213,38 @@ final class SwitchoverRun extends PromotionRun {
             rollBack(AbortCode.HISTORY_CHANGED, "the primary has restarted; try again");
             return;
         }
-        if (!leases.maySendCommand(candidate)) {
+        Verdict<Facts.Promotion> verdict = Gate.decide(new Facts.Promotion(
+                Facts.OldPrimary.PAUSED,
+                false,
+                leases.maySendCommand(candidate),
+                true,
+                originOfCandidate(),
+                true,
+                false));
+        if (verdict.waitReason().equals(Optional.of(WaitReason.LEADERSHIP_UNCONFIRMED))) {
             rollBack(AbortCode.SWITCHOVER_TIMED_OUT, "the replica's agent has just started; try again");
+            return;
+        }
+        if (!verdict.isPermitted()) {
+            rollBack(AbortCode.HISTORY_CHANGED, "the data is not known to be the shard's; see `slotkeeper status`");
             return;
         }
         String expectedId = outcome.offset() > 0
                 ? history.get()
                 : context.observed(candidate).runId();
-        promote(promoteCommand(
-                outcome.offset(), expectedId, context.observed(oldPrimary).runId()));
+        enter(new Phase.Promoting(promoteCommand(
+                verdict.permit().orElseThrow(),
+                outcome.offset(),
+                expectedId,
+                context.observed(oldPrimary).runId(),
+                Optional.empty())));
     }
 
-    private void promote(AgentCommand promotion) {
-        refusedPromote = Optional.empty();
-        lastAttemptNanos = context.now().nanos();
-        sendCommand(candidate, promotion, promoteDeadlineNanos(), timeoutMillis, outcome -> {
+    private void promote(Phase.Promoting promoting) {
+        sendCommand(candidate, promoting.command(), promoteDeadlineNanos(), timeoutMillis, outcome -> {
             if (outcome.kind() == CommandOutcome.Kind.LATER
                     && context.now().nanosAfter(PEER_LEASE_RETRY_MILLIS) - promoteDeadlineNanos() < 0) {
-                refusedPromote = Optional.of(promotion);
+                phase = new Phase.Waiting(promoting, PEER_LEASE_RETRY_MILLIS);
             } else {
                 onPromoteOutcome(outcome, context.now().nanos());
             }
@@ -218,10 +267,10 @@ final class SwitchoverRun extends PromotionRun {
         switch (outcome.kind()) {
             case DONE -> {
                 recordStat("promoteMicros", (nanos - pauseSentNanos) / 1000);
-                resumeWrites();
+                enter(new Phase.Demoting());
             }
             case NOT_DONE, LATER -> onNotPromoted(outcome.text());
-            case STALE, UNKNOWN -> check();
+            case STALE, UNKNOWN -> enter(new Phase.Checking());
         }
     }
 
@@ -237,12 +286,15 @@ final class SwitchoverRun extends PromotionRun {
         }
     }
 
-    private void resumeWrites() {
-        commandPending = true;
-        sendCommand(oldPrimary, driver.demote(candidate), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
+    /** The candidate has waited for the old primary's last offset, so it has all of that node's data. */
+    private void demote() {
+        Permit<Facts.Overwrite> permit = Gate.decide(
+                        new Facts.Overwrite(false, Origin.OWN, Optional.of(Relation.AHEAD), false, false))
+                .permit()
+                .orElseThrow();
+        sendCommand(oldPrimary, driver.demote(permit, candidate), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
             recordStat("blockedMicros", context.now().microsSince(pauseSentNanos));
-            checking = true;
-            commandPending = false;
+            checkLater();
             if (!outcome.done() && candidateDiedUnnoticed()) {
                 returnToOldPrimary();
             } else {
@@ -264,9 +316,7 @@ final class SwitchoverRun extends PromotionRun {
     }
 
     private void check() {
-        checking = true;
-        commandPending = true;
-        lastAttemptNanos = context.now().nanos();
+
         long nextEpoch = election.epoch() + 1;
         context.send(
                 candidate,
@@ -279,18 +329,18 @@ final class SwitchoverRun extends PromotionRun {
     }
 
     private void onCheckOutcome(CommandOutcome outcome) {
-        commandPending = false;
+        checkLater();
         if (isEnding()) {
             return;
         }
         ObservedNode successor = context.observed(candidate);
         if (candidateIsPrimary() || candidateDiedAsPrimary()) {
-            resumeWrites();
+            enter(new Phase.Demoting());
         } else if (outcome.done()
                 && (successor.isUpAs(NodeRole.REPLICA) || successor.isDown() || mayHaveLostPromotion())) {
             onNotPromoted("the replica was not promoted");
         } else if (isDemoted(context.observed(oldPrimary))) {
-            resumeWrites();
+            enter(new Phase.Demoting());
         } else if (stillServes(context.observed(oldPrimary))) {
             returnToOldPrimary();
         } else if (!context.observed(oldPrimary).isUpAs(NodeRole.PRIMARY)
@@ -300,8 +350,7 @@ final class SwitchoverRun extends PromotionRun {
     }
 
     private void returnToOldPrimary() {
-        commandPending = false;
-        checking = true;
+        checkLater();
         isolateAndAbort(AbortCode.CANDIDATE_CUT_OFF, "");
     }
 
@@ -351,13 +400,15 @@ final class SwitchoverRun extends PromotionRun {
     }
 
     private void rollBack(AbortCode code, String reason) {
-        commandPending = true;
+        enter(new Phase.RollingBack(code, reason));
+    }
+
+    private void rollBack(Phase.RollingBack rollback) {
         resumed = true;
         sendCommand(
                 oldPrimary, new AgentCommand.ResumeWrites(false), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
-                    checking = true;
-                    commandPending = false;
-                    abort(code, reason);
+                    checkLater();
+                    abort(rollback.code(), rollback.reason());
                 });
     }
 }

@@ -5,8 +5,8 @@ import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.Optional;
 
 /**
@@ -44,11 +44,22 @@ public final class DataTracker {
     private boolean startedFromOlderRdb;
     /** Whether the current process has replaced a primary, and does not report where its data comes from. */
     private boolean startedFromUnknownData;
-    /** Whether the current process has rejected writes at every probe, beginning with the delay after its start. */
+    /** Whether the current process has neither synced nor accepted writes since its start. */
     private boolean untouched;
+
+    /** Whether the process has been open to writes since its change count was last read. */
+    private boolean mayHaveChanged;
+
+    private long changeCount = -1;
 
     /** Whether the current process has been in sync with a primary. */
     private boolean hasSynced;
+
+    /** Whether the process was a replica, and no leader has made it a primary. */
+    private boolean needsApproval;
+
+    /** Whether a promote command has arrived that no probe has confirmed yet. */
+    private boolean promoting;
     /** The latest election after which a leader accepted the node's data as authoritative. */
     private long election;
     /** The latest election of another node after which a leader kept this node as the primary. */
@@ -64,9 +75,17 @@ public final class DataTracker {
         boolean known = lastState
                 .filter(before -> before.runId().equals(nodeState.runId()))
                 .isPresent();
-        // A cluster node rejects writes for 2 s after its start. A standalone server does so only with the boot guard.
-        boolean startsClosed = nodeState.isStandalone() ? nodeState.fenced() : !nodeState.clusterOk();
-        untouched = nodeState.isUnverified() && (known ? untouched && nodeState.refusesWrites() : startsClosed);
+        // A cluster node rejects writes for 2 s after its start, and any node with the boot guard starts fenced.
+        boolean primary = nodeState.role() == NodeRole.PRIMARY;
+        boolean open = primary && !nodeState.refusesWrites();
+        untouched = (primary ? nodeState.isUnverified() : !nodeState.synced()) && (known ? untouched : !open);
+        mayHaveChanged = open || (known && mayHaveChanged);
+        changeCount = known ? changeCount : -1;
+        if (nodeState.role() == NodeRole.REPLICA || !known) {
+            needsApproval = nodeState.role() == NodeRole.REPLICA && !promoting;
+        } else {
+            promoting = false;
+        }
         hasSynced = nodeState.synced() || (known && hasSynced);
         lastWrite.onOffset(nodeState.replicationId(), nodeState.offset());
         if (lastState
@@ -90,6 +109,8 @@ public final class DataTracker {
     public void onCommand(AgentCommand command, long epoch) {
         if (command instanceof AgentCommand.Promote) {
             election = Math.max(election, epoch);
+            promoting = true;
+            needsApproval = false;
         } else if (command instanceof AgentCommand.AllowSync) {
             election = Math.max(election, epoch - 1);
         } else if (command instanceof AgentCommand.ResumeWrites resume && !resume.afterDemotion()) {
@@ -104,6 +125,11 @@ public final class DataTracker {
         } else if (command instanceof AgentCommand.Release) {
             lastMarker = Optional.empty();
         }
+    }
+
+    /** Records a lease from the leader, which shows that the node is the primary in the slot map. */
+    public void onLeaseGranted() {
+        needsApproval = false;
     }
 
     /**
@@ -123,6 +149,12 @@ public final class DataTracker {
                                 || before.offset() >= nodeState.resumePoint().offset());
     }
 
+    /** Records a number that changes with every write to the node. Call this before {@link #onDataRead}. */
+    public void onChangeCount(long count) {
+        mayHaveChanged &= count != changeCount;
+        changeCount = count;
+    }
+
     /**
      * Records a data report that was just read from the node.
      *
@@ -130,7 +162,12 @@ public final class DataTracker {
      * @return the report, completed with what only the agent knows
      */
     public DataReport onDataRead(DataReport report, long offset) {
-        untouched &= newest.isPresent() || report.uptimeSeconds() <= MAX_NEW_UPTIME_SECONDS;
+        untouched &= newest.isPresent()
+                || report.uptimeSeconds() <= MAX_NEW_UPTIME_SECONDS
+                || lastState
+                        .filter(nodeState -> nodeState.fenced() || nodeState.role() == NodeRole.REPLICA)
+                        .isPresent();
+        untouched &= !mayHaveChanged;
         lastWrite.onOffset(report.replicationId(), offset);
         if (newest.filter(before -> !before.runId().equals(report.runId())).isPresent()) {
             previousHistory = newest.flatMap(DataReport::history).orElse(ReplicationHistory.NONE);
@@ -154,8 +191,11 @@ public final class DataTracker {
      */
     public Optional<PeerLeaseRequest.Restart> restart() {
         return lastState
-                .filter(nodeState ->
-                        untouched && nodeState.resumePoint().replicationId().isEmpty())
+                .filter(nodeState -> untouched
+                        && !mayHaveChanged
+                        && nodeState.isUnverified()
+                        && nodeState.refusesWrites()
+                        && nodeState.resumePoint().replicationId().isEmpty())
                 .map(nodeState -> new PeerLeaseRequest.Restart(
                         nodeState.replicationId(),
                         newest.filter(report -> report.runId().equals(nodeState.runId()))
@@ -278,10 +318,12 @@ public final class DataTracker {
 
     /**
      * Returns whether the agent may write a history marker into the node's data. A restarted primary gets none until
-     * its data is verified, because a new marker would make old data look new.
+     * its data is verified, because a new marker would make old data look new. A replica that
+     * someone else has promoted gets none until it has a lease, so that its offset shows whether clients have written to it.
      */
-    public static boolean mayWriteMarker(ReportedNodeState nodeState) {
-        return nodeState.role() == NodeRole.PRIMARY
+    public boolean mayWriteMarker(ReportedNodeState nodeState) {
+        return !needsApproval
+                && nodeState.role() == NodeRole.PRIMARY
                 && !nodeState.slots().isEmpty()
                 && nodeState.configured()
                 && !nodeState.fenced()

@@ -6,6 +6,7 @@ import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The lease that a {@link LeaseKeeper} holds for its node, and the renewals of that lease.
@@ -24,6 +25,8 @@ final class HeldLease {
     /** The send time of the heartbeat that the latest grant acknowledges. */
     private long grantedSentNanos;
 
+    private boolean wasPrimary;
+    private OptionalLong demotedNanos = OptionalLong.empty();
     private boolean hasLease;
     private long expiryNanos;
     private final PeerLeaseRequester peerLeases = new PeerLeaseRequester();
@@ -36,7 +39,8 @@ final class HeldLease {
     /** Extends the lease by a leader's grant, unless the grant is outdated. Returns whether the grant counts. */
     boolean tryAccept(LeaseGrant grant) {
         boolean outdated = grant.term() == term && grant.sentNanos() - grantedSentNanos < 0;
-        if (grant.term() < term || outdated) {
+        boolean ofEarlierRole = demotedNanos.isPresent() && grant.sentNanos() - demotedNanos.getAsLong() < 0;
+        if (grant.term() < term || outdated || ofEarlierRole) {
             return false;
         }
         term = grant.term();
@@ -45,6 +49,17 @@ final class HeldLease {
         peerLeases.replicas(grant.peers());
         extendLease(grant.sentNanos() + timing.leaseNanos());
         return true;
+    }
+
+    /**
+     * Records the node's role. A delayed grant from before a demotion must not count after the next promotion. Its peers may
+     * omit the primary of the slot map, and could then renew the lease of a candidate that the leader has given up.
+     */
+    void onRole(boolean primary, long now) {
+        if (wasPrimary && !primary) {
+            demotedNanos = OptionalLong.of(now);
+        }
+        wasPrimary = primary;
     }
 
     /**

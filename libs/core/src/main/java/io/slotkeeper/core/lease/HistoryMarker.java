@@ -1,6 +1,6 @@
 package io.slotkeeper.core.lease;
 
-import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.lease;
 
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.safety.ReplicationHistory;
 
 /**
  * Tracks an upper bound for the replication offset of a node's last write. The offset of an idle shard also grows,

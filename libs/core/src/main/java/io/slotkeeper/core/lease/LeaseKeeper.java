@@ -239,6 +239,7 @@ public final class LeaseKeeper {
         leaderFencePending &= !probe.fenced();
         node = probe.id();
         primary = probe.primary();
+        lease.onRole(primary, now);
         if (!primary) {
             endGrace(now);
             pause.clear();

@@ -1,7 +1,6 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.DataComparison;
 import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardAnalyzer;
 import io.slotkeeper.core.analysis.ShardConditions;
@@ -28,6 +27,7 @@ import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.PrimaryActivated;
 import io.slotkeeper.core.record.ProposalSubject;
 import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.safety.Origin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -150,7 +150,7 @@ public final class Leases {
                     && mayGrant(shard, session)) {
                 if (!hasLostItsData(shard, session)) {
                     grant(shard, session);
-                } else if (ShardConditions.restartedEmpty(context.view(shard))) {
+                } else if (ShardConditions.primaryLacksData(context.view(shard))) {
                     sendExpiredLease(shard, session);
                 }
             }
@@ -210,6 +210,13 @@ public final class Leases {
                 && context.view(shard).hasPrimaryRestarted()) {
             return true;
         }
+        ShardView view = context.view(shard);
+        Origin origin = view.data().originOf(view.primary());
+        // An agent that has just started cannot know what its node has done meanwhile.
+        if (origin.isForeign()
+                || (origin == Origin.UNREAD && !session.report().guardStatus().enforcesLease())) {
+            return true;
+        }
         return session.report()
                         .nodeState()
                         .filter(ReportedNodeState::fullSyncBlocked)
@@ -234,11 +241,11 @@ public final class Leases {
     }
 
     private static boolean isReplicaDataAwaited(ShardView view) {
-        return view.primary().isUp()
+        return view.primary().isUpWithState()
                 && view.anyReplica(replica -> replica.awaitsFirstHeartbeat()
                         || (replica.isUp() && !replica.isUpWithState())
                         || (replica.isUpAs(NodeRole.REPLICA)
-                                && DataComparison.of(view.primary(), replica) == DataComparison.AWAITED));
+                                && view.data().compare(view.primary(), replica).isEmpty()));
     }
 
     private void grant(Shard shard, AgentSession session) {

@@ -38,7 +38,7 @@ public final class LastCopyCheck {
     private static boolean isAtRisk(ShardView view, ObservedNode leaving) {
         return !view.shard().slots().isEmpty()
                 && (isPrimaryUnavailable(view)
-                        || ShardConditions.restartedEmpty(view)
+                        || ShardConditions.primaryLacksData(view)
                         || ShardConditions.mayOverwrite(view, leaving));
     }
 

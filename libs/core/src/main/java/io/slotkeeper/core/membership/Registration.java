@@ -253,7 +253,7 @@ public final class Registration {
         }
     }
 
-    private void dismiss(AgentIdentity agent, String code, String text) {
+    void dismiss(AgentIdentity agent, String code, String text) {
         Long last = dismissed.get(agent.instance());
         if (last != null && context.now().millisSince(last) < DISMISS_TIMEOUT_MILLIS) {
             return;

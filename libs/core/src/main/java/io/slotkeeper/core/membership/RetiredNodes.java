@@ -10,9 +10,11 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.NodeDropped;
 import io.slotkeeper.core.record.NodeRetired;
+import io.slotkeeper.core.safety.Gate;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.List;
@@ -93,7 +95,11 @@ public final class RetiredNodes {
                         "SPLIT_CLAIM",
                         "it came back with a claim to other nodes' slots, and has given up that claim");
             } else {
-                sendCommand(node, new AgentCommand.Retire(), "NODE_RETIRED", "it is now empty and knows no other node");
+                sendCommand(
+                        node,
+                        PermittedCommands.retire(Gate.overwriteOnRequest()),
+                        "NODE_RETIRED",
+                        "it is now empty and knows no other node");
             }
         }
     }
@@ -113,7 +119,11 @@ public final class RetiredNodes {
         }
         if (groups.receivesStream(node, group)) {
             commandSentNanos.put(node.id(), context.now().nanos());
-            sendCommand(node, new AgentCommand.Retire(), "NODE_RETIRED", "it is now empty and detached");
+            sendCommand(
+                    node,
+                    PermittedCommands.retire(Gate.overwriteOnRequest()),
+                    "NODE_RETIRED",
+                    "it is now empty and detached");
         } else if (acceptsWrites(observed)) {
             commandSentNanos.put(node.id(), context.now().nanos());
             sendCommand(node, new AgentCommand.Fence(), "NODE_RETIRED", "it is now fenced and rejects writes");

@@ -152,7 +152,7 @@ final class CopyEndTracker {
     private void carryOverFromReport(DataReport data) {
         boolean containsPosition = confirmedRunId.equals(Optional.of(data.runId()))
                 || data.history()
-                        .filter(history -> positions.stream().anyMatch(history::isPast))
+                        .filter(history -> positions.stream().anyMatch(position -> position.isBeforeMarkerIn(history)))
                         .isPresent();
         if (containsPosition) {
             ReplicationPosition beginning = ReplicationPosition.of(data.replicationId(), 0);

@@ -8,6 +8,8 @@ import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandRefusal;
+import io.slotkeeper.core.protocol.PermittedCommands;
+import io.slotkeeper.core.safety.Gate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +67,7 @@ final class RemovalCheck {
         }
         lastFailures.putIfAbsent(node.id(), "its agent has not replied");
         dueNanos.put(node.id(), Long.MAX_VALUE);
-        port.sendCommand(node, "", new AgentCommand.Retire(), TIMEOUT_MILLIS, result -> {
+        port.sendCommand(node, "", PermittedCommands.retire(Gate.overwriteOnRequest()), TIMEOUT_MILLIS, result -> {
             dueNanos.put(node.id(), cluster.now().nanosAfter(RETRY_MILLIS));
             if (result.done()) {
                 verdicts.put(node.id(), "");

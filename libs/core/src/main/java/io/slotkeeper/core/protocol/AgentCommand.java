@@ -113,6 +113,8 @@ public sealed interface AgentCommand
      * @param formerPrimaries the old primary, and other nodes of the shard that died while claiming slots. A node that does not
      *     know such a claim could take a config epoch that is not higher, and lose its slots when the claimant returns.
      *     The node therefore forgets that claimant in the same transaction
+     * @param replicationId the replication ID that the replica must still have, because a full sync replaces its data without a
+     *     restart. Agents of release 0.3 cannot read this field
      */
     record Promote(
             SlotSet slots,
@@ -122,11 +124,39 @@ public sealed interface AgentCommand
             String fencedRunId,
             LeaseTiming timing,
             List<SlotStateChange> slotStates,
-            List<FormerPrimary> formerPrimaries)
+            List<FormerPrimary> formerPrimaries,
+            @AddedField Optional<String> replicationId)
             implements AgentCommand {
         public Promote {
             slotStates = List.copyOf(slotStates);
             formerPrimaries = List.copyOf(formerPrimaries);
+        }
+
+        /** Creates a promotion that does not depend on the node's replication ID. */
+        public Promote(
+                SlotSet slots,
+                SlotSet otherShardsSlots,
+                long minOffset,
+                String expectedData,
+                String fencedRunId,
+                LeaseTiming timing,
+                List<SlotStateChange> slotStates,
+                List<FormerPrimary> formerPrimaries) {
+            this(
+                    slots,
+                    otherShardsSlots,
+                    minOffset,
+                    expectedData,
+                    fencedRunId,
+                    timing,
+                    slotStates,
+                    formerPrimaries,
+                    Optional.empty());
+        }
+
+        /** Returns whether a replica with this replication ID still holds the data for which it was chosen. */
+        public boolean acceptsReplicationId(String id) {
+            return replicationId.map(id::equals).orElse(true);
         }
 
         /**

@@ -2,6 +2,7 @@ package io.slotkeeper.core.protocol;
 
 import io.slotkeeper.core.codec.BinaryInput;
 import io.slotkeeper.core.codec.BinaryOutput;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +25,8 @@ import java.util.TreeMap;
  * @param linkDownReason for a replica: a short reason why its replication link is down; empty if the link is up or the
  *     reason is unknown
  * @param writesAfterCheckpoint for a replica: it may have received writes after the last marker of its replication history
- * @param noWritesSinceStart for a primary: it has rejected all writes since it started
+ * @param noWritesSinceStart it has neither accepted writes nor synced since it started
+ * @param previousReplicationId the stream that ended at {@code startOffset}; empty if there is none, and from agents of release 0.3
  */
 public record DataReport(
         String agent,
@@ -36,7 +38,8 @@ public record DataReport(
         long startOffset,
         String linkDownReason,
         boolean writesAfterCheckpoint,
-        boolean noWritesSinceStart) {
+        boolean noWritesSinceStart,
+        String previousReplicationId) {
     private static final int FORMAT = 1;
 
     public DataReport {
@@ -67,7 +70,8 @@ public record DataReport(
                 startOffset,
                 linkDownReason,
                 false,
-                false);
+                false,
+                "");
     }
 
     /** Returns a copy that includes the agent's own observations. */
@@ -82,7 +86,8 @@ public record DataReport(
                 startOffset,
                 linkDownReason,
                 hasWritesAfterCheckpoint,
-                hasNoWritesSinceStart);
+                hasNoWritesSinceStart,
+                previousReplicationId);
     }
 
     /** Returns a copy whose data has survived that election; see {@link ReplicationHistory#survivedElection}. */
@@ -97,7 +102,24 @@ public record DataReport(
                 startOffset,
                 linkDownReason,
                 writesAfterCheckpoint,
-                noWritesSinceStart);
+                noWritesSinceStart,
+                previousReplicationId);
+    }
+
+    /** Returns a copy that names the stream which ended at {@link #startOffset}. */
+    public DataReport withPreviousReplicationId(String previous) {
+        return new DataReport(
+                agent,
+                runId,
+                replicationId,
+                history,
+                uptimeSeconds,
+                linkDownSeconds,
+                startOffset,
+                linkDownReason,
+                writesAfterCheckpoint,
+                noWritesSinceStart,
+                previous);
     }
 
     /** Returns whether this report describes the same process and replication id as the given node state. */
@@ -144,6 +166,9 @@ public record DataReport(
         if (noWritesSinceStart) {
             fields.put("untouched", "");
         }
+        if (!previousReplicationId.isEmpty()) {
+            fields.put("previous", previousReplicationId);
+        }
         BinaryOutput out = new BinaryOutput();
         out.putByte(FORMAT);
         return out.putTexts(fields).toByteArray();
@@ -170,7 +195,8 @@ public record DataReport(
                 number(fields, "start", 0),
                 fields.getOrDefault("linkTrouble", ""),
                 fields.containsKey("beyondNote"),
-                fields.containsKey("untouched"));
+                fields.containsKey("untouched"),
+                fields.getOrDefault("previous", ""));
     }
 
     private static long number(Map<String, String> fields, String name, long defaultValue) {

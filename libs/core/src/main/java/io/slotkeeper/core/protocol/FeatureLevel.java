@@ -18,7 +18,7 @@ public final class FeatureLevel {
     /** Release 0.3.0: the tagged {@link Heartbeat}, down nodes in the slot map, disconnecting Sentinel clients, groups without cluster mode, confirmed writes, and standbys. */
     public static final int V0_3 = 2;
 
-    /** Release 0.4.0: the feature level in the Raft log, and removed nodes that have a new ID. */
+    /** Release 0.4.0: the feature level and the identity of data in the Raft log, and removed nodes that have a new ID. */
     public static final int V0_4 = 3;
 
     /** The level of this release. */

@@ -2,6 +2,7 @@ package io.slotkeeper.core.protocol;
 
 import io.slotkeeper.core.codec.AddedField;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.Objects;
 import java.util.Optional;
 

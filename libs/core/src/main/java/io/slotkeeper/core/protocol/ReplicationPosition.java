@@ -1,5 +1,6 @@
 package io.slotkeeper.core.protocol;
 
+import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,6 +29,15 @@ public record ReplicationPosition(long idPrefix, long offset) {
 
     private static long idPrefixOf(String replicationId) {
         return Long.parseLong(replicationId.substring(0, HISTORY_DIGITS), 16);
+    }
+
+    /**
+     * Returns whether the history has a marker after this position. An equal offset proves nothing, because the offset of a
+     * primary without replicas does not advance.
+     */
+    public boolean isBeforeMarkerIn(ReplicationHistory history) {
+        return history.points().stream()
+                .anyMatch(point -> idPrefixOf(point.idPrefix()) == idPrefix && point.offset() > offset);
     }
 
     /** Returns the position as the stats of a {@link CommandReply}. */

@@ -6,23 +6,23 @@ package io.slotkeeper.core.protocol;
  * runs. Only this class knows the values, which are part of the agent protocol.
  *
  * <pre>
- * state       event                                                    next state
- * any         the process starts with the boot guard                   UNVERIFIED
- * UNVERIFIED  the node is promoted                                     ELECTED
- * UNVERIFIED  a replica that is in sync is asked for an RDB            OPEN
- * UNVERIFIED  the leader has compared the primary with its replicas    OPEN
- * ELECTED     the leader has compared the primary with its replicas    OPEN
- * OPEN        the primary is fenced                                    FENCED
- * OPEN        a standalone primary is paused for a switchover          FENCED
- * FENCED      the fence is lifted                                      OPEN
- * OPEN        a standalone replica has no backup waiting               FENCED
- * FENCED      a standalone primary has a lease                         OPEN
- * FENCED      a backup waits at a standalone replica that is in sync   OPEN
+ * state                  event                                                   next state
+ * any                    the process starts with the boot guard                  UNVERIFIED
+ * UNVERIFIED             the node is promoted                                    ELECTED
+ * UNVERIFIED, ELECTED    the leader has compared the primary with its replicas   OPEN
+ * OPEN, ON_DEMAND        a standalone primary is paused for a switchover         FENCED
  * </pre>
+ *
+ * <p>{@code SyncGuardPolicy} has the transitions that the agent makes by itself.
  */
 public enum SyncGuard {
     /** Full syncs start at once. */
     OPEN(0),
+    /**
+     * The primary of a group starts a full sync when its agent has seen the request. {@code REPLICAOF} could otherwise pass
+     * another server's data on to all replicas within milliseconds. Without an agent, a sync starts after a minute.
+     */
+    ON_DEMAND(61),
     /** The process runs on data from its own disk, which may be old or empty. */
     UNVERIFIED(999_999_999),
     /** The node was promoted, so its data is authoritative. The leader has not compared it with the other nodes yet. */
@@ -49,6 +49,9 @@ public enum SyncGuard {
     public static SyncGuard of(long delaySeconds) {
         if (delaySeconds == ELECTED.delaySeconds) {
             return ELECTED;
+        }
+        if (delaySeconds == ON_DEMAND.delaySeconds) {
+            return ON_DEMAND;
         }
         if (delaySeconds == FENCED.delaySeconds) {
             return FENCED;

@@ -14,6 +14,7 @@ import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.FencingToken;
+import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
  * @param nextSequence the sequence number of the next history event
  * @param maintenance the replicated decisions that are not part of the slot map
  * @param featureLevel the level of the last {@link FeatureLevelRaised}; 0 if there is none. See {@link #provenLevel}
+ * @param dataSets the identity of each managed shard's data
  */
 public record ClusterState(
         String clusterId,
@@ -52,7 +54,8 @@ public record ClusterState(
         List<HistoryEntry> history,
         long nextSequence,
         Maintenance maintenance,
-        int featureLevel) {
+        int featureLevel,
+        SortedMap<String, DataSet> dataSets) {
     /**
      * The key of the coordinator generation in {@code electedEpochs}. No shard has this name, and releases that predate
      * generations preserve the entry.
@@ -68,6 +71,7 @@ public record ClusterState(
         elections = Collections.unmodifiableSortedMap(elections);
         electedEpochs = Collections.unmodifiableSortedMap(electedEpochs);
         history = Collections.unmodifiableList(history);
+        dataSets = Collections.unmodifiableSortedMap(dataSets);
     }
 
     /** Returns the state of an empty log. */
@@ -83,7 +87,8 @@ public record ClusterState(
                 List.of(),
                 1,
                 Maintenance.none(),
-                0);
+                0,
+                new TreeMap<>());
     }
 
     /**
@@ -159,7 +164,8 @@ public record ClusterState(
                 history,
                 nextSequence,
                 next,
-                featureLevel);
+                featureLevel,
+                new TreeMap<>());
     }
 
     /**
@@ -181,7 +187,17 @@ public record ClusterState(
 
     ClusterState withFeatureLevel(int level) {
         return new ClusterState(
-                clusterId, settings, map, nodes, elections, electedEpochs, history, nextSequence, maintenance, level);
+                clusterId,
+                settings,
+                map,
+                nodes,
+                elections,
+                electedEpochs,
+                history,
+                nextSequence,
+                maintenance,
+                level,
+                dataSets);
     }
 
     ClusterState withGeneration(long generation) {
@@ -191,7 +207,17 @@ public record ClusterState(
     ClusterState withElectedEpoch(String shard, long epoch) {
         SortedMap<String, Long> epochs = SortedMaps.with(electedEpochs, shard, epoch);
         return new ClusterState(
-                clusterId, settings, map, nodes, elections, epochs, history, nextSequence, maintenance, featureLevel);
+                clusterId,
+                settings,
+                map,
+                nodes,
+                elections,
+                epochs,
+                history,
+                nextSequence,
+                maintenance,
+                featureLevel,
+                dataSets);
     }
 
     /** Returns the nodes whose id (40 hexadecimal digits) or agent name matches. */
@@ -216,11 +242,44 @@ public record ClusterState(
                 history,
                 nextSequence,
                 maintenance,
-                featureLevel);
+                featureLevel,
+                dataSets);
     }
 
     ClusterState withMap(SlotMapDelta delta) {
-        return with(map.apply(delta));
+        return with(map.apply(delta)).withoutObsoleteDataSets();
+    }
+
+    /** Returns whether the shard has data that Slotkeeper is responsible for. Any other data may be replaced unnoticed. */
+    public boolean canHaveDataSet(Shard shard) {
+        return maintenance.management().mode() != ManagementMode.OBSERVING
+                && shard.state() != ShardState.OBSERVED
+                && shard.state() != ShardState.LOST
+                && !shard.slots().isEmpty();
+    }
+
+    ClusterState withoutObsoleteDataSets() {
+        SortedMap<String, DataSet> kept = new TreeMap<>(dataSets);
+        return kept.keySet()
+                        .removeIf(
+                                id -> map.shard(id).filter(this::canHaveDataSet).isEmpty())
+                ? withDataSets(kept)
+                : this;
+    }
+
+    ClusterState withDataSets(SortedMap<String, DataSet> next) {
+        return new ClusterState(
+                clusterId,
+                settings,
+                map,
+                nodes,
+                elections,
+                electedEpochs,
+                history,
+                nextSequence,
+                maintenance,
+                featureLevel,
+                next);
     }
 
     /** Returns a copy with other external addresses, by agent name. */
@@ -266,7 +325,8 @@ public record ClusterState(
                 history,
                 nextSequence,
                 maintenance,
-                featureLevel);
+                featureLevel,
+                dataSets);
     }
 
     ClusterState withNode(Node node) {
@@ -281,7 +341,8 @@ public record ClusterState(
                 history,
                 nextSequence,
                 maintenance,
-                featureLevel);
+                featureLevel,
+                dataSets);
     }
 
     ClusterState withoutNode(NodeId node) {
@@ -298,20 +359,41 @@ public record ClusterState(
                 history,
                 nextSequence,
                 remaining,
-                featureLevel);
+                featureLevel,
+                dataSets);
     }
 
     ClusterState withElection(Election election) {
         SortedMap<String, Election> next = SortedMaps.with(elections, election.shard(), election);
         SortedMap<String, Long> epochs = SortedMaps.with(electedEpochs, election.shard(), election.epoch());
         return new ClusterState(
-                clusterId, settings, map, nodes, next, epochs, history, nextSequence, maintenance, featureLevel);
+                clusterId,
+                settings,
+                map,
+                nodes,
+                next,
+                epochs,
+                history,
+                nextSequence,
+                maintenance,
+                featureLevel,
+                dataSets);
     }
 
     ClusterState withoutElection(String shard) {
         SortedMap<String, Election> next = SortedMaps.without(elections, shard);
         return new ClusterState(
-                clusterId, settings, map, nodes, next, electedEpochs, history, nextSequence, maintenance, featureLevel);
+                clusterId,
+                settings,
+                map,
+                nodes,
+                next,
+                electedEpochs,
+                history,
+                nextSequence,
+                maintenance,
+                featureLevel,
+                dataSets);
     }
 
     /** Appends a history event at the current version of the slot map. */
@@ -336,7 +418,8 @@ public record ClusterState(
                 entries,
                 sequence,
                 maintenance,
-                featureLevel);
+                featureLevel,
+                dataSets);
     }
 
     /** Returns the long-running operations, both unfinished and finished. */
@@ -350,7 +433,17 @@ public record ClusterState(
 
     ClusterState withMaintenance(Maintenance next) {
         return new ClusterState(
-                clusterId, settings, map, nodes, elections, electedEpochs, history, nextSequence, next, featureLevel);
+                clusterId,
+                settings,
+                map,
+                nodes,
+                elections,
+                electedEpochs,
+                history,
+                nextSequence,
+                next,
+                featureLevel,
+                dataSets);
     }
 
     /** Returns a slot map change that replaces the given shards. */

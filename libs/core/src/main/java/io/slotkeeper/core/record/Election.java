@@ -24,11 +24,34 @@ public record Election(
         String cause,
         long estimatedLossBytes,
         long startedAtMillis) {
+    /** The cause of a manual failover. */
+    public static final String FAILOVER_REQUESTED = "FAILOVER_REQUESTED";
+
+    /** The cause of a manual failover that gives up a guarantee. */
+    public static final String FAILOVER_FORCED = "FAILOVER_FORCED";
+
+    /** The cause of an election that {@link #isExternal}. */
+    public static final String PRIMARY_REPLACED = "PRIMARY_REPLACED";
+
     public Election {
         Objects.requireNonNull(shard);
         Objects.requireNonNull(kind);
         Objects.requireNonNull(candidate);
         Objects.requireNonNull(oldPrimary);
         Objects.requireNonNull(cause);
+    }
+
+    /** Returns whether the operator has requested this failover. */
+    public boolean isRequested() {
+        return cause.equals(FAILOVER_REQUESTED) || isForced();
+    }
+
+    public boolean isForced() {
+        return cause.equals(FAILOVER_FORCED);
+    }
+
+    /** Returns whether the election only records a promotion that has happened outside Slotkeeper. */
+    public boolean isExternal() {
+        return cause.equals(PRIMARY_REPLACED);
     }
 }

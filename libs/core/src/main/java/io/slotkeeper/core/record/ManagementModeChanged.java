@@ -87,7 +87,8 @@ public record ManagementModeChanged(
         }
         ManagementState after =
                 new ManagementState(to, to == ManagementMode.TAKING_OVER ? originalConfig : before.originalConfig());
-        ClusterState changed = state.withMaintenance(state.maintenance().withManagement(after));
+        ClusterState changed =
+                state.withMaintenance(state.maintenance().withManagement(after)).withoutObsoleteDataSets();
         return shards.isEmpty()
                 ? ApplyOutcome.unpublished(withHistoryEvent(changed))
                 : replaceShards(state.map().shards().isEmpty() ? withActualSize(changed) : changed);

@@ -60,7 +60,7 @@ public record PrimaryActivated(String shard, long epoch, Map<String, Long> stats
         if (before.isEmpty()) {
             return state;
         }
-        if (election.cause().equals("PRIMARY_REPLACED")) {
+        if (election.isExternal()) {
             return state.withoutInSyncSet(shard);
         }
         int published = state.map().inSyncSets().get(shard).acks();

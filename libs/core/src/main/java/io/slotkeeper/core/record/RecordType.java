@@ -65,7 +65,8 @@ public enum RecordType {
     IN_SYNC_SET_ENDED(66, InSyncSetEnded.class, FeatureLevel.V0_3),
     STANDBY_CHANGED(67, StandbyChanged.class, FeatureLevel.V0_3),
     FEATURE_LEVEL_RAISED(68, FeatureLevelRaised.class, FeatureLevel.V0_4),
-    NODE_RETIRED(69, NodeRetired.class, FeatureLevel.V0_4);
+    NODE_RETIRED(69, NodeRetired.class, FeatureLevel.V0_4),
+    DATA_SET_CHANGED(70, DataSetChanged.class, FeatureLevel.V0_4);
 
     private static final Map<Class<?>, RecordType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));

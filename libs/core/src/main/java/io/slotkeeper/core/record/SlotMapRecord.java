@@ -50,6 +50,7 @@ public sealed interface SlotMapRecord
                 GenerationStarted,
                 FeatureLevelRaised,
                 NodeRetired,
+                DataSetChanged,
                 ReplicasAdmitted,
                 NodeDropped,
                 ForeignChangeHandled,

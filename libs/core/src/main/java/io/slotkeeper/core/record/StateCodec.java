@@ -18,6 +18,7 @@ import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,9 @@ public final class StateCodec {
 
     /** Format 6, followed by the feature level. Written only if one is committed. */
     private static final int WITH_FEATURE_LEVEL = 7;
+
+    /** Format 7, followed by the {@link DataSets}. Written only if a shard has one. */
+    private static final int WITH_DATA_SETS = 8;
 
     private StateCodec() {}
 
@@ -78,6 +82,9 @@ public final class StateCodec {
         if (format >= WITH_FEATURE_LEVEL) {
             out.putInt(state.featureLevel());
         }
+        if (format >= WITH_DATA_SETS) {
+            FieldCodec.write(out, new DataSets(state.dataSets()));
+        }
         return out.toByteArray();
     }
 
@@ -92,6 +99,9 @@ public final class StateCodec {
 
     /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
+        if (!state.dataSets().isEmpty()) {
+            return WITH_DATA_SETS;
+        }
         if (state.featureLevel() > 0) {
             return WITH_FEATURE_LEVEL;
         }
@@ -118,7 +128,7 @@ public final class StateCodec {
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
         int format = in.getByte();
-        if (format < FORMAT || format > WITH_FEATURE_LEVEL) {
+        if (format < FORMAT || format > WITH_DATA_SETS) {
             throw new LaterReleaseException("snapshot format " + format);
         }
         return in.getWhole(i -> {
@@ -135,7 +145,12 @@ public final class StateCodec {
             if (format >= WITH_REPLICA_STATE) {
                 state = FieldCodec.read(i, ReplicaState.class).addTo(state);
             }
-            return format >= WITH_FEATURE_LEVEL ? state.withFeatureLevel(i.getInt()) : state;
+            if (format >= WITH_FEATURE_LEVEL) {
+                state = state.withFeatureLevel(i.getInt());
+            }
+            return format >= WITH_DATA_SETS
+                    ? state.withDataSets(FieldCodec.read(i, DataSets.class).byShard())
+                    : state;
         });
     }
 
@@ -184,6 +199,8 @@ public final class StateCodec {
                     .withMaintenance(state.maintenance().withSentinelTargets(sentinelTargets));
         }
     }
+
+    private record DataSets(SortedMap<String, DataSet> byShard) {}
 
     /** The state of confirmed writes and standbys. */
     private record ReplicaState(SortedMap<String, InSyncSet> inSyncSets, ReplicaRoles roles) {
@@ -263,7 +280,8 @@ public final class StateCodec {
                             Declared.NONE,
                             new TreeSet<>(),
                             ReplicaRoles.NONE),
-                    0);
+                    0,
+                    new TreeMap<>());
         }
     }
 }

@@ -12,6 +12,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.ManagementMode;
 import io.slotkeeper.core.record.ProposalSubject;
+import io.slotkeeper.core.replication.DataSets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -108,7 +109,8 @@ public final class Reconciler {
      * leader could no longer tell that the primary has restarted.
      */
     private boolean ensureLossReported(ShardView view, RepairRule rule) {
-        return rule != RepairRule.ALLOW_SYNC || restarted.report(view.shard(), view.primary());
+        return rule != RepairRule.ALLOW_SYNC
+                || (restarted.report(view.shard(), view.primary()) && new DataSets(context).ensureRecognized(view));
     }
 
     /**

@@ -6,8 +6,6 @@ import io.slotkeeper.core.context.ClaimTable;
 import io.slotkeeper.core.context.ConfigEpochs;
 import io.slotkeeper.core.context.Introductions;
 import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.decide.PendingReplicas;
-import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -16,6 +14,8 @@ import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Verdict;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -89,33 +89,15 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
                         .isPresent();
     }
 
-    /**
-     * Returns whether to wait for a replica whose state is unknown, because it may have more data than a primary that
-     * started faster. A replica that is down may never return, so that wait is limited.
-     */
-    boolean mayComeUp(ObservedNode replica) {
-        boolean mayBeStarting = !replica.isUp() && !isKnownFor(PendingReplicas.STARTING_MILLIS);
-        return (replica.isRunningButUnavailable() || mayBeStarting) && !tookOverFrom(replica);
-    }
-
-    /**
-     * Returns whether this process was in sync with the given node and took over without an election. Its data then
-     * does not come from its disk.
-     */
-    private boolean tookOverFrom(ObservedNode former) {
-        return context.sessionOf(observed.node())
-                .flatMap(AgentSession::previousState)
-                .filter(before -> before.runId().equals(observed.runId()) && before.synced())
-                .filter(before -> former.reportedState()
-                        .map(ReportedNodeState::replicationId)
-                        .equals(Optional.of(before.replicationId())))
-                .isPresent();
-    }
-
     private boolean isKnownFor(long millis) {
         return context.sessionOf(observed.node())
                 .filter(session -> context.now().millisSince(session.processSinceNanos()) > millis)
                 .isPresent();
+    }
+
+    /** Decides whether the node may be told to replicate from the primary. */
+    Verdict<Facts.Overwrite> attach() {
+        return shard.data().attach(observed);
     }
 
     boolean reportsRole(NodeRole role) {

@@ -1,7 +1,5 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.DataComparison;
-import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.analysis.ShardConditions;
 import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.detect.AgentSession;
@@ -16,8 +14,13 @@ import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Gate;
+import io.slotkeeper.core.safety.Verdict;
+import io.slotkeeper.core.safety.WaitReason;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +33,6 @@ import java.util.TreeMap;
  * pure.
  */
 final class RepairConditions {
-    private static final long FAR_MORE_KEYS_FACTOR = 2;
 
     private RepairConditions() {}
 
@@ -149,16 +151,14 @@ final class RepairConditions {
      * that another node shares can rise as soon as the two nodes meet. A primary with keys but no slots is refused by
      * {@code CLUSTER REPLICATE}.
      *
-     * <p>A node that holds far more keys than the primary keeps them, and the operator decides. A node also keeps data
-     * that a primary may lack after a restart from disk.
+     * <p>A node keeps its keys unless the {@link Gate} permits their deletion.
      */
     static boolean isStalePrimary(RepairCase c) {
         return !c.isPrimaryOfMap()
                 && !c.isForming()
                 && c.reportsRole(NodeRole.PRIMARY)
                 && c.servingPrimary()
-                        .filter(serving -> !successorMayLackData(c, serving))
-                        .filter(serving -> !ShardConditions.hasFarMoreKeys(c.shard(), c.observed()))
+                        .filter(serving -> c.shard().data().wipe(c.observed()).isPermitted())
                         .filter(serving -> c.reported().slots().isEmpty()
                                 ? c.reported().keys() > 0
                                 : c.reported().configEpoch() >= serving.configEpoch()
@@ -196,7 +196,12 @@ final class RepairConditions {
         return serving.isUnverified()
                 && (serving.slots().equals(c.reported().slots())
                         || c.reported().slots().isEmpty())
-                && DataComparison.of(c.shard().primary(), c.observed()) != DataComparison.ALL;
+                && c.shard()
+                        .data()
+                        .wipe(c.observed())
+                        .waitReason()
+                        .filter(reason -> reason == WaitReason.NEWER_DATA || reason == WaitReason.DATA_CONFLICT)
+                        .isPresent();
     }
 
     /**
@@ -223,10 +228,9 @@ final class RepairConditions {
         return c.reported().fenced()
                 && ShardConditions.claims(c.shard(), c.observed())
                 && c.servingPrimary()
-                        .filter(serving -> successorMayLackData(c, serving)
-                                && DataComparison.of(c.shard().primary(), c.observed()) != DataComparison.AWAITED)
+                        .filter(serving -> successorMayLackData(c, serving))
                         .filter(serving -> serving.configEpoch() > c.reported().configEpoch()
-                                || DataComparison.of(c.shard().primary(), c.observed()) == DataComparison.LESS)
+                                || c.shard().data().hasMoreThanPrimary(c.observed()))
                         .filter(serving ->
                                 Math.min(serving.knownNodes(), c.reported().knownNodes()) < c.expectedNodes())
                         .isPresent();
@@ -314,18 +318,6 @@ final class RepairConditions {
         return new AgentCommand.Configure(settings);
     }
 
-    static boolean canAllowFullSync(RepairCase c) {
-        return c.isPrimaryOfMap()
-                && c.reportsRole(NodeRole.PRIMARY)
-                && c.reported().fullSyncBlocked()
-                && !c.shard().hasPrimaryRestarted()
-                && (hasNothingToLose(c)
-                        || (c.isProcessKnown()
-                                && c.isDataKnown()
-                                && c.shard().replicas().stream()
-                                        .noneMatch(replica -> mayLoseDataByFullSync(c, replica))));
-    }
-
     /**
      * Returns whether a node of a forming shard is still fenced. That fence should end before the node gets slots:
      * afterwards it ends only under a lease, and blocks full syncs until then.
@@ -334,31 +326,19 @@ final class RepairConditions {
         return c.isForming() && c.reported().fenced() && c.reported().slots().isEmpty();
     }
 
-    /** Returns whether the shard has no data to protect: it is forming, or its slots went to other shards. */
-    private static boolean hasNothingToLose(RepairCase c) {
-        return c.isForming() || c.shard().shard().slots().isEmpty();
-    }
-
-    /**
-     * Returns whether a full sync could overwrite the replica's data with an empty or nearly empty data set, such as
-     * the few seconds of writes since the primary came back without its data. The last report of a silent agent proves
-     * nothing, and neither does the lack of a report under a new leader.
-     */
-    private static boolean mayLoseDataByFullSync(RepairCase c, ObservedNode replica) {
-        ReportedNodeState primary = c.reported();
-        if (replica.isUpWithState()) {
-            return DataComparison.of(c.observed(), replica) != DataComparison.ALL || c.awaitsDataReportOf(replica);
-        }
-        if (primary.isUnverified() && c.mayComeUp(replica)) {
-            return true;
-        }
-        if (primary.keys() == 0) {
-            return true;
-        }
-        return replica.reportedState()
-                .map(v -> !v.replicationId().equals(primary.replicationId())
-                        && v.keys() / FAR_MORE_KEYS_FACTOR > primary.keys())
-                .orElse(replica.awaitsFirstHeartbeat());
+    /** The reports must be newer than the primary's process, because earlier ones do not show what a replica holds now. */
+    static boolean canAllowFullSync(RepairCase c) {
+        boolean hasNothingToLose = c.isForming() || c.shard().shard().slots().isEmpty();
+        return c.isPrimaryOfMap()
+                && c.reportsRole(NodeRole.PRIMARY)
+                && c.reported().fullSyncBlocked()
+                && (hasNothingToLose
+                        || (c.isProcessKnown()
+                                && c.isDataKnown()
+                                && !c.shard()
+                                        .anyReplica(
+                                                replica -> replica.isUpWithState() && c.awaitsDataReportOf(replica))))
+                && c.shard().data().fullSync().isPermitted();
     }
 
     static boolean canUnfence(RepairCase c) {
@@ -366,9 +346,28 @@ final class RepairConditions {
                 // The agent lifts the fence of a group's primary only under a lease, which a forming group does not
                 // get.
                 && !(c.isForming() && c.reported().isStandalone() && c.isPrimaryOfMap())
-                && !claimsSlotsOfLostShard(c)
                 && !c.isHandingOverSlots()
-                && !(c.isPrimaryOfMap() && (c.reported().isUnverified() || ShardConditions.restartedEmpty(c.shard())))
-                && c.reportsRole(c.isPrimaryOfMap() ? NodeRole.PRIMARY : NodeRole.REPLICA);
+                && c.reportsRole(c.isPrimaryOfMap() ? NodeRole.PRIMARY : NodeRole.REPLICA)
+                && decideUnfence(c).isPermitted();
+    }
+
+    static AgentCommand unfence(RepairCase c) {
+        return PermittedCommands.unfence(decideUnfence(c).permit().orElseThrow());
+    }
+
+    private static Verdict<Facts.Unfence> decideUnfence(RepairCase c) {
+        return Gate.decide(new Facts.Unfence(
+                c.reportsRole(NodeRole.PRIMARY) && !hasBootFence(c),
+                c.isPrimaryOfMap() && !claimsSlotsOfLostShard(c),
+                !c.reported().isUnverified(),
+                ShardConditions.primaryLacksData(c.shard())));
+    }
+
+    /** The data of a lost shard was given up when its slots were reassigned. */
+    static AgentCommand yieldData(RepairCase c) {
+        return PermittedCommands.yieldData(
+                claimsSlotsOfLostShard(c)
+                        ? Gate.overwriteOnRequest()
+                        : c.shard().data().wipe(c.observed()).permit().orElseThrow());
     }
 }

@@ -2,6 +2,7 @@ package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.context.Introductions;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.SlotCommand;
 import java.util.Arrays;
 import java.util.Optional;
@@ -86,7 +87,7 @@ enum RepairRule {
             "is still fenced by its boot guard",
             "{node} was fenced by its boot guard. The fence is lifted.",
             RepairConditions::hasBootFence,
-            c -> new AgentCommand.Unfence()),
+            RepairConditions::unfence),
     REQUIRE_REPLICAS(
             "WRITE_SAFETY",
             "has the wrong min-replicas-to-write or min-replicas-max-lag",
@@ -121,7 +122,7 @@ enum RepairRule {
             "acts as a primary, contrary to the slot map",
             "{node} acted as a primary, contrary to the slot map. It has given up its slots and deleted its keys.",
             c -> RepairConditions.isStalePrimary(c) || RepairConditions.claimsSlotsOfLostShard(c),
-            c -> new AgentCommand.Yield()),
+            RepairConditions::yieldData),
     REUNITE(
             "NODE_MISSING",
             "is not connected to its successor, which may have lost data that it holds",
@@ -167,8 +168,9 @@ enum RepairRule {
             "WRONG_PRIMARY",
             "does not replicate from the primary of its shard",
             "{node} was not replicating from the primary of its shard. That was corrected with CLUSTER REPLICATE.",
-            RepairConditions::hasWrongPrimary,
-            c -> new AgentCommand.Follow(c.shard().primary().id())),
+            c -> RepairConditions.hasWrongPrimary(c) && c.attach().isPermitted(),
+            c -> PermittedCommands.follow(
+                    c.attach().permit().orElseThrow(), c.shard().primary().id())),
     REPLICATE(
             "REPLICA_ATTACHED",
             "does not replicate from the primary of its group",
@@ -186,13 +188,14 @@ enum RepairRule {
             "blocks full syncs to its replicas, although its data is verified",
             "Data on {node} is verified; full syncs to its replicas are enabled.",
             RepairConditions::canAllowFullSync,
-            c -> new AgentCommand.AllowSync()),
+            c -> PermittedCommands.allowSync(
+                    c.shard().data().fullSync().permit().orElseThrow())),
     UNFENCE(
             "FENCED_IN_VAIN",
             "rejects writes, although it no longer needs to be fenced",
             "{node} no longer needs to be fenced. Writes have resumed.",
             RepairConditions::canUnfence,
-            c -> new AgentCommand.Unfence()),
+            RepairConditions::unfence),
     OUTRANK(
             "EPOCH_COLLISION",
             "needs a higher config epoch than all slot claims",

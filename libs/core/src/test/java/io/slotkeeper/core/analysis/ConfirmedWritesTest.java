@@ -177,7 +177,8 @@ class ConfirmedWritesTest {
                 SlotSet.empty(),
                 SlotSet.empty(),
                 false,
-                Optional.of(checkpoint));
+                Optional.of(checkpoint),
+                CommittedData.NONE);
     }
 
     private static ObservedNode replica(int number, String replicationId, long offset) {

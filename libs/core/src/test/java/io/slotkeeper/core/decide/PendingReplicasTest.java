@@ -36,10 +36,10 @@ class PendingReplicasTest {
     }
 
     @Test
-    void doesNotWaitForAReplicaThatIsDown() {
+    void waitsForAReplicaThatIsDownOrUnreachable() {
         assertThat(reasonToWaitFor(silent(3, true))).contains(SkipReason.REPLICA_AWAITED);
-        assertThat(reasonToWaitFor(silent(3, false))).isEmpty();
-        assertThat(reasonToWaitFor(down(3))).isEmpty();
+        assertThat(reasonToWaitFor(silent(3, false))).contains(SkipReason.REPLICA_AWAITED);
+        assertThat(reasonToWaitFor(down(3))).contains(SkipReason.REPLICA_AWAITED);
     }
 
     private Optional<SkipReason> reasonToWaitFor(ObservedNode other) {

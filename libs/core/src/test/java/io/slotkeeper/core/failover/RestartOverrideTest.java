@@ -2,7 +2,6 @@ package io.slotkeeper.core.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.decide.PendingReplicas;
 import io.slotkeeper.core.fixture.FakeGroups;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.record.ElectionKind;
@@ -50,8 +49,7 @@ class RestartOverrideTest {
 
     @Test
     void forceLetsThePrimaryServeAndIsRecorded() {
-        assertThat(groups.refuse(RefusalCode.OUTCOME_UNKNOWN, failover(Optional.empty(), false, true)))
-                .contains("is committed", "has not been compared");
+        groups.accept(failover(Optional.empty(), false, true));
 
         assertThat(groups.state().checkpoint("jobs")).isEmpty();
         assertThat(groups.codes()).contains("FAILOVER_FORCED");
@@ -61,12 +59,11 @@ class RestartOverrideTest {
 
     @Test
     void forceReportsSuccessOnceTheDataIsVerified() {
-        groups.advance(PendingReplicas.STARTING_MILLIS);
 
         assertThat(groups.accept(failover(Optional.empty(), false, true)))
                 .isInstanceOfSatisfying(PromotionResult.Promoted.class, result -> {
                     assertThat(result.primary().agent()).isEqualTo("a1");
-                    assertThat(result.tookMicros()).isPositive();
+                    assertThat(groups.server("a1").fenced).isFalse();
                 });
         assertThat(groups.server("a1").commands).anyMatch(AgentCommand.AllowSync.class::isInstance);
     }

@@ -90,13 +90,12 @@ class GroupRolesTest {
     void aSecondPrimaryWithFarMoreKeysIsFencedAndKeepsThem() {
         groups.form("jobs", "a1", "a2");
         FakeServer second = groups.server("a2").withKeys(5000);
-        second.primary = Optional.empty();
+        second.promoteManually();
         groups.settle();
-
         assertThat(second.fenced).isTrue();
         assertThat(second.keys).isEqualTo(5000);
         assertThat(groups.overview().text())
-                .contains("acts as a second primary", "far more keys")
+                .contains("acts as a second primary", "holds 5000 keys", "holds 100 keys")
                 .doesNotContain("slots");
     }
 

@@ -2,7 +2,7 @@ package io.slotkeeper.core.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

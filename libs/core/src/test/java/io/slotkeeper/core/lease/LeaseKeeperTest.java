@@ -293,6 +293,20 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         assertThat(tick(5000)).isEmpty();
     }
 
+    /** The model found this: the grant's peers could renew the lease of a candidate that the leader has given up. */
+    @Test
+    void aGrantFromBeforeADemotionNamesNoPeers() {
+        probePrimary("x", 0);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 500);
+        probePrimary("x", 700);
+
+        grant(1, "x", 400, 800);
+        assertThat(keeper.peerReplicas()).isEmpty();
+
+        grant(1, "x", 700, 800);
+        assertThat(keeper.peerReplicas()).containsExactly(R2.node(), R3.node());
+    }
+
     @Test
     void aProcessThatIsDownIsNotFenced() {
         probePrimary("x", 0);

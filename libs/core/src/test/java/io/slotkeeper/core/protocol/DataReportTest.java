@@ -2,6 +2,7 @@ package io.slotkeeper.core.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -9,9 +10,9 @@ class DataReportTest {
     @Test
     void roundTrips() {
         ReplicationHistory history = ReplicationHistory.NONE.advancedTo("0123456789abcdef", 7, 2);
-        DataReport full =
-                new DataReport("a1", "run", "history", Optional.of(history), 60, 3, 500, "größer", true, false);
-        DataReport bare = new DataReport("a1", "run", "history", Optional.empty(), 60, -1, 0, "", false, true);
+        DataReport full = new DataReport(
+                "a1", "run", "history", Optional.of(history), 60, 3, 500, "größer", true, false, "before");
+        DataReport bare = new DataReport("a1", "run", "history", Optional.empty(), 60, -1, 0, "", false, true, "");
         assertThat(DataReport.decode(full.encode())).isEqualTo(full);
         assertThat(DataReport.decode(bare.encode())).isEqualTo(bare);
     }

@@ -2,6 +2,7 @@ package io.slotkeeper.core.protocol;
 
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -20,10 +20,12 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.HeartbeatReader;
+import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.PeerViewReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.SampleHeartbeats;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -144,6 +146,28 @@ class GoldenFilesTest {
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(
+                        "state-data-sets",
+                        Samples.after(Samples.formed(), new FeatureLevelRaised(3), GoldenSamples.dataSetChanged()),
+                        v -> StateCodec.encode((ClusterState) v),
+                        StateCodec::decode),
+                new Golden(
+                        "AgentCommand-Promote-pinned",
+                        new GuardedCommand(
+                                77,
+                                new Guard(5, "s1", 2, 123_456_789),
+                                new AgentCommand.Promote(
+                                        SlotSet.all(),
+                                        SlotSet.empty(),
+                                        0,
+                                        "",
+                                        "",
+                                        LeaseTiming.defaults(),
+                                        List.of(),
+                                        List.of(),
+                                        Optional.of("a".repeat(40)))),
+                        v -> ((GuardedCommand) v).encode(),
+                        GuardedCommand::decode),
+                new Golden(
                         "state-switched",
                         Samples.switched(),
                         v -> StateCodec.encode((ClusterState) v),
@@ -185,7 +209,8 @@ class GoldenFilesTest {
 
     /** Returns all samples except the heartbeat, which is a tagged message and may end after any section. */
     static Stream<Golden> positional() {
-        return all().filter(golden -> !(golden.value() instanceof Heartbeat));
+        return all().filter(golden ->
+                !(golden.value() instanceof Heartbeat) && !golden.file().endsWith("-pinned"));
     }
 
     @ParameterizedTest
@@ -230,7 +255,8 @@ class GoldenFilesTest {
                 history,
                 state.nextSequence(),
                 state.maintenance(),
-                state.featureLevel());
+                state.featureLevel(),
+                state.dataSets());
     }
 
     private static HistoryEntry withText(HistoryEntry entry, String text) {

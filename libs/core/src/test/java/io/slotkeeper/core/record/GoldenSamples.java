@@ -32,6 +32,7 @@ import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,7 @@ final class GoldenSamples {
                 new InSyncSetEnded("s1", "IN_SYNC_SET_ENDED", "No replica.", AT),
                 new StandbyChanged(id(3), true, AT),
                 new FeatureLevelRaised(3),
+                dataSetChanged(),
                 new NodeRetired(id(9)),
                 new GroupChanged(
                         "jobs",
@@ -206,5 +208,9 @@ final class GoldenSamples {
                 new AgentCommand.CheckUser("app", "on nopass ~* +get"),
                 new AgentCommand.StopScript(),
                 new AgentCommand.DisconnectClients());
+    }
+
+    static DataSetChanged dataSetChanged() {
+        return new DataSetChanged("s1", 1, new DataSet(List.of("aaaaaaaaaaaa", "bbbbbbbbbbbb"), 1, "run-1", true));
     }
 }

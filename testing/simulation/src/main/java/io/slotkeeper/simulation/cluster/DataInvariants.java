@@ -91,6 +91,11 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
 
     /** Checks that every missing write is covered by a reported loss. */
     public void checkEnd() {
+        for (Shard shard : cluster.map().shards()) {
+            require(
+                    !Write.isForeign(cluster.redis().node(shard.primary().id()).data),
+                    () -> shard.id() + " serves foreign data");
+        }
         checker.checkEnd(cluster.map().shards());
     }
 
@@ -144,6 +149,10 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
 
     @Override
     public void onAcknowledged(FakeNode node, Write write) {
+        if (Write.isForeign(write)) {
+            // The primary has a valid lease when the operator replaces its data.
+            return;
+        }
         confirmed.ifPresentOrElse(check -> check.onWritten(node, write), () -> checker.onAcknowledged(node, write));
     }
 
@@ -155,6 +164,7 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
         require(
                 election != null && election.candidate().equals(node.id),
                 () -> nameOf(node) + " is promoted without a committed election");
+        require(!Write.isForeign(node.data), () -> nameOf(node) + " is promoted with foreign data");
         cluster.trace(() -> nameOf(node) + " takes over " + election.shard() + " with " + node.data);
         if (confirmed.isEmpty()) {
             checker.onPromoted(election, node);
@@ -189,7 +199,10 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
         cluster.trace(() -> "a full sync replaces " + replica.data + " on " + nameOf(replica) + " with " + primary.data
                 + " from " + nameOf(primary) + "; replication histories [" + replica.history.text() + "] and ["
                 + primary.history.text() + "]");
-        if (confirmed.isEmpty()) {
+        require(
+                !Write.isForeign(primary.data),
+                () -> nameOf(primary) + " passes foreign data on to " + nameOf(replica));
+        if (confirmed.isEmpty() && !Write.isForeign(replica.data)) {
             checker.onOverwrite(primary, replica);
         }
     }

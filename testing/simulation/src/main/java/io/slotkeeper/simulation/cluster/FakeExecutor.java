@@ -220,6 +220,11 @@ final class FakeExecutor {
             if (!promote.isFor(node().runId) && !cluster.has(Flaw.RESTART_NOT_NOTICED)) {
                 return Result.FAILED;
             }
+            if (!node().isPrimary()
+                    && !promote.acceptsReplicationId(node().replicationId)
+                    && !cluster.has(Flaw.RESTART_NOT_NOTICED)) {
+                return Result.UNKNOWN;
+            }
             guard.onPromoting(promote, command.guard());
             cluster.dataInvariants().onPromoting(node(), command.guard());
         }

@@ -5,6 +5,7 @@ import io.slotkeeper.core.lease.LeaseEffect;
 import io.slotkeeper.core.lease.LeaseEvent;
 import io.slotkeeper.core.lease.LeaseKeeper;
 import io.slotkeeper.core.lease.PeerLeaseGranter;
+import io.slotkeeper.core.lease.SyncGuardPolicy;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
@@ -18,9 +19,9 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PeerLeaseReply;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.simulation.redis.FakeNode;
-import io.slotkeeper.simulation.redis.FakeStandalone;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,7 @@ final class FakeGuard {
     private LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());
     private final PeerLeaseGranter peerLeases;
     private final FenceTimer fences = new FenceTimer();
+    private final SyncGuardPolicy syncGuard = new SyncGuardPolicy();
     private Optional<LeaseEffect.Kill> killed = Optional.empty();
     private boolean stopped;
     /** Until when the node's pause is needed. Any other pause is left over, perhaps from the previous agent process. */
@@ -73,7 +75,7 @@ final class FakeGuard {
                     nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
             if (node.isStandalone()) {
                 endLeftoverPause(node);
-                updateSyncGuard(node);
+                updateSyncGuard(node, nodeState);
             }
             // Without cluster mode, the replicas know their primary only by its address.
             NodeId id = node.isStandalone() ? node.standalone().address : nodeState.id();
@@ -94,27 +96,25 @@ final class FakeGuard {
         return keeper.enforcesLease() && keeper.mayServe(agent.clockNanos());
     }
 
-    /** A standalone replica serves no full sync, and neither does a primary that may have been replaced. */
-    private void updateSyncGuard(FakeNode node) {
-        FakeStandalone standalone = node.standalone();
-        if (!node.isPrimary()) {
-            standalone.hasServed = false;
-            standalone.maybeReplaced |= node.configured;
+    private void updateSyncGuard(FakeNode node, ReportedNodeState nodeState) {
+        if (!node.configured && !keeper.enforcesLease()) {
             return;
         }
-        if (node.fenced) {
-            standalone.maybeReplaced |= standalone.hasServed;
-            return;
+        SyncGuard next = syncGuard.next(new SyncGuardPolicy.View(
+                nodeState,
+                node.isPrimary() && cluster.redis().standalone().hasWaitingReplica(node),
+                !node.formerReplicationId.isEmpty(),
+                isLeased() && !node.isPaused(cluster.nanos())));
+        if (next != nodeState.syncGuard()) {
+            node.setSyncGuard(next);
         }
-        standalone.hasServed = true;
-        boolean serves = isLeased() && !node.isPaused(cluster.nanos());
-        standalone.maybeReplaced &= !serves;
     }
 
     void onLeaseGranted(LeaseGrant grant) {
         agent.process().run(() -> {
             if (grant.sentNanos() > releasedNanos) {
                 fences.onLeaseGranted();
+                agent.dataMemory().onLeaseGranted();
                 step(new LeaseEvent.Granted(grant));
             }
         });
@@ -162,7 +162,7 @@ final class FakeGuard {
         long grace = node.isStandalone() ? UNLIMITED_PAUSE_NANOS : keeper.pauseGraceNanos();
         pauseNeededUntilNanos = agent.clockNanos() + millis * 1_000_000;
         if (node.isStandalone()) {
-            node.standalone().maybeReplaced = true;
+            node.standalone().syncGuard = SyncGuard.FENCED;
         }
         if (grace > 0 && node.up && node.role == NodeRole.PRIMARY) {
             node.pausedUntilNanos =

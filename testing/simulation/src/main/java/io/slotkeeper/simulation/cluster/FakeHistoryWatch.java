@@ -4,8 +4,8 @@ import io.slotkeeper.core.lease.DataTracker;
 import io.slotkeeper.core.lease.HistoryMarker;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.GuardedCommand;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Write;
 import java.util.Optional;
@@ -44,13 +44,14 @@ final class FakeHistoryWatch {
         }
         lastReadNanos = now;
         FakeNode node = agent.node();
+        dataTracker.onChangeCount(node.data == null ? 0 : node.data.number() + 1);
         boolean storesHistory = cluster.redis().storesHistory();
         if (read(nodeState, storesHistory ? Optional.of(node.history) : Optional.empty())) {
             markedWrite = null;
         }
         if (storesHistory
                 && (node.data != markedWrite || dataTracker.isUnmarked())
-                && DataTracker.mayWriteMarker(nodeState)
+                && dataTracker.mayWriteMarker(nodeState)
                 && cluster.redis().acceptsWrites(node)) {
             node.history = dataTracker.nextHistory(nodeState.replicationId(), nodeState.offset());
             markedWrite = node.data;
@@ -63,14 +64,15 @@ final class FakeHistoryWatch {
         long now = cluster.nanos();
         long down = agent.node().linkDownNanos(now);
         DataReport report = new DataReport(
-                agent.name(),
-                nodeState.runId(),
-                nodeState.replicationId(),
-                history,
-                (now - Math.max(0, agent.node().startedNanos)) / SECOND_NANOS,
-                down < 0 ? -1 : down / SECOND_NANOS,
-                agent.node().forkOffset(),
-                agent.node().link.authFails && down >= 0 ? "the primary refuses its password" : "");
+                        agent.name(),
+                        nodeState.runId(),
+                        nodeState.replicationId(),
+                        history,
+                        (now - Math.max(0, agent.node().startedNanos)) / SECOND_NANOS,
+                        down < 0 ? -1 : down / SECOND_NANOS,
+                        agent.node().forkOffset(),
+                        agent.node().link.authFails && down >= 0 ? "the primary refuses its password" : "")
+                .withPreviousReplicationId(agent.node().formerReplicationId);
         boolean restarted = dataTracker
                 .newest()
                 .filter(before -> !before.runId().equals(nodeState.runId()))

@@ -31,7 +31,13 @@ public final class FakeSentinelClient {
     /** Sends a write, after a new lookup if the connection is closed. */
     public void write() {
         connection = connection.filter(Connection::isOpen).or(this::connect);
-        connection.ifPresent(open -> cluster.redis().clientWrites(open.node));
+        connection.ifPresent(open -> {
+            // A coordinator reports a lookup until the leader has recorded it.
+            if (!cluster.consensus().state().maintenance().sentinelTargets().contains(open.node.id)) {
+                cluster.request(new MaintenanceRequest.SentinelLookup(open.node.id));
+            }
+            cluster.redis().clientWrites(open.node);
+        });
     }
 
     private Optional<Connection> connect() {
@@ -42,8 +48,7 @@ public final class FakeSentinelClient {
         }
         Optional<NodeId> named = asked.loop().state().map().shard(group).map(shard -> shard.primary()
                 .id());
-        named.filter(id -> !asked.loop().state().maintenance().sentinelTargets().contains(id))
-                .ifPresent(id -> cluster.request(new MaintenanceRequest.SentinelLookup(id)));
+
         return named.map(cluster.redis()::node)
                 .filter(node -> node.up && !node.hung && node.isPrimary())
                 .map(node -> new Connection(node, node.standalone().disconnects()));

@@ -2,7 +2,7 @@ package io.slotkeeper.simulation.loss;
 
 import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
-import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Write;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.slotkeeper.simulation.redis;
 
-import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.safety.ReplicationHistory;
 
 /**
  * A data set stored in an RDB or AOF.

@@ -8,6 +8,7 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class FakeAgentCommands {
             case REQUIRE_REPLICAS -> done(() -> node.required = ((AgentCommand.RequireReplicas) command).replicas());
             case ALLOW_SYNC ->
                 done(() -> {
-                    node.syncHeld = false;
+                    node.setSyncGuard(SyncGuard.OPEN);
                     redis.replicate();
                 });
             case DECLARE, DISCLOSE, CHECK_USER -> Result.DONE;
@@ -121,11 +122,8 @@ public final class FakeAgentCommands {
     private static Result release(AgentCommand.Release command, FakeNode node) {
         node.configured = false;
         node.fenced = false;
-        node.syncHeld = false;
+        node.setSyncGuard(SyncGuard.OPEN);
         node.config = command.originalConfig();
-        if (node.isStandalone()) {
-            node.standalone().maybeReplaced = false;
-        }
         return Result.DONE;
     }
 

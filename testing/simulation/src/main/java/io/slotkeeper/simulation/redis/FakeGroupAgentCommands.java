@@ -74,7 +74,7 @@ public final class FakeGroupAgentCommands {
 
     private static Result release(AgentCommand command, FakeNode node, FakeRedisCluster redis, VirtualTime time) {
         node.pausedUntilNanos = Long.MIN_VALUE;
-        node.standalone().maybeReplaced = false;
+
         return FakeAgentCommands.execute(command, node, redis, time);
     }
 

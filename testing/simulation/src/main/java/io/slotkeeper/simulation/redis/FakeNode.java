@@ -4,9 +4,9 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeLocalConfig;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReplicationHistory;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SyncGuard;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Locale;
 import java.util.Map;
@@ -285,7 +285,16 @@ public final class FakeNode extends FakeClusterMember {
 
     /** Returns whether the node blocks full syncs. The agent ensures that a fenced node does. */
     boolean blocksFullSyncs() {
-        return syncHeld || (standalone == null ? fenced : standalone.maybeReplaced || (fenced && standalone.hasServed));
+        return syncHeld || (standalone == null ? fenced : standalone.syncGuard != SyncGuard.OPEN);
+    }
+
+    /** Sets the guard, as the agent does with {@code CONFIG SET}. */
+    public void setSyncGuard(SyncGuard guard) {
+        syncHeld = guard.awaitsLeader();
+        elected = guard == SyncGuard.ELECTED;
+        if (standalone != null) {
+            standalone.syncGuard = syncHeld ? SyncGuard.OPEN : guard;
+        }
     }
 
     /**
@@ -348,6 +357,11 @@ public final class FakeNode extends FakeClusterMember {
 
     /** Returns the settings as the node reports them. */
     NodeConfig reportedConfig() {
-        return syncHeld && elected ? config.withSyncGuard(SyncGuard.ELECTED) : config;
+        if (syncHeld) {
+            return elected ? config.withSyncGuard(SyncGuard.ELECTED) : config;
+        }
+        return standalone == null || standalone.syncGuard == SyncGuard.OPEN
+                ? config
+                : config.withSyncGuard(standalone.syncGuard);
     }
 }

@@ -2,7 +2,7 @@ package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReplicationHistory;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.List;
 import java.util.Map;

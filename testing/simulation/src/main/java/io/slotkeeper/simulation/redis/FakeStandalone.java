@@ -1,6 +1,7 @@
 package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.SyncGuard;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,11 +22,8 @@ public final class FakeStandalone {
     /** Since when the agent has been subscribed to the hellos without interruption. */
     public long listeningSinceNanos = Long.MIN_VALUE / 2;
 
-    /** Whether an agent has seen this process accept writes. Only then does it block full syncs during a fence. */
-    public boolean hasServed;
-
-    /** Whether the agent blocks full syncs because this node is a replica, or may have been replaced as the primary. */
-    public boolean maybeReplaced;
+    /** The sync guard that the agent has set. It applies unless the node waits for the leader. */
+    public SyncGuard syncGuard = SyncGuard.OPEN;
 
     /** How often the server has closed all its client connections, by {@code CLIENT KILL} or by exiting. */
     int disconnects;

@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.List;
@@ -64,6 +65,11 @@ public final class FakeStandaloneCommands {
         replicaOfNoOne(replica);
     }
 
+    /** Returns whether a replica waits for a full sync from the node. */
+    public boolean hasWaitingReplica(FakeNode node) {
+        return all.stream().anyMatch(other -> other.up && !other.link.up && FakeReplication.isConnected(other, node));
+    }
+
     /** Runs {@code CLIENT KILL} for all clients. */
     public void disconnectClients(FakeNode node) {
         node.unread.writes = 0;
@@ -75,8 +81,7 @@ public final class FakeStandaloneCommands {
         FakeStandalone standalone = node.standalone();
         node.fenced = bootGuard;
         node.syncHeld &= bootGuard;
-        standalone.hasServed = false;
-        standalone.maybeReplaced = false;
+        standalone.syncGuard = SyncGuard.OPEN;
         standalone.disconnects++;
         standalone.listeningSinceNanos = time.nanos();
         standalone.configuredPrimary.ifPresentOrElse(primary -> node.follow(primary.id), () -> makePrimary(node));

@@ -56,7 +56,10 @@ final class NodeStateBuilder {
                 node.runId,
                 version,
                 node.role,
-                standalone ? node.primary.map(id -> nodes.get(id).standalone().address) : node.listedPrimary(),
+                standalone
+                        ? node.primary.map(
+                                id -> nodes.containsKey(id) ? nodes.get(id).standalone().address : id)
+                        : node.listedPrimary(),
                 node.replicationId,
                 node.offset,
                 node.link.up || (hidesBrokenLinks && node.link.authFails),

@@ -7,9 +7,15 @@ package io.slotkeeper.simulation.redis;
 public final class Write {
     private final long number;
     private final Write before;
+    private final boolean foreign;
 
     /** Creates the write that follows a data set; null stands for the empty data set. */
     public Write(Write before) {
+        this(before, before != null && before.foreign);
+    }
+
+    private Write(Write before, boolean foreign) {
+        this.foreign = foreign;
         this.number = before == null ? 1 : before.number + 1;
         this.before = before;
     }
@@ -50,5 +56,15 @@ public final class Write {
     @Override
     public String toString() {
         return "write " + number;
+    }
+
+    /** Returns the first write of a data set that belongs to no shard. */
+    public static Write foreign() {
+        return new Write(null, true);
+    }
+
+    /** Returns whether the data set began with {@link #foreign}. The data set may be null. */
+    public static boolean isForeign(Write dataSet) {
+        return dataSet != null && dataSet.foreign;
     }
 }

@@ -83,7 +83,11 @@ enum FaultKind {
     REPLICA_CRASH(ReplicaFaults::kill),
     PRIORITY_CHANGED(ReplicaFaults::changePriority),
     REPLICA_REMOVED(ReplicaFaults::remove),
-    REPLICA_ADDED(ReplicaFaults::add);
+    REPLICA_ADDED(ReplicaFaults::add),
+
+    FOREIGN_REPLICA_SYNC(ForeignDataFaults::syncReplica),
+    FOREIGN_PRIMARY_SYNC(ForeignDataFaults::syncPrimary),
+    FOREIGN_FILES(ForeignDataFaults::replaceFiles);
 
     private static final Set<FaultKind> SET_UP_AT_START =
             EnumSet.of(PROMISER_RESTART, PAUSED_UNHEARD, PROMOTED_ISOLATED, PROMOTED_CRASH, DUMPS_ONLY);
@@ -100,7 +104,8 @@ enum FaultKind {
                 .filter(kind -> !maintenance().contains(kind) && !resharding().contains(kind) && !data().contains(kind))
                 .filter(kind -> !groups().contains(kind)
                         && kind != PRIMARY_EMPTIED
-                        && !replicas().contains(kind))
+                        && !replicas().contains(kind)
+                        && !foreignData().contains(kind))
                 .toList();
     }
 
@@ -121,6 +126,11 @@ enum FaultKind {
     /** Returns the faults of replicas that occur only in runs with confirmed writes. */
     static List<FaultKind> replicas() {
         return List.copyOf(EnumSet.range(REPLICA_SLOW, REPLICA_ADDED));
+    }
+
+    /** Returns the faults that bring in the data of an unrelated server. */
+    static List<FaultKind> foreignData() {
+        return List.copyOf(EnumSet.range(FOREIGN_REPLICA_SYNC, FOREIGN_FILES));
     }
 
     /** Returns the faults that make data outdated or destroy it. */

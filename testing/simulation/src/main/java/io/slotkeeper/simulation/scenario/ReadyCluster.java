@@ -17,6 +17,7 @@ import io.slotkeeper.core.record.NodeRegistered;
 import io.slotkeeper.core.record.ShardFormed;
 import io.slotkeeper.core.record.ShardsPlanned;
 import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
@@ -31,6 +32,7 @@ import io.slotkeeper.simulation.redis.Release;
 import io.slotkeeper.simulation.redis.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -150,6 +152,7 @@ final class ReadyCluster {
             node.backlogFrom = 0;
             node.keys = KEYS;
             node.data = data;
+            node.history = ReplicationHistory.NONE.advancedTo(String.format(Locale.ROOT, "%012x", index + 1), 0, 0);
             node.disk.backUp(node);
         }
         groups.ifPresent(groupSetup -> groupSetup.configure(

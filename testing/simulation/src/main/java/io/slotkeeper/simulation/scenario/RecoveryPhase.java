@@ -24,6 +24,7 @@ import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.loss.Exemption;
 import io.slotkeeper.simulation.redis.FakeNode;
+import io.slotkeeper.simulation.redis.Write;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -149,8 +150,7 @@ final class RecoveryPhase {
     }
 
     /**
-     * Returns whether the primary has restarted while the host of the replica that should take over is lost. The leader
-     * waits a minute for that replica's data.
+     * Returns whether the primary has restarted while the host of the replica that should take over is lost. The leader waits for that replica's data.
      */
     private boolean awaitsData(Shard shard) {
         FakeNode primary = node(shard);
@@ -163,7 +163,7 @@ final class RecoveryPhase {
 
     /**
      * Returns whether the primary has restarted and the history shows that the leader waits for a replica that may hold
-     * more data. That wait would take a minute.
+     * more data.
      */
     private boolean awaitsReplica(Shard shard) {
         FakeNode primary = node(shard);
@@ -216,6 +216,21 @@ final class RecoveryPhase {
         }
     }
 
+    /** Restarts a primary without its data, once the status reports that data as foreign and no replica has taken over. */
+    private void emptyForeignPrimaries() {
+        for (Shard shard : cluster.map().shards()) {
+            if (node(shard).up
+                    && Write.isForeign(node(shard).data)
+                    && shard.state() == ShardState.ACTIVE
+                    && shard.replicas().stream().noneMatch(replica -> isUsable(shard, replica))
+                    && raft.hasLeader()
+                    && hasFinding(status(), shard, AnalysisCode.FOREIGN_DATA)) {
+                cluster.trace(() -> "the operator empties " + shard.primary().agent());
+                cluster.restartUnnoticed(cluster.primaryOf(shard.id()), true);
+            }
+        }
+    }
+
     private static boolean hasFinding(ClusterOverview status, Shard shard, AnalysisCode code) {
         return status.shards().stream()
                 .filter(each -> each.shard().id().equals(shard.id()))
@@ -245,7 +260,9 @@ final class RecoveryPhase {
     private boolean chooseDataIfAsked(String status) {
         boolean chosen = true;
         for (Shard shard : cluster.map().shards()) {
-            if (status.contains("`slotkeeper failover " + shard.id() + " --to ") && !isStatusOutdated(shard)) {
+            if (status.contains("`slotkeeper failover " + shard.id() + " --to ")
+                    && !isStatusOutdated(shard)
+                    && !Write.isForeign(node(shard).data)) {
                 boolean either = status.contains("`slotkeeper failover " + shard.id() + "`");
                 boolean primary = !either || cluster.dataInvariants().checker().isPrimaryMostComplete(shard);
                 if (primary) {
@@ -291,7 +308,9 @@ final class RecoveryPhase {
         NodeId primary = shard.primary().id();
         boolean replica =
                 node.role == NodeRole.REPLICA && node.link.synced && node.data != null && !node.link.authFails;
-        return node.up && (node.id.equals(primary) || (replica && node.primary.equals(Optional.of(primary))));
+        return node.up
+                && !Write.isForeign(node.data)
+                && (node.id.equals(primary) || (replica && node.primary.equals(Optional.of(primary))));
     }
 
     private void startIfDown(FakeNode node) {
@@ -312,6 +331,7 @@ final class RecoveryPhase {
                     startLostShards();
                     undrainAll();
                     failOverShardsWithoutPrimary();
+                    emptyForeignPrimaries();
                     resolveUnverifiedPrimaries();
                     return cluster.map().shards().stream().allMatch(this::isWritable);
                 },
@@ -332,9 +352,10 @@ final class RecoveryPhase {
 
     /** Returns whether the shard accepts writes. A shard without slots only needs a running primary. */
     private boolean isWritable(Shard shard) {
-        return shard.slots().isEmpty()
-                ? node(shard).up && node(shard).role == NodeRole.PRIMARY
-                : cluster.redis().acceptsWrites(node(shard));
+        return !Write.isForeign(node(shard).data)
+                && (shard.slots().isEmpty()
+                        ? node(shard).up && node(shard).role == NodeRole.PRIMARY
+                        : cluster.redis().acceptsWrites(node(shard)));
     }
 
     private void heal() {
@@ -353,6 +374,7 @@ final class RecoveryPhase {
         resumeOperations();
         undrainAll();
         failOverShardsWithoutPrimary();
+        emptyForeignPrimaries();
         return raft.hasLeader() && repairAndCheckHealthy(status());
     }
 

@@ -33,6 +33,7 @@ record Scenario(
     static final int SHORT_LEASE_ONE_IN = 5;
 
     private static final int SHORT_LEASE_MILLIS = 250;
+    private static final int FOREIGN_DATA_ONE_IN = 4;
     private static final int MAX_MOVES = 5;
     private static final int MAX_DATA_FAULTS = 6;
     private static final int MAX_GROUP_FAULTS = 3;
@@ -107,6 +108,9 @@ record Scenario(
             faults.addAll(randomFaults(FaultKind.data(), MAX_DATA_FAULTS, random, at));
         }
         Release release = RELEASES.get(random.nextInt(RELEASES.size()));
+        if (withDataFaults && random.nextInt(FOREIGN_DATA_ONE_IN) == 0) {
+            faults.addAll(randomFaults(FaultKind.foreignData(), 2, random, at));
+        }
         faults.sort(Comparator.comparingLong(Fault::atMillis));
         return new Scenario(seed, setup.withStrict(strict).withAtomic(atomic).with(release), faults);
     }

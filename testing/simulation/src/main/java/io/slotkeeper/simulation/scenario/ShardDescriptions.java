@@ -1,6 +1,7 @@
 package io.slotkeeper.simulation.scenario;
 
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.redis.FakeNode;
 
@@ -19,7 +20,8 @@ record ShardDescriptions(FakeCluster cluster) {
                 + (node.up ? " " : " down ")
                 + node.role
                 + node.primary
-                        .map(id -> " of " + cluster.nameOf(cluster.redis().node(id)))
+                        .map(id -> " of "
+                                + cluster.agentOf(id).map(FakeAgent::name).orElse("an unrelated server"))
                         .orElse("")
                 + (node.slots.isEmpty() ? "" : " with slots")
                 + (node.fenced ? " fenced" : "")

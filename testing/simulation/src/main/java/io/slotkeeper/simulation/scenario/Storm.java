@@ -109,7 +109,7 @@ public final class Storm {
      */
     void run() {
         randomizeClocks();
-        if (Math.floorMod(scenario.seed(), BOOT_GUARD_ONE_IN) == BOOT_GUARD_ONE_IN - 1) {
+        if (hasBootGuard()) {
             cluster.redis().useBootGuard();
         }
         confirmed.ifPresent(ConfirmedRun::begin);
@@ -138,6 +138,10 @@ public final class Storm {
         recovery.run();
         groups.ifPresent(run -> run.awaitConvergence(recovery));
         cluster.dataInvariants().checkEnd();
+    }
+
+    boolean hasBootGuard() {
+        return Math.floorMod(scenario.seed(), BOOT_GUARD_ONE_IN) == BOOT_GUARD_ONE_IN - 1;
     }
 
     private void runFaults() {

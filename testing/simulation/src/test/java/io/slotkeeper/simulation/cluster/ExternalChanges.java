@@ -3,6 +3,7 @@ package io.slotkeeper.simulation.cluster;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.redis.FakeNode;
@@ -47,6 +48,7 @@ public interface ExternalChanges extends FaultInjection {
                 .findFirst()
                 .orElseThrow();
         resetReplica(agent);
+        agent.node().history = primary.history;
         agent.node().runId += "-claims";
         agent.node().own(primary.slots);
         agent.node().configEpoch = primary.configEpoch + configEpochAbovePrimary;
@@ -73,7 +75,9 @@ public interface ExternalChanges extends FaultInjection {
 
     /** Turns a replica into a primary that has keys but no slots. */
     default void makePrimaryWithoutSlots(FakeAgent agent, long keys) {
+        ReplicationHistory history = agent.node().history;
         resetReplica(agent);
+        agent.node().history = history;
         agent.node().keys = keys;
     }
 

@@ -83,7 +83,7 @@ class ConfigEpochScenarioTest {
         cluster.start(former, true);
 
         assertThat(cluster.runUntil(() -> successor.node().role() == NodeRole.REPLICA, 5000))
-                .as("Redis makes the successor replicate from the node with the higher epoch")
+                .as(() -> "Redis makes the successor replicate from the node with the higher epoch\n" + cluster.trace())
                 .isTrue();
         assertThat(cluster.runUntil(() -> cluster.acceptsWrites(successor), 1000))
                 .isTrue();

@@ -19,6 +19,7 @@ import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -192,8 +193,10 @@ class ControlRulesTest {
         cluster.makeStalePrimary(replica, 3, epochAbove);
         cluster.run(6500);
 
-        assertThat(cluster.sent(AgentCommand.Yield.class)).isNotEmpty().allMatch(send -> send.agent()
-                .equals(replica.name()));
+        // With equal epochs, the primary may raise its own before the data is compared. Gossip then demotes the node.
+        assertThat(cluster.sent(AgentCommand.Yield.class))
+                .hasSizeGreaterThanOrEqualTo(epochAbove == 0 ? 0 : 1)
+                .allMatch(send -> send.agent().equals(replica.name()));
         assertThat(replica.node().primary())
                 .contains(cluster.primaryOf("s1").node().id());
         assertThat(replica.node().keys()).isEqualTo(100);
@@ -223,14 +226,15 @@ class ControlRulesTest {
     }
 
     @Test
-    void nodeWithFarMoreKeysThanThePrimaryIsKeptUntilTheOperatorDecides() {
+    void nodeWithForeignKeysIsKeptUntilTheOperatorDecides() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
-        cluster.makePrimaryWithoutSlots(replica, 1000);
+        cluster.makePrimaryWithoutSlots(replica, 7);
+        replica.node().history = ReplicationHistory.NONE;
         cluster.run(9000);
 
-        assertThat(replica.node().keys()).isEqualTo(1000);
-        assertThat(eventCodes(cluster)).contains("WRONG_PRIMARY");
+        assertThat(replica.node().keys()).isEqualTo(7);
+        assertThat(eventCodes(cluster)).contains("WRONG_PRIMARY", "FOREIGN_DATA");
         FakeAgent primary = cluster.primaryOf("s1");
         assertThat(cluster.leader().loop().overview(cluster.leader().now()).text())
                 .contains("`slotkeeper failover s1 --to " + primary.name() + "`");

@@ -113,7 +113,8 @@ class FailoverScenarioTest {
                         formerRunId,
                         LeaseTiming.defaults(),
                         List.of(),
-                        List.of(new FormerPrimary(former, 2))));
+                        List.of(new FormerPrimary(former, 2)),
+                        Optional.of(replica.node().replicationId())));
     }
 
     @Test

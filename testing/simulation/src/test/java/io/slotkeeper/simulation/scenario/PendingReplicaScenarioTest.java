@@ -52,8 +52,8 @@ class PendingReplicaScenarioTest {
     }
 
     @Test
-    void theLeaderWaitsForAtMostAMinute() {
-        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(older), 45_000)).isTrue();
+    void noTimeoutGivesUpTheNewerData() {
+        assertThat(cluster.runUntil(() -> cluster.acceptsWrites(older), 90_000)).isFalse();
     }
 
     @Test

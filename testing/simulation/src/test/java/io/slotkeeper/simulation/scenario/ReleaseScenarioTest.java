@@ -9,6 +9,7 @@ import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.Result;
+import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,7 @@ class ReleaseScenarioTest {
     @Test
     void releaseIsRefusedWhileAFormerPrimaryHasKeysThatItsSuccessorLacks() {
         cluster.makePrimaryWithoutSlots(replica, 100 * primary.node().keys());
+        replica.node().history = ReplicationHistory.NONE;
         cluster.run(3000);
 
         assertThat(refusal()).contains("both act as the primary");

@@ -5,7 +5,6 @@ import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static io.slotkeeper.simulation.scenario.ShardFaults.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.decide.PendingReplicas;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -109,7 +108,7 @@ class RequestsDuringFaultsTest {
         run(3000);
 
         requestOf(given.kind()).ifPresent(cluster::request);
-        run(given.kind() == RequestKind.NONE_FOR_LONG ? PendingReplicas.STARTING_MILLIS : 2000);
+        run(given.kind() == RequestKind.NONE_FOR_LONG ? 60_000 : 2000);
         heal(given.shard(), given.primaryHealsFirst());
         run(4000);
         heal(given.shard(), !given.primaryHealsFirst());

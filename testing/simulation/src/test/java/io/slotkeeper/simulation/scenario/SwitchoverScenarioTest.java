@@ -120,6 +120,7 @@ class SwitchoverScenarioTest {
     /** The restarted primary's offsets start again, and a cut link still looks as if it had been up for a long time. */
     @Test
     void aPrimaryThatRestartedMeanwhileKeepsWhatItsReplicaDoesNotHave() {
+        cluster.run(1500);
         cluster.delayNext(CommandType.PAUSE_WRITES, 100);
         long request = cluster.request(SWITCHOVER);
         assertThat(cluster.runUntil(

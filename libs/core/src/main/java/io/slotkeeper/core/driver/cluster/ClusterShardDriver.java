@@ -9,8 +9,11 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -67,24 +70,22 @@ public final class ClusterShardDriver implements ShardDriver {
     }
 
     @Override
-    public AgentCommand promote(Shard shard, Election election, long minOffset, String history, String harmlessRunId) {
-        return promoteCommands.build(shard, election, minOffset, history, harmlessRunId);
+    public PermittedCommands.Claim claim(Shard shard, Election election) {
+        return promoteCommands.claim(shard, election);
     }
 
     /** Gossip demotes the old primary, so its agent only waits for that. */
     @Override
-    public AgentCommand demote(Node successor) {
+    public AgentCommand demote(Permit<Facts.Overwrite> permit, Node successor) {
         return new AgentCommand.ResumeWrites(true);
     }
 
+    /** {@code CLUSTER REPLICATE} is refused by a primary with keys. */
     @Override
-    public void followNewPrimary(String shardId) {
-        // Replicas learn of the new claim by gossip. A repair redirects those that miss it.
-    }
-
-    @Override
-    public AgentCommand fence() {
-        return new AgentCommand.Fence();
+    public AgentCommand giveUpData(Permit<Facts.Overwrite> permit, ObservedNode node, Node primary) {
+        return node.isUpAs(NodeRole.REPLICA)
+                ? PermittedCommands.follow(permit, primary.id())
+                : PermittedCommands.yieldData(permit);
     }
 
     /**

@@ -8,10 +8,10 @@ import io.slotkeeper.core.context.SlotClaim;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.SlotBatch;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.record.Election;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Builds the promote command. The command carries what the new primary must know about migrating slots and about the
+ * Builds the claim of a promote command, which carries what the new primary must know about migrating slots and about the
  * claims of former primaries.
  */
 final class PromoteCommands {
@@ -32,15 +32,11 @@ final class PromoteCommands {
         this.context = context;
     }
 
-    AgentCommand build(Shard shard, Election election, long minOffset, String history, String harmlessRunId) {
+    PermittedCommands.Claim claim(Shard shard, Election election) {
         Node candidate = shard.node(election.candidate()).orElseThrow();
-        return new AgentCommand.Promote(
+        return new PermittedCommands.Claim(
                 expectedSlots(shard),
                 otherShardsSlots(shard),
-                minOffset,
-                history,
-                harmlessRunId,
-                context.leaseOf(shard.id()),
                 slotStates(shard, candidate),
                 formerPrimaries(shard, election, candidate));
     }

@@ -9,8 +9,11 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,31 +40,18 @@ public final class StandaloneShardDriver implements ShardDriver {
     }
 
     @Override
-    public AgentCommand promote(Shard shard, Election election, long minOffset, String history, String harmlessRunId) {
-        return new AgentCommand.Promote(
-                shard.slots(),
-                SlotSet.empty(),
-                minOffset,
-                history,
-                harmlessRunId,
-                context.leaseOf(shard.id()),
-                List.of(),
-                List.of());
+    public PermittedCommands.Claim claim(Shard shard, Election election) {
+        return new PermittedCommands.Claim(shard.slots(), SlotSet.empty(), List.of(), List.of());
     }
 
     @Override
-    public AgentCommand demote(Node successor) {
-        return new AgentCommand.Replicate(Endpoint.of(successor), "");
+    public AgentCommand demote(Permit<Facts.Overwrite> permit, Node successor) {
+        return PermittedCommands.replicate(permit, Endpoint.of(successor), "");
     }
 
     @Override
-    public void followNewPrimary(String shardId) {
-        // The repair REPLICATE redirects each node. It runs as soon as the activation is applied.
-    }
-
-    @Override
-    public AgentCommand fence() {
-        return new AgentCommand.Fence();
+    public AgentCommand giveUpData(Permit<Facts.Overwrite> permit, ObservedNode node, Node primary) {
+        return PermittedCommands.replicate(permit, Endpoint.of(primary), node.runId());
     }
 
     /** A node follows the candidate only on command, so there is nothing to prevent. */
@@ -100,7 +90,7 @@ public final class StandaloneShardDriver implements ShardDriver {
                 && (!candidate.isUnverified()
                         || context.state()
                                 .election(shard.id())
-                                .filter(open -> open.cause().equals("PRIMARY_REPLACED"))
+                                .filter(Election::isExternal)
                                 .isPresent());
     }
 

@@ -1,8 +1,9 @@
-package io.slotkeeper.core.protocol;
+package io.slotkeeper.core.safety;
 
 import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.proptest.Property;
 import java.util.HashSet;
 import java.util.Random;

@@ -1,4 +1,4 @@
-package io.slotkeeper.core.protocol;
+package io.slotkeeper.core.safety;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The replication history of a node's data: the replication ids that the data has passed through, oldest first, each
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
  * Redis itself remembers only one previous replication id, and saves it only in an RDB.
  *
  * @param points at most {@link #MAX_POINTS} entries; empty if the data has no marker yet
- * @param survivedElection the {@link FencingToken} of the newest election of another node that this data's primary survived, for
+ * @param survivedElection the fencing token of the newest election of another node that this data's primary survived, for
  *     example because the candidate died during its promotion; 0 if there is none. Earlier releases ignore it
  */
 public record ReplicationHistory(List<Point> points, long survivedElection) {
@@ -29,7 +30,6 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
     /** The history of data without any marker. */
     public static final ReplicationHistory NONE = new ReplicationHistory(List.of(), 0);
 
-    private static final int HISTORY_DIGITS = 12;
     private static final String SURVIVED_PREFIX = "outlived=";
     private static final Pattern SURVIVED_ELECTION = Pattern.compile(SURVIVED_PREFIX + "([1-8][0-9]{18}|[0-9]{1,18})");
     private static final Pattern POINT = Pattern.compile("([0-9a-f]{12}):([0-9]{1,18}):([1-8][0-9]{18}|[0-9]{1,18})");
@@ -40,7 +40,7 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
      * @param idPrefix the first digits of {@code master_replid}. A primary generates a new id when it starts and when it
      *     is promoted
      * @param offset the offset in bytes that the data has reached at least
-     * @param election the shard epoch in which the primary was elected, as a {@link FencingToken}, so a later primary has a
+     * @param election the shard epoch in which the primary was elected, as a fencing token, so a later primary has a
      *     higher value. It is 0 for a primary that was never elected
      */
     public record Point(String idPrefix, long offset, long election) {
@@ -48,8 +48,9 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
             return idPrefix + ":" + offset + ":" + election;
         }
 
-        private boolean includes(Point other) {
-            return idPrefix.equals(other.idPrefix) && offset >= other.offset;
+        /** Returns the offset that the data had reached when the marker was written. */
+        public StreamOffset position() {
+            return new StreamOffset(idPrefix, offset);
         }
     }
 
@@ -86,11 +87,11 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
     /**
      * Returns the history after the primary has written up to that offset.
      *
-     * @param replicationId {@code master_replid}, at least 12 digits
+     * @param replicationId {@code master_replid}
      * @param election the primary's election, if known. The election already in the history is used if it is higher
      */
     public ReplicationHistory advancedTo(String replicationId, long offset, long election) {
-        String idPrefix = replicationId.substring(0, HISTORY_DIGITS);
+        String idPrefix = StreamOffset.streamOf(replicationId);
         List<Point> next = new ArrayList<>(points);
         if (last().filter(point -> point.idPrefix.equals(idPrefix)).isPresent()) {
             next.remove(next.size() - 1);
@@ -104,33 +105,37 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
         return points.isEmpty() ? Optional.empty() : Optional.of(points.get(points.size() - 1));
     }
 
-    /**
-     * Returns whether this data can safely replace the other data. That is the case if it contains the other's last
-     * marker, or if a later primary of the same shard wrote it. Writes that the earlier primary had not replicated
-     * were given up at that election.
-     */
+    /** Returns whether this data contains the other's last marker, or {@link #supersedes} the other. */
     public boolean covers(ReplicationHistory other) {
-        Optional<Point> newest = other.last();
-        return newest.isEmpty()
-                || points.stream().anyMatch(point -> point.includes(newest.get()))
-                || (isRelatedTo(other) && isOfLaterPrimary(other));
+        return other.last().map(newest -> includes(newest.position())).orElse(true) || supersedes(other);
+    }
+
+    /** Returns whether a marker shows that the data has reached the offset. */
+    public boolean includes(StreamOffset offset) {
+        return points.stream().anyMatch(point -> point.position().includes(offset));
+    }
+
+    Stream<String> streams() {
+        return points.stream().map(Point::idPrefix);
     }
 
     /**
-     * Returns whether the history has a marker after that position. An equal offset proves nothing, because the
-     * offset of a primary without replicas does not advance.
+     * Returns whether an election has given up the writes that only the other data has. That election must be the point at
+     * which the two parted. A later one does not settle a divergence that it knew nothing of.
      */
-    public boolean isPast(ReplicationPosition position) {
-        return points.stream()
-                .map(point -> ReplicationPosition.of(point.idPrefix, point.offset))
-                .anyMatch(marker -> marker.idPrefix() == position.idPrefix() && marker.offset() > position.offset());
-    }
-
-    private boolean isOfLaterPrimary(ReplicationHistory other) {
-        long mine = newestElection();
+    boolean supersedes(ReplicationHistory other) {
+        int common = points.size() - 1;
+        while (common >= 0 && other.streams().noneMatch(points.get(common).idPrefix::equals)) {
+            common--;
+        }
+        if (common < 0) {
+            return false;
+        }
+        long electionAtFork = points.get(Math.min(common + 1, points.size() - 1)).election;
         long theirs = other.newestElection();
-        boolean later = mine > theirs || (mine == theirs && survivedElection > other.survivedElection);
-        return election() > theirs || (later && includesOwnWritesIn(other));
+        boolean later =
+                newestElection() > theirs || (newestElection() == theirs && survivedElection > other.survivedElection);
+        return electionAtFork > theirs || (later && includesOwnWritesIn(other));
     }
 
     /**
@@ -141,7 +146,7 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
         return other.points.stream()
                 .filter(theirs -> theirs.election <= election())
                 .reduce((earlier, later) -> later)
-                .map(newest -> points.stream().anyMatch(point -> point.includes(newest)))
+                .map(newest -> includes(newest.position()))
                 .orElse(true);
     }
 
@@ -156,10 +161,5 @@ public record ReplicationHistory(List<Point> points, long survivedElection) {
     /** Returns the election of the primary that wrote the newest data. */
     public long election() {
         return last().map(Point::election).orElse(0L);
-    }
-
-    private boolean isRelatedTo(ReplicationHistory other) {
-        return points.stream()
-                .anyMatch(mine -> other.points.stream().anyMatch(theirs -> mine.idPrefix.equals(theirs.idPrefix)));
     }
 }

@@ -1,0 +1,135 @@
+package io.slotkeeper.core.safety;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a node holds: a path through the replication streams of a data set, and what is certain about its end.
+ *
+ * <p>This data contains the other's writes according to the first row that applies:
+ *
+ * <pre>
+ * the other data                                               contained
+ * is empty, or ends at an offset that this data has reached    yes
+ * has unrecorded writes                                        no
+ * has no marker                                                unknown
+ * has a marker that this data lacks                            no
+ * lacks a later marker of this data                            yes
+ * ends with its marker                                         yes
+ * ends later in the stream in which this data ends             no
+ * has writes after its marker                                  unknown
+ * was loaded from a file whose end is unknown                  yes; see the limits in docs/design/data.md
+ * </pre>
+ *
+ * <p>An election overrules these rows: data that a later primary has written is ahead of the unreplicated tail of its
+ * predecessor, because the history reports that loss. No election gives up unrecorded writes.
+ *
+ * @param empty whether the node has no keys
+ * @param history the history marker; {@link ReplicationHistory#NONE} if the data has none
+ * @param reached the offsets up to which the data contains each stream, beyond what the marker shows
+ * @param ends each offset that is known to follow the last write
+ * @param tail what is known about the writes after the marker
+ */
+public record Position(
+        boolean empty, ReplicationHistory history, List<StreamOffset> reached, List<StreamOffset> ends, Tail tail) {
+
+    /** What follows the last history marker. */
+    public enum Tail {
+        /** No write. */
+        NONE,
+        /** It is unknown, as for an AOF. */
+        UNKNOWN,
+        /** Writes of the shard's primary, or possibly such writes. */
+        RECORDED,
+        /** Writes in a stream that neither a marker nor the Raft log records, such as those of a second primary. */
+        UNRECORDED
+    }
+
+    private enum Contained {
+        YES,
+        NO,
+        UNKNOWN
+    }
+
+    public Position {
+        reached = List.copyOf(reached);
+        ends = List.copyOf(ends);
+    }
+
+    /** Returns how this data relates to the other. Swapping the two swaps {@code AHEAD} and {@code BEHIND}. */
+    public Relation compareTo(Position other) {
+        if (isForeignTo(other)) {
+            return Relation.FOREIGN;
+        }
+        if (supersedes(other) || other.supersedes(this)) {
+            return supersedes(other) ? Relation.AHEAD : Relation.BEHIND;
+        }
+        Contained theirs = contains(other);
+        Contained mine = other.contains(this);
+        if (theirs == Contained.YES) {
+            return mine == Contained.YES ? Relation.SAME : Relation.AHEAD;
+        }
+        if (mine == Contained.YES) {
+            return Relation.BEHIND;
+        }
+        return theirs == Contained.NO && mine == Contained.NO ? Relation.DIVERGED : Relation.UNKNOWN;
+    }
+
+    /** Returns every stream that the data is known to have passed through, oldest first. */
+    public Stream<String> streams() {
+        return Stream.concat(history.streams(), reached.stream().map(StreamOffset::stream));
+    }
+
+    /** Unrelated streams prove nothing if neither has a marker, because an AOF stores no replication ID. */
+    private boolean isForeignTo(Position other) {
+        return !empty
+                && !other.empty
+                && (history.last().isPresent() || other.history.last().isPresent())
+                && streams().noneMatch(mine -> other.streams().anyMatch(mine::equals));
+    }
+
+    private boolean supersedes(Position other) {
+        return !other.empty && other.tail != Tail.UNRECORDED && history.supersedes(other.history);
+    }
+
+    private Contained contains(Position other) {
+        if (other.empty || other.ends.stream().anyMatch(this::hasReached)) {
+            return Contained.YES;
+        }
+        if (other.tail == Tail.UNRECORDED) {
+            return Contained.NO;
+        }
+        Optional<StreamOffset> marker = other.history.last().map(ReplicationHistory.Point::position);
+        if (marker.isEmpty()) {
+            return endsBefore(other) ? Contained.NO : Contained.UNKNOWN;
+        }
+        if (!hasReached(marker.get())) {
+            return Contained.NO;
+        }
+        if (isPast(marker.get()) || other.tail == Tail.NONE) {
+            return Contained.YES;
+        }
+        if (endsBefore(other)) {
+            return Contained.NO;
+        }
+        return other.tail == Tail.RECORDED ? Contained.UNKNOWN : Contained.YES;
+    }
+
+    private boolean hasReached(StreamOffset offset) {
+        return history.includes(offset) || reached.stream().anyMatch(mine -> mine.includes(offset));
+    }
+
+    /** Returns whether this data, which contains the marker, also contains whatever follows it up to the next one. */
+    private boolean isPast(StreamOffset marker) {
+        return reached.contains(StreamOffset.endOf(marker.stream()))
+                || (history.includes(marker)
+                        && !history.last().orElseThrow().position().equals(marker));
+    }
+
+    /** Called only if this data has not reached the other's end. */
+    private boolean endsBefore(Position other) {
+        return reached.stream().anyMatch(mine -> other.ends.stream()
+                .anyMatch(end -> end.stream().equals(mine.stream())));
+    }
+}

@@ -1,0 +1,104 @@
+package io.slotkeeper.simulation.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Gate;
+import io.slotkeeper.core.safety.Origin;
+import io.slotkeeper.core.safety.Relation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the models in {@code testing/model}, and that they decide as the {@link Gate} does. */
+class ModelIT {
+
+    private Spin spin;
+
+    @BeforeEach
+    void copyModels(@TempDir Path directory) throws IOException {
+        assumeTrue(Spin.isInstalled(), "needs spin and gcc");
+        spin = Spin.in(directory);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"leases.pml", "data.pml"})
+    void noStateViolatesAnInvariant(String model) throws Exception {
+        assertThat(spin.verify(model, "0")).contains("errors: 0").doesNotContain("not completed", "depth too small");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "leases.pml, A1",
+        "leases.pml, A2",
+        "leases.pml, A3",
+        "leases.pml, A4",
+        "leases.pml, A5",
+        "leases.pml, A6",
+        "leases.pml, A7",
+        "leases.pml, A16",
+        "leases.pml, G1",
+        "leases.pml, G2",
+        "leases.pml, G3",
+        "data.pml, A8",
+        "data.pml, A9",
+        "data.pml, A16",
+        "data.pml, A17",
+    })
+    void eachAssumptionIsNeeded(String model, String assumption) throws Exception {
+        assertThat(spin.verify(model, assumption)).contains("assertion violated");
+    }
+
+    @Test
+    void theGateDecidesAsTheModelsDo() throws Exception {
+        List<String> rows = spin.simulate("gate-table.pml")
+                .lines()
+                .filter(line -> !line.contains("process"))
+                .toList();
+
+        assertThat(rows).hasSize(5 * 64 + 16 + 64).allSatisfy(row -> {
+            String[] words = row.strip().split(" ", -1);
+            int[] values =
+                    Arrays.stream(words).skip(1).mapToInt(Integer::parseInt).toArray();
+            assertThat(Gate.decide(facts(words[0], values)).isPermitted())
+                    .as(row)
+                    .isEqualTo(values[values.length - 1] == 1);
+        });
+    }
+
+    /** The values are in the order of the macro parameters in {@code gate.pml}. */
+    private static Facts facts(String rule, int[] v) {
+        return switch (rule) {
+            case "promote" ->
+                new Facts.Promotion(
+                        Facts.OldPrimary.values()[v[0]],
+                        v[1] == 1,
+                        v[2] == 1,
+                        v[3] == 1,
+                        origin(v[4]),
+                        v[5] == 1,
+                        v[6] == 1);
+            case "unfence" -> new Facts.Unfence(v[0] == 1, v[1] == 1, v[2] == 1, v[3] == 1);
+            case "sync" -> {
+                Optional<Relation> relation = Optional.of(v[5] == 1 ? Relation.AHEAD : Relation.BEHIND)
+                        .filter(known -> v[4] == 1);
+                Facts.Overwrite replica = new Facts.Overwrite(v[2] == 1, origin(v[3]), relation, false, false);
+                yield new Facts.FullSync(origin(v[0]), v[1] == 1, List.of(replica), false);
+            }
+            default -> throw new IllegalArgumentException(rule);
+        };
+    }
+
+    private static Origin origin(int foreign) {
+        return foreign == 1 ? Origin.FOREIGN : Origin.OWN;
+    }
+}
