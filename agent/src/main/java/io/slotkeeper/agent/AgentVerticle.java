@@ -19,13 +19,13 @@ import io.slotkeeper.agent.history.ReplicationHistoryWatch;
 import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.InitialSyncAck;
 import io.slotkeeper.agent.node.NodeSettings;
-import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ReplicaAckRequester;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.GuardStatus;
@@ -111,7 +111,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 options,
                 driver,
                 settings,
-                new CommandExecutor.Dependencies(reporter, metrics, guard, declared, data::onCommand, dismissed));
+                new CommandExecutor.Dependencies(
+                        reporter, metrics, guard.decisions(), declared, data::onCommand, dismissed));
         certificateRenewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
         passwordRenewal = options.credentials().map(login -> new PasswordRenewal(vertx, node, settings, login));
         roleHook = options.roleHook().map(hook -> new RoleHookRunner(vertx, hook, options.name(), this::groupName));
@@ -166,7 +167,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         }
         declared.onStateRead(lastState);
         data.onStateRead(lastState);
-        guard.onStateRead();
+        guard.decisions().onStateRead();
         heartbeats.onStateRead();
         executor.onStateRead();
         acks.onStateRead(lastState);
@@ -187,7 +188,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
 
     @Override
     public boolean isConfirmedPrimary() {
-        return guard.isLeased() && !executor.isPausingWrites();
+        return guard.decisions().isConfirmedPrimary();
     }
 
     /** Every change of the node's state causes a heartbeat, and the periodic ones reveal an expired lease. */
@@ -197,7 +198,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     }
 
     private ServingRole servingRole() {
-        return ServingRole.of(node.state(), guard.isLeased() && !guard.isFenced());
+        return ServingRole.of(
+                node.state(), guard.decisions().isLeased() && !guard.decisions().isFenced());
     }
 
     private String groupName() {

@@ -2,12 +2,12 @@ package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.guard.LeaseGuard;
-import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.protocol.AgentReport;
@@ -82,7 +82,9 @@ final class HeartbeatSender {
     void start() {
         guard.onCpuLimitChange(this::report);
         ticker = Optional.of(PeriodicTimer.start(
-                vertx, () -> schedule.intervalMillis(guard.timing(), System.nanoTime()), this::probeAndSend));
+                vertx,
+                () -> schedule.intervalMillis(guard.decisions().timing(), System.nanoTime()),
+                this::probeAndSend));
     }
 
     void stop() {
@@ -129,10 +131,11 @@ final class HeartbeatSender {
 
     private void probeAndSend() {
         Future<Void> answered = node.tick();
-        schedule.probeTimeoutMillis(guard.timing(), System.nanoTime()).ifPresent(millis -> {
-            long timer = vertx.setTimer(millis, unanswered -> report());
-            answered.onComplete(done -> vertx.cancelTimer(timer));
-        });
+        schedule.probeTimeoutMillis(guard.decisions().timing(), System.nanoTime())
+                .ifPresent(millis -> {
+                    long timer = vertx.setTimer(millis, unanswered -> report());
+                    answered.onComplete(done -> vertx.cancelTimer(timer));
+                });
         answered.onComplete(done -> {
             report();
             long lateMillis = ticker.map(PeriodicTimer::lateMillis).orElse(0L);

@@ -1,6 +1,6 @@
 package io.slotkeeper.agent;
 
-import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.detect.ObservationSpan;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;

@@ -7,10 +7,11 @@ import io.slotkeeper.agent.driver.Handlers;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.SyncGuard;
@@ -46,9 +47,7 @@ final class CommandDispatcher implements NodeDriver.Registry {
             CommandType.FORGET);
 
     private final Handlers handlers = new Handlers();
-    private final NodeDriver driver;
-    private final NodeSettings settings;
-    private final WritePause pause;
+
     private final ConfigureHandler configure;
 
     CommandDispatcher(
@@ -58,16 +57,14 @@ final class CommandDispatcher implements NodeDriver.Registry {
             NodeSettings settings,
             CommandExecutor.Dependencies dependencies) {
         NodeWatch node = driver.node();
-        WriteGuard writeGuard = dependencies.writeGuard();
+        NodeGuard nodeGuard = dependencies.nodeGuard();
         ReplicationPoller polling = new ReplicationPoller(vertx, node);
-        this.driver = driver;
-        this.settings = settings;
-        pause = new WritePause(node, polling, writeGuard);
-        WriteFence fence = new WriteFence(driver, settings, writeGuard);
+        WritePause pause = new WritePause(node, polling, nodeGuard.pauses());
+        WriteFence fence = new WriteFence(driver, settings, nodeGuard);
         configure = new ConfigureHandler(node, settings, options.credentials(), driver::usesSetting);
         on(CommandType.CONFIGURE, AgentCommand.Configure.class, configure);
         on(CommandType.DISCONNECT_CLIENTS, AgentCommand.DisconnectClients.class, new DisconnectClientsHandler(node));
-        PromoteHandler promote = new PromoteHandler(vertx, node, driver.promotion(), writeGuard);
+        PromoteHandler promote = new PromoteHandler(vertx, node, driver.promotion(), nodeGuard);
         on(CommandType.PROMOTE, AgentCommand.Promote.class, promote);
         on(CommandType.STOP_SCRIPT, AgentCommand.StopScript.class, new StopScriptHandler(node));
         on(CommandType.PAUSE_WRITES, AgentCommand.PauseWrites.class, pause::pause);
@@ -78,29 +75,29 @@ final class CommandDispatcher implements NodeDriver.Registry {
         on(
                 CommandType.ALLOW_SYNC,
                 AgentCommand.AllowSync.class,
-                (command, permit) -> allowSync(node, writeGuard.mayAllowSync(permit.guard())));
+                (command, validity) -> allowSync(node, nodeGuard.mayAllowSync(validity.guard())));
         on(CommandType.REPORT, AgentCommand.Report.class, new ReportHandler(vertx, node, promote.takeovers()));
         on(
                 CommandType.DISMISS,
                 AgentCommand.Dismiss.class,
-                (command, permit) -> dismiss(command, dependencies.dismissed()));
+                (command, validity) -> dismiss(command, dependencies.dismissed()));
         on(CommandType.KILL_NODE, AgentCommand.KillNode.class, new KillNodeHandler(node, node.process()));
         DeclaredReconciler declared = dependencies.declared();
-        ReleaseHandler release = new ReleaseHandler(node, settings, writeGuard, configure);
-        on(CommandType.RELEASE, AgentCommand.Release.class, (command, permit) -> {
+        ReleaseHandler release = new ReleaseHandler(node, settings, nodeGuard, configure);
+        on(CommandType.RELEASE, AgentCommand.Release.class, (command, validity) -> {
             declared.clear();
             // The pause of a standalone server does not expire, and nothing would end it after the release.
             return driver.isStandalone()
-                    ? pause.resume(new AgentCommand.ResumeWrites(false), permit)
-                            .compose(resumed -> release.handle(command, permit))
-                    : release.handle(command, permit);
+                    ? pause.resume(new AgentCommand.ResumeWrites(false), validity)
+                            .compose(resumed -> release.handle(command, validity))
+                    : release.handle(command, validity);
         });
-        on(CommandType.DECLARE, AgentCommand.Declare.class, (command, permit) -> declared.apply(
+        on(CommandType.DECLARE, AgentCommand.Declare.class, (command, validity) -> declared.apply(
                         command.declared(), command.trial())
                 .map(refused -> refused.isEmpty() ? Outcome.DONE : Outcome.failed(refused)));
-        on(CommandType.DISCLOSE, AgentCommand.ReadLocalConfig.class, (command, permit) -> declared.queries()
+        on(CommandType.DISCLOSE, AgentCommand.ReadLocalConfig.class, (command, validity) -> declared.queries()
                 .disclose());
-        on(CommandType.CHECK_USER, AgentCommand.CheckUser.class, (command, permit) -> declared.queries()
+        on(CommandType.CHECK_USER, AgentCommand.CheckUser.class, (command, validity) -> declared.queries()
                 .check(command));
         on(
                 CommandType.DRILL,
@@ -109,20 +106,9 @@ final class CommandDispatcher implements NodeDriver.Registry {
         driver.addHandlers(this, pause, fence::bypass);
     }
 
-    /** Called when the node's state may have changed. */
-    void onStateRead() {
-        if (driver.isStandalone() && settings.isManaged() && driver.node().isViewFresh()) {
-            driver.node().state().nodeState().ifPresent(pause::endLingeringPause);
-        }
-    }
-
-    boolean isPausingWrites() {
-        return pause.isActive();
-    }
-
     /** Executes a command. */
-    Future<Outcome> handle(AgentCommand command, Permit permit) {
-        return handlers.handle(command, permit, () -> "the mode of this node does not support " + command.type());
+    Future<Outcome> handle(AgentCommand command, Validity validity) {
+        return handlers.handle(command, validity, () -> "the mode of this node does not support " + command.type());
     }
 
     /** Returns whether the command must wait until all earlier multi-step commands have completed. */

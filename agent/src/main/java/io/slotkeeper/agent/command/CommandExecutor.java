@@ -6,14 +6,15 @@ import io.slotkeeper.agent.Reporter;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.health.AgentMetrics;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeSettings;
-import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.core.agent.NodeGuard;
+import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandGuard;
@@ -54,7 +55,7 @@ public final class CommandExecutor {
     private final Reporter reporter;
     private final AgentMetrics metrics;
     private final CommandDispatcher dispatcher;
-    private final WriteGuard writeGuard;
+    private final NodeGuard nodeGuard;
     private final Consumer<GuardedCommand> commandListener;
     private final CommandGuard guard = new CommandGuard();
     private Future<?> lastSerialized = Future.succeededFuture();
@@ -69,7 +70,7 @@ public final class CommandExecutor {
     public record Dependencies(
             Reporter reporter,
             AgentMetrics metrics,
-            WriteGuard writeGuard,
+            NodeGuard nodeGuard,
             DeclaredReconciler declared,
             Consumer<GuardedCommand> commandListener,
             Consumer<Dismissal> dismissed) {}
@@ -82,7 +83,7 @@ public final class CommandExecutor {
         this.node = driver.node();
         this.reporter = dependencies.reporter();
         this.metrics = dependencies.metrics();
-        this.writeGuard = dependencies.writeGuard();
+        this.nodeGuard = dependencies.nodeGuard();
         this.commandListener = dependencies.commandListener();
         this.dispatcher = new CommandDispatcher(vertx, options, driver, settings, dependencies);
     }
@@ -97,18 +98,13 @@ public final class CommandExecutor {
      * the node is seen.
      */
     public void onStateRead() {
-        dispatcher.onStateRead();
+
         NodeState state = node.state();
         if (state.process() == ProcessState.UP
                 && state.nodeState().isPresent()
                 && warmedUpRoles.add(state.nodeState().get().role())) {
             vertx.setTimer(DEFERRED_WORK_MILLIS, timerId -> new PromotionWarmUp(vertx, node, driver).run());
         }
-    }
-
-    /** Returns whether a command is pausing the node's writes. */
-    public boolean isPausingWrites() {
-        return dispatcher.isPausingWrites();
     }
 
     /** Stops accepting commands. */
@@ -148,7 +144,7 @@ public final class CommandExecutor {
     private Future<CommandReply> execute(GuardedCommand command) {
         long start = System.nanoTime();
         Optional<Refusal> refusal = guard.check(command, start);
-        writeGuard.onTermAccepted(guard.highestTerm());
+        nodeGuard.onTermAccepted(guard.highestTerm());
         Future<Outcome> outcome;
         if (refusal.isPresent()) {
             outcome = refused(refusal.get());
@@ -173,7 +169,7 @@ public final class CommandExecutor {
     private Future<Outcome> attempt(GuardedCommand command) {
         commandListener.accept(command);
         Future<Outcome> executed = dispatcher
-                .handle(command.command(), new Permit(guard, command))
+                .handle(command.command(), new Validity(guard, command))
                 .compose(outcome -> outcome.fresh() ? Future.succeededFuture(outcome) : refreshed(outcome));
         return TimeLimit.within(vertx, timeoutMillis(command.command()), executed)
                 .recover(this::outcomeOfFailure);

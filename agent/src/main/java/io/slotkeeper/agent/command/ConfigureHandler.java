@@ -3,7 +3,7 @@ package io.slotkeeper.agent.command;
 import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -40,7 +40,7 @@ final class ConfigureHandler implements CommandHandler<AgentCommand.Configure> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Configure command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Configure command, Validity validity) {
         Map<String, String> wanted = new TreeMap<>(command.settings());
         credentials.ifPresent(login -> {
             wanted.put("masterauth", login.password().reveal());

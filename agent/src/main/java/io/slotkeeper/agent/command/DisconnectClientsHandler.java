@@ -2,7 +2,7 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.OrdinaryClients;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -25,7 +25,7 @@ final class DisconnectClientsHandler implements CommandHandler<AgentCommand.Disc
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.DisconnectClients command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.DisconnectClients command, Validity validity) {
         return node.refresh()
                 .compose(read -> clients.closeWhile(this::isDemoted))
                 .compose(result -> closeSubscribers().map(result))

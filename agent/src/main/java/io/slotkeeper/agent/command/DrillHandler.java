@@ -2,7 +2,7 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -41,7 +41,7 @@ final class DrillHandler implements CommandHandler<AgentCommand.Drill> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Drill command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Drill command, Validity validity) {
         Optional<String> refusal =
                 permission.refusal(command.fault(), "agent " + agent).or(() -> findObstacle(command));
         if (refusal.isPresent()) {

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -25,7 +25,7 @@ final class KillNodeHandler implements CommandHandler<AgentCommand.KillNode> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.KillNode command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.KillNode command, Validity validity) {
         Optional<String> runId = node.state().nodeState().map(ReportedNodeState::runId);
         if (!runId.equals(Optional.of(command.runId()))) {
             return Future.succeededFuture(

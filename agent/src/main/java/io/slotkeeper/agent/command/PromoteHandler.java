@@ -4,14 +4,15 @@ import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.core.agent.CommandChecks;
+import io.slotkeeper.core.agent.PromotionGuard;
 import io.slotkeeper.core.decide.CatchUp;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -37,11 +38,11 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Promote command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Promote command, Validity validity) {
         return promotion
                 .prepare(command)
                 .compose(obstacle -> obstacle.isEmpty()
-                        ? promote(command, permit)
+                        ? promote(command, validity)
                         : Future.succeededFuture(Outcome.failed(obstacle.get())));
     }
 
@@ -49,17 +50,17 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
         return takeovers;
     }
 
-    private Future<Outcome> promote(AgentCommand.Promote command, Permit permit) {
+    private Future<Outcome> promote(AgentCommand.Promote command, Validity validity) {
         Optional<String> leaseConflict = promotionGuard.checkPromotion(command);
         if (leaseConflict.isPresent()) {
             return refusedForPeerLease(leaseConflict.get());
         }
-        return command.minOffset() > 0 ? promoteAtOffset(command, permit) : promoteAfterCatchUp(command, permit);
+        return command.minOffset() > 0 ? promoteAtOffset(command, validity) : promoteAfterCatchUp(command, validity);
     }
 
     /** Promotes the node in a failover, where the end of the replication stream is unknown. */
-    private Future<Outcome> promoteAfterCatchUp(AgentCommand.Promote command, Permit permit) {
-        CatchUp catchUp = new CatchUp(permit.remainingNanos(MAX_WAIT_NANOS), System.nanoTime());
+    private Future<Outcome> promoteAfterCatchUp(AgentCommand.Promote command, Validity validity) {
+        CatchUp catchUp = new CatchUp(validity.remainingNanos(MAX_WAIT_NANOS), System.nanoTime());
         return poller.until(info -> info.hasRole()
                         ? catchUp.checkCaughtUp(info.linkUp(), info.readOffset(), System.nanoTime())
                         : catchUp.checkTimedOutAfterRefusal(System.nanoTime()))
@@ -69,7 +70,7 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
                     }
                     // The outcome is unknown, so that the leader judges the new data and tries again.
                     return last.isPrimary() || command.acceptsReplicationId(last.text("master_replid"))
-                            ? takeOverIfStillValid(command, permit)
+                            ? takeOverIfStillValid(command, validity)
                             : Future.succeededFuture(Outcome.unknown("the node has synced since it was chosen"));
                 });
     }
@@ -89,11 +90,11 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
      * Promotes the node if the command is still valid. A node that has rejected a probe meanwhile must first confirm
      * its run ID.
      */
-    private Future<Outcome> takeOverIfStillValid(AgentCommand.Promote command, Permit permit) {
-        return (node.isViewFresh() ? Future.<Void>succeededFuture() : node.refresh()).compose(read -> permit.refusal()
+    private Future<Outcome> takeOverIfStillValid(AgentCommand.Promote command, Validity validity) {
+        return (node.isViewFresh() ? Future.<Void>succeededFuture() : node.refresh()).compose(read -> validity.refusal()
                 .map(PromoteHandler::outcomeOfRefusal)
                 .map(Future::succeededFuture)
-                .orElseGet(() -> takeOver(command, permit)));
+                .orElseGet(() -> takeOver(command, validity)));
     }
 
     /**
@@ -107,9 +108,9 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
     }
 
     /** Promotes the node in a switchover, once it has reached the required offset. */
-    private Future<Outcome> promoteAtOffset(AgentCommand.Promote command, Permit permit) {
+    private Future<Outcome> promoteAtOffset(AgentCommand.Promote command, Validity validity) {
         return poller.until(
-                        info -> info.isPrimary() || hasReceived(info, command), permit.remainingNanos(MAX_WAIT_NANOS))
+                        info -> info.isPrimary() || hasReceived(info, command), validity.remainingNanos(MAX_WAIT_NANOS))
                 .compose(info -> {
                     if (!info.isPrimary() && !hasReceived(info, command)) {
                         return Future.succeededFuture(Outcome.failed("the node reached replication offset "
@@ -117,57 +118,39 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
                                 + ", but needed offset " + command.minOffset() + " of replication ID "
                                 + command.expectedData() + " before the deadline"));
                     }
-                    Optional<Refusal> refusal = permit.refusal();
+                    Optional<Refusal> refusal = validity.refusal();
                     return refusal.isPresent()
                             ? Future.succeededFuture(Outcome.refused(refusal.get()))
-                            : takeOver(command, permit);
+                            : takeOver(command, validity);
                 });
     }
 
-    /**
-     * Returns whether the node has reached the required offset. The link must be up, because an offset from an earlier
-     * link may belong to another replication history.
-     */
-    private static boolean hasReceived(InfoReply info, AgentCommand.Promote command) {
-        boolean same =
-                command.expectedData().isEmpty() || info.text("master_replid").equals(command.expectedData());
-        return same && info.linkUp() && info.offset() >= command.minOffset();
-    }
-
     /** Checks the granted peer leases and sends the takeover in the same event loop iteration. */
-    private Future<Outcome> takeOver(AgentCommand.Promote command, Permit permit) {
+    private Future<Outcome> takeOver(AgentCommand.Promote command, Validity validity) {
         Optional<String> leaseConflict = promotionGuard.checkPromotion(command);
         if (leaseConflict.isPresent()) {
             return refusedForPeerLease(leaseConflict.get());
         }
-        if (!command.isFor(runId())) {
-            return Future.succeededFuture(
-                    Outcome.failed("the node may have restarted since it was chosen for promotion"));
-        }
-        Optional<String> obstacle = promotion.obstacle(command);
+        Optional<String> obstacle =
+                CommandChecks.checkProcess(command, node.freshView()).or(() -> promotion.obstacle(command));
         if (obstacle.isPresent()) {
             return Future.succeededFuture(Outcome.failed(obstacle.get()));
         }
-        promotionGuard.onPromoting(command, permit.guard());
-        return promotion.execute(command, takeovers, () -> maySendAgain(command, permit));
+        promotionGuard.onPromoting(command, validity.guard());
+        return promotion.execute(command, takeovers, () -> maySendAgain(command, validity));
     }
 
-    private boolean maySendAgain(AgentCommand.Promote command, Permit permit) {
-        return command.isFor(runId())
-                && permit.refusal().isEmpty()
+    private boolean maySendAgain(AgentCommand.Promote command, Validity validity) {
+        return CommandChecks.checkProcess(command, node.freshView()).isEmpty()
+                && validity.refusal().isEmpty()
                 && promotionGuard.checkPromotion(command).isEmpty();
-    }
-
-    /** Returns the run ID of the connected process; empty until the process has reported it. */
-    private String runId() {
-        return node.state()
-                .nodeState()
-                .filter(nodeState -> node.isViewFresh())
-                .map(ReportedNodeState::runId)
-                .orElse("");
     }
 
     private static Future<Outcome> refusedForPeerLease(String leaseConflict) {
         return Future.succeededFuture(new Outcome(Result.REFUSED_PROMISED, leaseConflict, -1, true));
+    }
+
+    private static boolean hasReceived(InfoReply info, AgentCommand.Promote command) {
+        return CommandChecks.hasReceived(command, info.text("master_replid"), info.linkUp(), info.offset());
     }
 }

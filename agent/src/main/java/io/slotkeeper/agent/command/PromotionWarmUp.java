@@ -1,16 +1,17 @@
 package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.driver.NodeDriver;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.core.lease.LeaseEvent;
-import io.slotkeeper.core.lease.LeaseKeeper;
-import io.slotkeeper.core.lease.PeerLeaseGranter;
+import io.slotkeeper.core.agent.LeaseEvent;
+import io.slotkeeper.core.agent.LeaseKeeper;
+import io.slotkeeper.core.agent.NodeState;
+import io.slotkeeper.core.agent.PeerLeaseGranter;
+import io.slotkeeper.core.agent.PromotionGuard;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandGuard;
@@ -67,7 +68,7 @@ final class PromotionWarmUp {
                 List.of(new FormerPrimary(new NodeId("0".repeat(40)), 0)));
         GuardedCommand command =
                 GuardedCommand.decode(new GuardedCommand(0, new Guard(0, "", 0, notAfterNanos), promote).encode());
-        return handler.handle((AgentCommand.Promote) command.command(), new Permit(new CommandGuard(), command));
+        return handler.handle((AgentCommand.Promote) command.command(), new Validity(new CommandGuard(), command));
     }
 
     /** A view of the node that passes probes through and replaces all other commands with {@code PING}. */

@@ -2,46 +2,37 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.core.lease.HistoryMarker;
+import io.slotkeeper.core.agent.HistoryMarker;
+import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 
 /** Releases the node from management: stops guarding it, then restores its original settings. */
 final class ReleaseHandler implements CommandHandler<AgentCommand.Release> {
     private final NodeWatch node;
     private final NodeSettings settings;
-    private final WriteGuard writeGuard;
+    private final NodeGuard nodeGuard;
     private final ConfigureHandler configure;
 
-    ReleaseHandler(NodeWatch node, NodeSettings settings, WriteGuard writeGuard, ConfigureHandler configure) {
+    ReleaseHandler(NodeWatch node, NodeSettings settings, NodeGuard nodeGuard, ConfigureHandler configure) {
         this.node = node;
         this.settings = settings;
-        this.writeGuard = writeGuard;
+        this.nodeGuard = nodeGuard;
         this.configure = configure;
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Release command, Permit permit) {
-        if (!node.state().mayBeDown() && !node.isViewFresh()) {
-            return Future.succeededFuture(Outcome.failed("the node is not serving commands: BUSY or LOADING"));
-        }
-        boolean checked = writeGuard.mayAllowSync(permit.guard());
-        boolean down = node.state().mayBeDown();
-        if (down || checked) {
-            writeGuard.onReleased();
-            settings.managed(false);
-        }
-        if (down || !checked) {
-            // A process that has started since the check may be empty, and its original settings would let it overwrite
-            // its replicas.
-            return Future.succeededFuture(
-                    Outcome.failed("the node is down, or has restarted since the leader checked it"));
+    public Future<Outcome> handle(AgentCommand.Release command, Validity validity) {
+        Optional<String> refusal = nodeGuard.tryRelease(validity.guard());
+        if (refusal.isPresent()) {
+            return Future.succeededFuture(Outcome.failed(refusal.get()));
         }
         // Only this agent remembers the values that are not in the Raft log, such as passwords.
         return configure

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.command;
 import io.slotkeeper.agent.driver.PendingTakeovers;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
@@ -32,7 +32,7 @@ final class ReportHandler implements CommandHandler<AgentCommand.Report> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Report command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Report command, Validity validity) {
         Promise<Outcome> outcome = Promise.promise();
         long timer = vertx.setTimer(WAIT_MILLIS, blocked -> {
             // Without a view, the agent cannot rule out a takeover sent by an earlier agent process.

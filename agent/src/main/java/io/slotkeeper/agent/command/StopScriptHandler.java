@@ -2,7 +2,7 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
@@ -24,7 +24,7 @@ final class StopScriptHandler implements CommandHandler<AgentCommand.StopScript>
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.StopScript command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.StopScript command, Validity validity) {
         // Proceed without a view too: the node was then blocked before this agent started. The server refuses to kill a
         // script that has written.
         if (node.state()

@@ -2,15 +2,16 @@ package io.slotkeeper.agent.command;
 
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.core.agent.CommandChecks;
+import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,18 +25,18 @@ final class WriteFence {
     private final NodeDriver driver;
     private final NodeWatch node;
     private final NodeSettings settings;
-    private final WriteGuard writeGuard;
+    private final NodeGuard nodeGuard;
 
-    WriteFence(NodeDriver driver, NodeSettings settings, WriteGuard writeGuard) {
+    WriteFence(NodeDriver driver, NodeSettings settings, NodeGuard nodeGuard) {
         this.driver = driver;
         this.node = driver.node();
         this.settings = settings;
-        this.writeGuard = writeGuard;
+        this.nodeGuard = nodeGuard;
     }
 
     /** Fences the node by requiring more replicas for every write than exist. */
-    Future<Outcome> fence(AgentCommand.Fence command, Permit permit) {
-        writeGuard.onFenceCommand(permit.epoch());
+    Future<Outcome> fence(AgentCommand.Fence command, Validity validity) {
+        nodeGuard.onFenceCommand(validity.epoch());
         String fenceValue = settings.fencedValue();
         List<Request> requests = new ArrayList<>(List.of(NodeRequests.configGet(NodeSettings.MIN_REPLICAS)));
         requests.addAll(driver.fence());
@@ -52,14 +53,8 @@ final class WriteFence {
                 })
                 .map(replies -> Outcome.ofReplies(replies).markFresh())
                 .onComplete(outcome -> {
-                    boolean done = outcome.succeeded() && outcome.result().result() == Result.DONE;
-                    // An earlier fence stays in effect even if this command failed.
-                    if (!done
-                            && node.state()
-                                    .nodeState()
-                                    .filter(ReportedNodeState::fenced)
-                                    .isEmpty()) {
-                        writeGuard.onUnfenceCommand();
+                    if (outcome.failed() || outcome.result().result() != Result.DONE) {
+                        nodeGuard.onFenceFailed();
                     }
                 });
     }
@@ -68,18 +63,11 @@ final class WriteFence {
      * Restores the value from before the fence. Fails while the node may not accept writes, because it needs a lease
      * first.
      */
-    Future<Outcome> unfence(AgentCommand.Unfence command, Permit permit) {
-        if (mayHaveRestarted()
-                || standaloneState().filter(ReportedNodeState::isUnverified).isPresent()) {
-            return Future.succeededFuture(
-                    Outcome.failed("the node may have restarted, and stays fenced until its data is verified"));
+    Future<Outcome> unfence(AgentCommand.Unfence command, Validity validity) {
+        Optional<String> refusal = nodeGuard.tryUnfence(validity.epoch());
+        if (refusal.isPresent()) {
+            return Future.succeededFuture(Outcome.failed(refusal.get()));
         }
-        if (!writeGuard.mayUnfence(permit.epoch())) {
-            return Future.succeededFuture(Outcome.failed(
-                    "the node has no lease, or a newer command has fenced it; a new lease lifts a fence caused by lease expiry, otherwise"
-                            + " repeat the command once the node has a lease"));
-        }
-        writeGuard.onUnfenceCommand();
         return node.runAndRefresh(List.of(set(settings.unfencedValue())))
                 .map(replies -> Outcome.ofReplies(replies).markFresh());
     }
@@ -88,16 +76,16 @@ final class WriteFence {
      * Sets the number of replicas that a write needs. On a fenced node, the number is encoded in the fence, which stays
      * in effect.
      */
-    Future<Outcome> requireReplicas(AgentCommand.RequireReplicas command, Permit permit) {
-        if (mayHaveRestarted()) {
-            return Future.succeededFuture(Outcome.failed("the node is not serving commands: BUSY or LOADING"));
+    Future<Outcome> requireReplicas(AgentCommand.RequireReplicas command, Validity validity) {
+        if (nodeGuard.mayHaveRestarted()) {
+            return Future.succeededFuture(Outcome.failed(CommandChecks.NOT_SERVING));
         }
         settings.requireReplicas(command.replicas());
         settings.recordMaxLag(NodeSettings.STRICT_LAG);
         return node.runAndRefresh(List.of(
                         NodeRequests.configGet(NodeSettings.MAX_LAG),
                         NodeRequests.configSet(NodeSettings.MAX_LAG, NodeSettings.STRICT_LAG),
-                        set(writeGuard.isFenced() ? settings.fencedValue() : settings.unfencedValue())))
+                        set(nodeGuard.isFenced() ? settings.fencedValue() : settings.unfencedValue())))
                 .map(replies -> {
                     NodeReply before = replies.get(0);
                     if (before.size() == 2) {
@@ -115,20 +103,8 @@ final class WriteFence {
     Future<List<NodeReply>> bypass(List<Request> writes) {
         List<Request> requests = new ArrayList<>(List.of(set("0")));
         requests.addAll(writes);
-        requests.add(set(writeGuard.isFenced() ? settings.fencedValue() : settings.unfencedValue()));
+        requests.add(set(nodeGuard.isFenced() ? settings.fencedValue() : settings.unfencedValue()));
         return node.runAndRefresh(requests).map(replies -> replies.subList(1, 1 + writes.size()));
-    }
-
-    /**
-     * Returns whether a standalone process that the agent has not identified yet may be answering. It would accept the
-     * setting while it loads its data, and serve without its boot guard afterwards.
-     */
-    private boolean mayHaveRestarted() {
-        return !node.isViewFresh() && driver.isStandalone();
-    }
-
-    private Optional<ReportedNodeState> standaloneState() {
-        return node.state().nodeState().filter(ReportedNodeState::isStandalone);
     }
 
     private static Request set(String value) {

@@ -8,7 +8,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
 import io.slotkeeper.bus.line.TimeLimit;
-import io.slotkeeper.core.lease.HistoryMarker;
+import io.slotkeeper.core.agent.HistoryMarker;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.resp.RespWriter;

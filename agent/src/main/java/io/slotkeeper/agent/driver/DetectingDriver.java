@@ -4,12 +4,12 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSettings;
-import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServerMode;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
@@ -137,8 +137,8 @@ public final class DetectingDriver implements NodeDriver, ServerMode {
         standalone.addHandlers(ofStandalone, pause, unfenced);
         for (CommandType type : CommandType.values()) {
             if (ofCluster.has(type) || ofStandalone.has(type)) {
-                registry.on(type, AgentCommand.class, (command, permit) -> (isStandalone ? ofStandalone : ofCluster)
-                        .handle(command, permit, () -> unsupported(type)));
+                registry.on(type, AgentCommand.class, (command, validity) -> (isStandalone ? ofStandalone : ofCluster)
+                        .handle(command, validity, () -> unsupported(type)));
             }
         }
     }

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.driver;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.vertx.core.Future;
@@ -16,7 +16,7 @@ public final class Handlers implements NodeDriver.Registry {
 
     @Override
     public <O extends AgentCommand> void on(CommandType type, Class<O> kind, CommandHandler<O> handler) {
-        handlers.put(type, (command, permit) -> handler.handle(kind.cast(command), permit));
+        handlers.put(type, (command, validity) -> handler.handle(kind.cast(command), validity));
     }
 
     boolean has(CommandType type) {
@@ -24,10 +24,10 @@ public final class Handlers implements NodeDriver.Registry {
     }
 
     /** Executes a command, or fails it with the given text if it has no handler. */
-    public Future<Outcome> handle(AgentCommand command, Permit permit, Supplier<String> unsupported) {
+    public Future<Outcome> handle(AgentCommand command, Validity validity, Supplier<String> unsupported) {
         CommandHandler<AgentCommand> handler = handlers.get(command.type());
         return handler == null
                 ? Future.succeededFuture(Outcome.failed(unsupported.get()))
-                : handler.handle(command, permit);
+                : handler.handle(command, validity);
     }
 }

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.driver;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -35,7 +35,7 @@ public final class ProbeAddressHandler implements CommandHandler<AgentCommand.Pr
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.ProbeNode command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.ProbeNode command, Validity validity) {
         return identify.apply(command)
                 .compose(found -> readWriteState(command.node(), found).map(writes -> {
                     Map<String, Long> stats =

@@ -2,8 +2,8 @@ package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.agent.node.ConnectFailure;
 import io.slotkeeper.agent.node.NodeConnection;
+import io.slotkeeper.core.agent.ConnectFailure;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.vertx.core.Vertx;
 import java.util.Arrays;

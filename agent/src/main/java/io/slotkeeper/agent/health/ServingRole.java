@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.health;
 
-import io.slotkeeper.agent.node.NodeState;
+import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;

@@ -3,6 +3,7 @@ package io.slotkeeper.agent.node;
 import io.slotkeeper.agent.AgentTiming;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.RedisTls;
+import io.slotkeeper.core.agent.ConnectFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -181,7 +182,7 @@ public final class NodeConnection implements NodeCommands {
                     if (result.succeeded()) {
                         onPingReply(result.result());
                     } else {
-                        attemptFailed(ConnectFailure.of(result.cause(), address.isUnix()), result.cause());
+                        attemptFailed(ConnectErrors.of(result.cause(), address.isUnix()), result.cause());
                     }
                 });
     }
@@ -189,7 +190,7 @@ public final class NodeConnection implements NodeCommands {
     private record PingResult(Pipeline connection, NodeReply reply) {}
 
     private void onPingReply(PingResult ping) {
-        Optional<ConnectFailure> failure = ConnectFailure.of(ping.reply);
+        Optional<ConnectFailure> failure = ConnectErrors.of(ping.reply);
         if (failure.isPresent()) {
             discardClient();
             attemptFailed(failure.get(), new NodeLostException(false, ping.reply.error()));

@@ -12,6 +12,8 @@ public final class NodeRequests {
     /** Reads the role, the replication offset and the link state. */
     public static final Request INFO_REPLICATION = of("INFO", "replication");
 
+    public static final Request UNPAUSE = of("CLIENT", "UNPAUSE");
+
     public static final Request INFO_SERVER = of("INFO", "server");
 
     public static final Request INFO_KEYSPACE = of("INFO", "keyspace");

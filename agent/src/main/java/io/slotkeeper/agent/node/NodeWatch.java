@@ -4,45 +4,31 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.AgentTiming;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.agent.process.ProcessLiveness;
-import io.slotkeeper.core.protocol.ContactLoss;
+import io.slotkeeper.core.agent.ConnectFailure;
+import io.slotkeeper.core.agent.NodeState;
+import io.slotkeeper.core.agent.ProcessTracker;
+import io.slotkeeper.core.detect.ProcessEvidence;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes the node and tracks its process state and its last reported state.
- *
- * <pre>
- * event                                                        process state
- * there is no connection                                       see {@link Disconnection}
- * the process is exiting, or is saving its RDB before exit     GONE
- * the process has exited                                       same as for a broken connection
- * a probe is answered                                          UP, or LOADING if the node replies with -LOADING
- * a probe or handshake is unanswered for hang-after            SILENT, BUSY or HUNG, depending on the OS process
- * all probes get -BUSY for hang-after                          SILENT, BUSY or HUNG, depending on the OS process
- * </pre>
+ * Probes the node and keeps its last reported state. A {@link ProcessTracker} derives the state of its process.
  *
  * <p>Runs on the agent's event loop.
  */
 public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
-    /** A connection that is silent for this many times {@code hang-after} may have been dropped, and is replaced. */
-    private static final int REPLACE_AFTER_HANGS = 15;
+
     /** The time to serialize or restore the largest value that Redis accepts, on a busy machine. */
     public static final long LARGEST_VALUE_MILLIS = 60_000;
-
-    /** An agent that misses this many heartbeats counts as having been stalled. */
-    private static final int STALL_HEARTBEATS = 5;
 
     /** Receives the watch's events on the agent's event loop. */
     public interface Listener {
@@ -71,20 +57,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     private final ProcessExitWatch exitWatch;
     private final ServerPort port;
     private final Listener listener;
-    private final Deque<Long> pendingProbes = new ArrayDeque<>();
-    private final SilenceTracker silence;
+    private final ProcessTracker tracker;
     private final ProblemLog problems;
     private NodeProbe probe;
-    private ProcessState process = ProcessState.UNKNOWN;
 
     private Optional<ReportedNodeState> nodeState = Optional.empty();
-    private Optional<Disconnection> disconnection = Optional.empty();
-
-    /** Since when the process has been gone without interruption, by either kind of evidence. */
-    private OptionalLong goneSinceNanos = OptionalLong.empty();
-
-    /** The time at which the most recently completed probe was sent. */
-    private long lastProbeSentAt;
 
     private long silenceAllowedUntil = System.nanoTime();
     /** Whether the node has answered any probe on this connection. */
@@ -98,7 +75,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.options = options;
         this.timing = options.timing();
         this.listener = listener;
-        this.silence = new SilenceTracker(STALL_HEARTBEATS * timing.heartbeat().toNanos(), System.nanoTime());
+        this.tracker = new ProcessTracker(
+                new Host(), timing.heartbeat().toNanos(), timing.hangAfter().toNanos(), System.nanoTime());
         this.problems = new ProblemLog(vertx, options.redis());
         this.settings = settings;
         this.mode = mode;
@@ -115,7 +93,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     /** Starts connecting to the node, and retries indefinitely. */
     public void start() {
         probe = new NodeProbe(settings, mode.newProbe());
-        disconnection = Optional.of(new Disconnection(System.nanoTime()));
+        tracker.start(System.nanoTime());
         connection.open();
     }
 
@@ -127,52 +105,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     @Override
     public NodeState state() {
-        long now = System.nanoTime();
-        long silent = silentNanos(now);
-        if (isGone(now)) {
-            return state(ProcessState.GONE, Math.max(1000, now - goneSinceNanos.orElse(now)), silent, ContactLoss.NONE);
-        }
-        if (isDisconnected(Disconnection.Status.REFUSING)) {
-            return state(ProcessState.UNKNOWN, 0, silent, ContactLoss.REFUSED);
-        }
-        long hangNanos = timing.hangAfter().toNanos();
-        ProcessState current = silent >= hangNanos ? classifySilence(silent, now) : process;
-        // Report the loss early, so that the probes of other hosts are in when the node counts as silent.
-        boolean noReply = silent >= hangNanos / 2 && !silence.isBusy();
-        return state(
-                current,
-                current == ProcessState.HUNG ? osProcess.frozenNanos() : 0,
-                silent,
-                noReply ? ContactLoss.NO_REPLY : ContactLoss.NONE);
-    }
-
-    private NodeState state(ProcessState current, long downNanos, long silentNanos, ContactLoss loss) {
-        return new NodeState(current, downNanos / 1000, silentNanos / 1000, problems.problem(), nodeState, loss);
-    }
-
-    private boolean isGone(long now) {
-        return exitWatch.isExiting(now) || isDisconnected(Disconnection.Status.GONE);
-    }
-
-    private boolean isDisconnected(Disconnection.Status status) {
-        return disconnection.isPresent() && disconnection.get().status() == status;
-    }
-
-    /** Checks the process and its port if there is no connection. */
-    private void checkEvidence(long now) {
-        disconnection.ifPresent(current -> {
-            current.onEvidence(osProcess.checkEvidence(() -> port.check(current.lastFailure())), now);
-            if (current.status() != Disconnection.Status.SILENT) {
-                silence.onSilenceEnded();
-            }
-        });
-        goneSinceNanos = isGone(now) ? OptionalLong.of(goneSinceNanos.orElse(now)) : OptionalLong.empty();
-    }
-
-    private ProcessState classifySilence(long silent, long now) {
-        boolean silenceAllowed =
-                now - silenceAllowedUntil < 0 || (silent < LARGEST_VALUE_MILLIS * 1_000_000 && probe.isImporting());
-        return osProcess.classifySilence(silent, silenceAllowed);
+        return tracker.state(problems.problem(), nodeState, System.nanoTime());
     }
 
     /**
@@ -211,16 +144,17 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
      */
     public Future<Void> tick() {
         long now = System.nanoTime();
-        silence.markRunning(now);
-        checkEvidence(now);
-        if (disconnection.isPresent()) {
+        tracker.onTick(now);
+        if (!tracker.isConnected()) {
             watchProcess(now);
             listener.onStateRead();
             return Future.succeededFuture();
         }
-        if (!pendingProbes.isEmpty()) {
+        if (tracker.isProbePending()) {
             exitWatch.checkProcess(now);
-            replaceIfDead(now);
+            if (tracker.tryDropConnection(now)) {
+                connection.replace();
+            }
             watchProcess(now);
             return Future.succeededFuture();
         }
@@ -258,17 +192,16 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
             identify();
             return false;
         }
-        process = outcome.process();
-        if (process == ProcessState.LOADING) {
+        boolean busy = probeReplies.stream().anyMatch(reply -> reply.isError("BUSY"));
+        tracker.onAnswer(outcome.process(), busy);
+        if (outcome.process() == ProcessState.LOADING) {
             schedule.scheduleEarlyProbe();
         }
         viewFresh = outcome.complete();
         answered = true;
-        if (probeReplies.stream().anyMatch(reply -> reply.isError("BUSY"))) {
-            silence.onBusyReply(lastProbeSentAt);
+        if (busy) {
             watchProcess(System.nanoTime());
         } else {
-            silence.clearBusy();
             osProcess.onReply();
         }
         if (outcome.complete()) {
@@ -297,12 +230,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     public void onConnected() {
         listener.onNodeConnected();
         exitWatch.onConnected();
-        silence.onSilenceEnded();
+        tracker.onConnected();
         problems.onConnected();
-        process = ProcessState.UNKNOWN;
         answered = false;
-        disconnection = Optional.empty();
-        goneSinceNanos = OptionalLong.empty();
         identify();
         // This follows the login, which identify() sends. If the connection breaks, onDisconnected() handles that.
         connection.pipeline().ifPresent(open -> open.run(ServerPort.CLIENT_INFO)
@@ -319,21 +249,18 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     @Override
     public boolean isKnownDead() {
-        return isGone(System.nanoTime());
+        return tracker.isGone(System.nanoTime());
     }
 
     @Override
     public void onDisconnected() {
         exitWatch.onDisconnected();
-        silence.clearBusy();
-        process = ProcessState.UNKNOWN;
         long now = System.nanoTime();
-        disconnection = Optional.of(new Disconnection(now));
-        checkEvidence(now);
+        tracker.onDisconnected(now);
         if (!answered && nodeState.isEmpty()) {
             problems.onProblem(NodeProblem.NOT_REDIS);
         }
-        if (isGone(now)) {
+        if (tracker.isGone(now)) {
             listener.onStateRead();
         }
         LOG.debug("The connection to the node at {} broke", options.redis());
@@ -341,8 +268,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     @Override
     public void onConnectFailed(ConnectFailure failure, Throwable cause) {
-        disconnection.orElseThrow().onConnectFailed(failure);
-        checkEvidence(System.nanoTime());
+        tracker.onConnectFailed(failure, System.nanoTime());
 
         // A server that has already proved to be Redis may also reject a connection, for example when it has too many
         // clients.
@@ -385,9 +311,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         if (!connection.isOpen()) {
             return connection.run(requests);
         }
-        pendingProbes.addLast(start);
+        tracker.onProbeSent(start);
         return connection.run(requests).onComplete(result -> {
-            lastProbeSentAt = pendingProbes.removeFirst();
+            tracker.onProbeEnded();
             if (result.succeeded()) {
                 listener.onProbeAnswered(System.nanoTime() - start);
             }
@@ -395,7 +321,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private void watchProcess(long now) {
-        if (silentNanos(now) > timing.hangAfter().toNanos() / 4) {
+        if (tracker.silentNanos(now) > timing.hangAfter().toNanos() / 4) {
             osProcess.sampleState();
         }
     }
@@ -420,16 +346,6 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         return probe.applyErrors();
     }
 
-    private long silentNanos(long now) {
-        if (isDisconnected(Disconnection.Status.GONE) || isDisconnected(Disconnection.Status.REJECTING)) {
-            return 0;
-        }
-        long since = silence.silentSince(disconnection
-                .map(Disconnection::sinceNanos)
-                .orElseGet(() -> pendingProbes.isEmpty() ? 0 : pendingProbes.getFirst()));
-        return since == 0 ? 0 : silence.measureNanos(since, now);
-    }
-
     private void onExitAlarm(NodeProcess.LivenessCheck check) {
         exitWatch.onCheckResult(check);
     }
@@ -438,17 +354,32 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         if (liveness == ProcessLiveness.EXITED) {
             connection.onProcessExited();
         } else {
-            checkEvidence(System.nanoTime());
+            tracker.checkEvidence(System.nanoTime());
             listener.onStateRead();
         }
     }
 
-    private void replaceIfDead(long now) {
-        if (!silence.isBusy()
-                && !exitWatch.isExiting(now)
-                && silentNanos(now) > REPLACE_AFTER_HANGS * timing.hangAfter().toNanos()) {
-            silence.onConnectionDropped(pendingProbes.getFirst());
-            connection.replace();
+    private final class Host implements ProcessTracker.Host {
+        @Override
+        public boolean isExiting(long now) {
+            return exitWatch.isExiting(now);
+        }
+
+        @Override
+        public ProcessEvidence checkEvidence(ConnectFailure lastFailure) {
+            return osProcess.checkEvidence(() -> port.check(lastFailure));
+        }
+
+        @Override
+        public ProcessState classifySilence(long silentNanos, long now) {
+            boolean silenceAllowed = now - silenceAllowedUntil < 0
+                    || (silentNanos < LARGEST_VALUE_MILLIS * 1_000_000 && probe.isImporting());
+            return osProcess.classifySilence(silentNanos, silenceAllowed);
+        }
+
+        @Override
+        public long frozenNanos() {
+            return osProcess.frozenNanos();
         }
     }
 }

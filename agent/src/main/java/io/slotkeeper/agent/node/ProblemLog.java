@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.core.agent.ConnectFailure;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.vertx.core.Vertx;
 import java.util.Optional;

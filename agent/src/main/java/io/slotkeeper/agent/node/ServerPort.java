@@ -2,6 +2,7 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.core.agent.ConnectFailure;
 import io.slotkeeper.core.detect.ProcessEvidence;
 import io.vertx.core.net.SocketAddress;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.RedisTls;
 import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.core.agent.ConnectFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

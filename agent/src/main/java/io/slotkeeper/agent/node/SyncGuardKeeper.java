@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.core.lease.SyncGuardPolicy;
+import io.slotkeeper.core.agent.SyncGuardPolicy;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeRole;

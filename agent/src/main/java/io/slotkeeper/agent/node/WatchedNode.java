@@ -1,5 +1,7 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.core.agent.NodeState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -34,4 +36,9 @@ public interface WatchedNode extends NodeCommands {
      *     the node does not reply
      */
     Future<List<NodeReply>> runAndRefresh(List<Request> commands);
+
+    /** Returns the last reported state, if it {@linkplain #isViewFresh is fresh}. */
+    default Optional<ReportedNodeState> freshView() {
+        return state().nodeState().filter(known -> isViewFresh());
+    }
 }

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.FunctionLibraries;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
@@ -101,10 +101,10 @@ public final class AtomicSlotsHandler {
     }
 
     /** Starts a migration unless it is already running, and waits for it to end. */
-    public Future<Outcome> migrate(SlotCommand.MigrateSlots command, Permit permit) {
+    public Future<Outcome> migrate(SlotCommand.MigrateSlots command, Validity validity) {
         NodeId target = command.target().id();
         if (localNodeId().equals(target)) {
-            return imports.migrate(command, permit);
+            return imports.migrate(command, validity);
         }
         long settleCountAtStart = settleCount;
         return node.refresh().compose(read -> {
@@ -117,7 +117,7 @@ public final class AtomicSlotsHandler {
                         .run(SUPPORT_QUERY)
                         .compose(commandInfo -> isTargetDriven(commandInfo)
                                 ? Future.succeededFuture(delegateToTarget(keys))
-                                : migrateFromSource(command, permit, keys, settleCountAtStart));
+                                : migrateFromSource(command, validity, keys, settleCountAtStart));
             });
         });
     }
@@ -129,14 +129,14 @@ public final class AtomicSlotsHandler {
     }
 
     private Future<Outcome> migrateFromSource(
-            SlotCommand.MigrateSlots command, Permit permit, long keys, long settleCountAtStart) {
+            SlotCommand.MigrateSlots command, Validity validity, long keys, long settleCountAtStart) {
         long deadlineNanos = System.nanoTime() + command.maxMillis() * 1_000_000;
         return migrations(command.slots()).compose(migrations -> {
             if (migrations.stream().anyMatch(migration -> !migration.hasEnded())) {
                 return awaitEnd(command, keys, deadlineNanos);
             }
             return FunctionLibraries.copyToTarget(vertx, options, new ServingNode(node), command.target())
-                    .compose(librariesCopied -> permit.requireValid())
+                    .compose(librariesCopied -> validity.requireValid())
                     .compose(permitted -> settleCount == settleCountAtStart
                             ? node.run(migrateSlotsRequest(
                                     command.slots(), command.target().id()))
@@ -223,14 +223,14 @@ public final class AtomicSlotsHandler {
      * Stops the migration on the local node, and reports whether the target owns the slots. A node that is neither the
      * source nor the target only reports its view.
      */
-    public Future<Outcome> settle(SlotCommand.SettleSlots command, Permit permit) {
+    public Future<Outcome> settle(SlotCommand.SettleSlots command, Validity validity) {
         long deadlineNanos = System.nanoTime() + SETTLE_TIMEOUT_NANOS;
         if (localNodeId().equals(command.target())) {
-            return permit.requireValid().compose(permitted -> refuseImport(command, deadlineNanos));
+            return validity.requireValid().compose(permitted -> refuseImport(command, deadlineNanos));
         }
         if (localNodeId().equals(command.source())) {
             settleCount++;
-            return permit.requireValid()
+            return validity.requireValid()
                     .compose(permitted -> command.refused() ? Future.succeededFuture(true) : cancelAtTarget(command))
                     .compose(refused -> refused ? cancel(command.slots()) : closeLinks())
                     .compose(ended -> awaitSourceSettled(command, deadlineNanos));

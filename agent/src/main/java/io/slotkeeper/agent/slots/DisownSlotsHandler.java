@@ -2,7 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
@@ -21,9 +21,9 @@ public final class DisownSlotsHandler implements CommandHandler<SlotCommand.Diso
     }
 
     @Override
-    public Future<Outcome> handle(SlotCommand.DisownSlots command, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.DisownSlots command, Validity validity) {
         return node.refresh()
-                .compose(read -> permit.requireValid())
+                .compose(read -> validity.requireValid())
                 .compose(permitted -> node.runAndRefresh(SlotRequests.unassign(claimedSlots(command))))
                 .map(replies -> claimedSlots(command).isEmpty()
                         ? Outcome.DONE.markFresh()

@@ -1,8 +1,8 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.ClusterNodesReply;
-import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.migrate.ImportExpiry;
 import io.slotkeeper.core.slot.SlotSet;
 import org.slf4j.Logger;

@@ -3,8 +3,8 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.MigrationTarget;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
 import io.slotkeeper.agent.handler.Retry;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -50,7 +50,7 @@ final class KeyMover {
     private final MigrateCommand migrateCommand;
     private final SlotCommand.MoveKeys command;
     private final BatchSize batchSize;
-    private final Permit permit;
+    private final Validity validity;
     private final FailedBatches failed;
     private final MigrationTarget target;
     private final BatchRollback rollback;
@@ -97,7 +97,7 @@ final class KeyMover {
             BatchSize batchSize,
             FailedBatches failed) {}
 
-    KeyMover(Source source, SlotCommand.MoveKeys command, Permit permit, List<SlotKeyCount> slots) {
+    KeyMover(Source source, SlotCommand.MoveKeys command, Validity validity, List<SlotKeyCount> slots) {
         this.vertx = source.vertx();
         this.node = source.node();
         this.watch = source.watch();
@@ -106,7 +106,7 @@ final class KeyMover {
         this.migrateCommand =
                 new MigrateCommand(command.target(), source.options().credentials());
         this.command = command;
-        this.permit = permit;
+        this.validity = validity;
         this.lister = new KeyLister(node, slots, BatchSize.MAX_KEYS);
         this.target = new MigrationTarget(vertx, source.options(), node, command.target());
         this.rollback = new BatchRollback(vertx, node, target, failed, command.slots());
@@ -141,7 +141,7 @@ final class KeyMover {
                 sent > 0 && System.nanoTime() - startNanos >= command.limits().maxMillis() * 1_000_000;
         boolean enough =
                 command.limits().maxKeys() > 0 && sent >= command.limits().maxKeys();
-        return late || enough || permit.refusal().isPresent();
+        return late || enough || validity.refusal().isPresent();
     }
 
     /**

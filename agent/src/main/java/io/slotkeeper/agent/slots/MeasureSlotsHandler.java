@@ -2,7 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
@@ -51,7 +51,7 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
     }
 
     @Override
-    public Future<Outcome> handle(MeasureSlots command, Permit permit) {
+    public Future<Outcome> handle(MeasureSlots command, Validity validity) {
         // A replica serves its primary's keys only after READONLY.
         return run(List.of(
                         Request.of("READONLY"), NodeRequests.of("CLUSTER", "NODES"), NodeRequests.of("INFO", "memory")))

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
@@ -36,9 +36,9 @@ public final class MoveKeysHandler implements CommandHandler<SlotCommand.MoveKey
     }
 
     @Override
-    public Future<Outcome> handle(SlotCommand.MoveKeys command, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.MoveKeys command, Validity validity) {
         return node.run(SlotRequests.count(command.slots()))
-                .map(counts -> new KeyMover(source, command, permit, SlotKeyCount.of(command.slots(), counts)))
+                .map(counts -> new KeyMover(source, command, validity, SlotKeyCount.of(command.slots(), counts)))
                 .compose(mover -> move(command, mover), Outcome::fromFailure);
     }
 

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.FreeMemory;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
@@ -54,7 +54,7 @@ public final class OpenSlotsHandler {
     /** A slot whose IMPORTING or MIGRATING state is to be cleared. */
     private record OpenSlot(int slot, Direction direction, NodeId peer) {}
 
-    public Future<Outcome> count(SlotCommand.CountKeys command, Permit permit) {
+    public Future<Outcome> count(SlotCommand.CountKeys command, Validity validity) {
         return new ServingNode(node)
                 .run(List.of(AtomicSlotsHandler.SUPPORT_QUERY, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
                 .compose(
@@ -94,7 +94,7 @@ public final class OpenSlotsHandler {
         return outcome.result() == Result.DONE ? Outcome.doneAt(keys).withStats(stats) : outcome;
     }
 
-    public Future<Outcome> close(SlotCommand.CloseSlots command, Permit permit) {
+    public Future<Outcome> close(SlotCommand.CloseSlots command, Validity validity) {
         return node.refresh().compose(read -> {
             List<OpenSlot> open = open(command.slots());
             return open.isEmpty() ? closeOnReplicas(command.slots()) : close(open);

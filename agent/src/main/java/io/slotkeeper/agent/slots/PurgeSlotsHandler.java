@@ -4,7 +4,7 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.copy.SlotCopy;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
@@ -70,11 +70,11 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
     }
 
     @Override
-    public Future<Outcome> handle(SlotCommand.PurgeSlots command, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.PurgeSlots command, Validity validity) {
         long deadlineNanos = System.nanoTime() + command.maxMillis() * 1_000_000;
         return node.run(NodeRequests.of("CLIENT", "LIST", "TYPE", "normal"))
                 .compose(clients -> killCopyConnections(clients.text(), command.slots()))
-                .compose(ended -> countAndPurge(command, permit, deadlineNanos))
+                .compose(ended -> countAndPurge(command, validity, deadlineNanos))
                 .recover(Outcome::fromFailure);
     }
 
@@ -82,10 +82,11 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
      * Counts the keys again, regardless of earlier counts, and purges what is left. On a server that hides keys, the
      * count is valid only if the slots could be set to IMPORTING.
      */
-    private Future<Outcome> countAndPurge(SlotCommand.PurgeSlots command, Permit permit, long deadlineNanos) {
+    private Future<Outcome> countAndPurge(SlotCommand.PurgeSlots command, Validity validity, long deadlineNanos) {
         return HiddenKeys.areHiddenBy(node).compose(hides -> revealKeys(command, hides)
                 .compose(refused -> refused.map(Future::succeededFuture).orElseGet(() -> count(command.slots(), hides)
-                        .compose(nonEmpty -> purge(command, permit, nonEmpty, deadlineNanos), Outcome::fromFailure))));
+                        .compose(
+                                nonEmpty -> purge(command, validity, nonEmpty, deadlineNanos), Outcome::fromFailure))));
     }
 
     /** Makes hidden keys visible. Returns empty on success, or else the failure. */
@@ -129,9 +130,9 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
     }
 
     private Future<Outcome> purge(
-            SlotCommand.PurgeSlots command, Permit permit, List<SlotKeyCount> nonEmpty, long deadlineNanos) {
+            SlotCommand.PurgeSlots command, Validity validity, List<SlotKeyCount> nonEmpty, long deadlineNanos) {
         if (nonEmpty.isEmpty()) {
-            return purgeReplicas(command, permit);
+            return purgeReplicas(command, validity);
         }
         if (!initiallyNonEmpty.containsKey(command.slots())) {
             initiallyNonEmpty.put(
@@ -143,23 +144,23 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
                     .compose(clients -> InfoReply.parse(clients.text()).number("blocked_clients", 0) > 0
                             ? vertx.timer(REDIRECT_WAIT_MILLIS).<Void>mapEmpty()
                             : Future.<Void>succeededFuture())
-                    .compose(waited -> permit.requireValid())
-                    .compose(permitted -> purge(command, permit, nonEmpty, deadlineNanos), Outcome::fromFailure);
+                    .compose(waited -> validity.requireValid())
+                    .compose(permitted -> purge(command, validity, nonEmpty, deadlineNanos), Outcome::fromFailure);
         }
         return whileImporting(command, nonEmpty, () -> KeyDeletion.run(node, nonEmpty, deadlineNanos)
-                .compose(inTime -> inTime ? countAndPurge(command, permit, deadlineNanos) : unfinished()));
+                .compose(inTime -> inTime ? countAndPurge(command, validity, deadlineNanos) : unfinished()));
     }
 
     /**
      * Deletes keys that only replicas still hold. Gossip deletes either all keys of a slot or none, so only slots that
      * were already empty on the primary are checked.
      */
-    private Future<Outcome> purgeReplicas(SlotCommand.PurgeSlots command, Permit permit) {
+    private Future<Outcome> purgeReplicas(SlotCommand.PurgeSlots command, Validity validity) {
         SlotSet untouched = command.slots().minus(initiallyNonEmpty.getOrDefault(command.slots(), SlotSet.empty()));
         return replicas.find(untouched)
                 .compose(found -> found.isEmpty()
                         ? close(command)
-                        : permit.requireValid().compose(permitted -> purgeReplica(command, found.get())))
+                        : validity.requireValid().compose(permitted -> purgeReplica(command, found.get())))
                 .recover(Outcome::fromFailure);
     }
 

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;
@@ -42,7 +42,7 @@ public final class RestoreKeysHandler implements CommandHandler<SlotCommand.Rest
     }
 
     @Override
-    public Future<Outcome> handle(SlotCommand.RestoreKeys command, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.RestoreKeys command, Validity validity) {
         SlotSet slots = command.slots();
         ActiveRestore active = restores.get(slots);
         if (active != null && active.restore().sendsTo(command.owner())) {

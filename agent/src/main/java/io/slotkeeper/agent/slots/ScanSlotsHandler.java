@@ -2,7 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.Request;
@@ -80,11 +80,11 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
     private record KeyChunk(int slot, List<byte[]> keys) {}
 
     @Override
-    public Future<Outcome> handle(SlotCommand.ScanSlots command, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.ScanSlots command, Validity validity) {
         // A replica serves its primary's keys only after READONLY.
         return node.run(Request.of("READONLY"))
                 .compose(allowed -> node.run(SlotRequests.count(command.slots())))
-                .compose(counts -> new Scan(command, permit, counts).run());
+                .compose(counts -> new Scan(command, validity, counts).run());
     }
 
     /**
@@ -92,7 +92,7 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
      * many.
      */
     private final class Scan {
-        private final Permit permit;
+        private final Validity validity;
         private final long bigKeyBytes;
         private final long startNanos = System.nanoTime();
         private final Promise<Outcome> result = Promise.promise();
@@ -107,8 +107,8 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
         private long bytes;
         private long biggest;
 
-        Scan(SlotCommand.ScanSlots command, Permit permit, List<NodeReply> counts) {
-            this.permit = permit;
+        Scan(SlotCommand.ScanSlots command, Validity validity, List<NodeReply> counts) {
+            this.validity = validity;
             bigKeyBytes = command.bigKeyBytes();
             int[] slots = command.slots().stream().toArray();
             for (int i = 0; i < slots.length; i++) {
@@ -124,7 +124,7 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
         }
 
         private void nextStep() {
-            if (permit.remainingNanos(0) < -OVERDUE_NANOS) {
+            if (validity.remainingNanos(0) < -OVERDUE_NANOS) {
                 result.complete(Outcome.failed("the key sizes could not be measured before the deadline"));
             } else if (!listed.isEmpty()) {
                 measureKeys();

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -51,16 +51,16 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
     }
 
     @Override
-    public Future<Outcome> handle(SlotCommand.SetSlots command, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.SetSlots command, Validity validity) {
         Future<Outcome> done = Future.succeededFuture(Outcome.DONE);
         for (SlotStateChange stateChange : command.slotStates()) {
             done = done.compose(
-                    before -> before.text().isEmpty() ? set(stateChange, permit) : Future.succeededFuture(before));
+                    before -> before.text().isEmpty() ? set(stateChange, validity) : Future.succeededFuture(before));
         }
         return done;
     }
 
-    private Future<Outcome> set(SlotStateChange stateChange, Permit permit) {
+    private Future<Outcome> set(SlotStateChange stateChange, Validity validity) {
         Optional<ReportedNodeState> nodeState = node.state().nodeState();
         boolean replica = nodeState.filter(v -> v.role() == NodeRole.REPLICA).isPresent();
         boolean own = nodeState.filter(v -> v.id().equals(stateChange.node())).isPresent();
@@ -71,15 +71,15 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
                             Outcome.failed("the node is a replica; slot states can be set only on a primary"));
         }
         if (stateChange.kind() == SlotStateChange.Kind.IMPORTING) {
-            return raiseEpoch().compose(raised -> applyToPrimary(stateChange, permit));
+            return raiseEpoch().compose(raised -> applyToPrimary(stateChange, validity));
         }
         if (stateChange.kind() == SlotStateChange.Kind.NODE && own) {
-            return applyToPrimary(stateChange, permit)
+            return applyToPrimary(stateChange, validity)
                     .compose(outcome -> announce(stateChange).map(refreshed -> outcome));
         }
         return stateChange.kind() == SlotStateChange.Kind.STABLE && !own
-                ? clearIfEmpty(stateChange, permit)
-                : applyToPrimary(stateChange, permit);
+                ? clearIfEmpty(stateChange, validity)
+                : applyToPrimary(stateChange, validity);
     }
 
     /**
@@ -109,10 +109,10 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
         return node.run(requests);
     }
 
-    private Future<Outcome> applyToPrimary(SlotStateChange stateChange, Permit permit) {
+    private Future<Outcome> applyToPrimary(SlotStateChange stateChange, Validity validity) {
         long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
         return node.refresh()
-                .compose(read -> sendInBatches(missingRequests(stateChange), deadlineNanos, permit))
+                .compose(read -> sendInBatches(missingRequests(stateChange), deadlineNanos, validity))
                 .compose(outcome -> node.refresh().map(refreshed -> outcome.markFresh()));
     }
 
@@ -120,7 +120,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
      * Sends the requests in batches until the deadline. The rest is sent when the command is repeated, unless a newer
      * command has arrived.
      */
-    private Future<Outcome> sendInBatches(List<SlotRequest> slotRequests, long deadlineNanos, Permit permit) {
+    private Future<Outcome> sendInBatches(List<SlotRequest> slotRequests, long deadlineNanos, Validity validity) {
         if (slotRequests.isEmpty()) {
             return Future.succeededFuture(Outcome.DONE);
         }
@@ -128,7 +128,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
             return Future.succeededFuture(Outcome.failed(
                     "the node is slow to run CLUSTER SETSLOT; the remaining slots are set on the next attempt"));
         }
-        Optional<Refusal> refusal = permit.refusal();
+        Optional<Refusal> refusal = validity.refusal();
         if (refusal.isPresent()) {
             return Future.succeededFuture(Outcome.failed(refusal.get().text()));
         }
@@ -136,7 +136,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
         return lanes.send(batch).compose(replies -> {
             Outcome outcome = outcome(batch, replies);
             return outcome.text().isEmpty()
-                    ? sendInBatches(slotRequests.subList(batch.size(), slotRequests.size()), deadlineNanos, permit)
+                    ? sendInBatches(slotRequests.subList(batch.size(), slotRequests.size()), deadlineNanos, validity)
                     : Future.succeededFuture(outcome);
         });
     }
@@ -193,7 +193,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
      * Clears the state of slots that the node does not own. Fails if the node holds a key in them, which a client may
      * have created during the migration.
      */
-    private Future<Outcome> clearIfEmpty(SlotStateChange stateChange, Permit permit) {
+    private Future<Outcome> clearIfEmpty(SlotStateChange stateChange, Validity validity) {
         int[] slots = stateChange.slots().stream().toArray();
         List<Request> counts = SlotRequests.count(stateChange.slots());
         return new ServingNode(node).run(counts).compose(replies -> {
@@ -204,7 +204,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
             }
             return OtherDatabases.count(node, stateChange.slots())
                     .compose(others -> others.keys() == 0
-                            ? applyToPrimary(stateChange, permit)
+                            ? applyToPrimary(stateChange, validity)
                             : Future.succeededFuture(Outcome.failed(
                                     KeysLeft.message(others.slots().first()))));
         });

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
@@ -111,21 +111,21 @@ final class SlotImport {
      */
     private record Attempt(
             SlotCommand.MigrateSlots command,
-            Permit permit,
+            Validity validity,
             long deadlineNanos,
             long cancelCountAtStart,
             boolean started) {
         Attempt begin() {
-            return new Attempt(command, permit, deadlineNanos, cancelCountAtStart, true);
+            return new Attempt(command, validity, deadlineNanos, cancelCountAtStart, true);
         }
     }
 
     /** Starts the import as soon as the server is free, unless it is already running, and waits for it to end. */
-    Future<Outcome> migrate(SlotCommand.MigrateSlots command, Permit permit) {
+    Future<Outcome> migrate(SlotCommand.MigrateSlots command, Validity validity) {
         runningCommands++;
         vertx.cancelTimer(idleTimer);
         long deadlineNanos = System.nanoTime() + command.maxMillis() * 1_000_000;
-        return poll(new Attempt(command, permit, deadlineNanos, cancelCount, false))
+        return poll(new Attempt(command, validity, deadlineNanos, cancelCount, false))
                 .onComplete(answer -> onCommandDone());
     }
 
@@ -171,7 +171,7 @@ final class SlotImport {
     }
 
     private Future<Outcome> begin(Attempt attempt) {
-        return attempt.permit()
+        return attempt.validity()
                 .requireValid()
                 .compose(permitted -> cancelCount == attempt.cancelCountAtStart()
                         ? node.run(importRequest(attempt.command().slots()))

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -36,7 +36,7 @@ public final class TakeSlotsHandler implements CommandHandler<SlotCommand.TakeSl
     }
 
     @Override
-    public Future<Outcome> handle(SlotCommand.TakeSlots command, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.TakeSlots command, Validity validity) {
         return node.refresh().compose(read -> {
             Optional<ReportedNodeState> nodeState = node.state().nodeState().filter(v -> v.role() == NodeRole.PRIMARY);
             if (nodeState.isEmpty()) {
@@ -47,7 +47,7 @@ public final class TakeSlotsHandler implements CommandHandler<SlotCommand.TakeSl
             SlotSet missing = command.slots().minus(nodeState.get().slots());
             return missing.isEmpty()
                     ? Future.succeededFuture(Outcome.DONE.markFresh())
-                    : permit.requireValid()
+                    : validity.requireValid()
                             .compose(permitted -> claim(command, nodeState.get().id(), missing), Outcome::fromFailure);
         });
     }

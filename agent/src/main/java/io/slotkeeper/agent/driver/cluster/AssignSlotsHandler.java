@@ -2,7 +2,7 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -31,7 +31,7 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
     }
 
     @Override
-    public Future<Outcome> handle(SlotCommand.AssignSlots command, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.AssignSlots command, Validity validity) {
         return node.refresh().compose(read -> {
             Optional<ReportedNodeState> nodeState = node.state().nodeState();
             Optional<ClusterNodesReply> nodes = node.clusterNodes();

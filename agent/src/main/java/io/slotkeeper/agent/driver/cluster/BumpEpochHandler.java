@@ -2,7 +2,7 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.EpochReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -30,7 +30,7 @@ final class BumpEpochHandler implements CommandHandler<AgentCommand.BumpEpoch> {
      * Takes the epoch from the reply, because a replica's reported state shows its primary's epoch instead of its own.
      */
     @Override
-    public Future<Outcome> handle(AgentCommand.BumpEpoch command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.BumpEpoch command, Validity validity) {
         String conflict = pause.conflictWith(SlotSet.empty());
         if (!conflict.isEmpty()) {
             return Future.succeededFuture(Outcome.failed(conflict));

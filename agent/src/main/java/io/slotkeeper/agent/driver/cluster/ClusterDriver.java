@@ -10,7 +10,6 @@ import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSettings;
-import io.slotkeeper.agent.node.NodeState;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
@@ -30,6 +29,7 @@ import io.slotkeeper.agent.slots.ScanSlotsHandler;
 import io.slotkeeper.agent.slots.SetSlotsHandler;
 import io.slotkeeper.agent.slots.SlotLanes;
 import io.slotkeeper.agent.slots.TakeSlotsHandler;
+import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
@@ -169,11 +169,11 @@ public final class ClusterDriver implements NodeDriver {
                 SlotCommand.CutOverSlots.class,
                 new CutoverHandler(vertx, cutovers, node, cutoverPause));
         AtomicSlotsHandler atomic = new AtomicSlotsHandler(vertx, options, node, slotStateConnection);
-        registry.on(CommandType.MIGRATE_SLOTS, SlotCommand.MigrateSlots.class, (command, permit) -> atomic.migrate(
-                        command, permit)
+        registry.on(CommandType.MIGRATE_SLOTS, SlotCommand.MigrateSlots.class, (command, validity) -> atomic.migrate(
+                        command, validity)
                 .recover(Outcome::fromFailure));
-        registry.on(CommandType.SETTLE_SLOTS, SlotCommand.SettleSlots.class, (command, permit) -> atomic.settle(
-                        command, permit)
+        registry.on(CommandType.SETTLE_SLOTS, SlotCommand.SettleSlots.class, (command, validity) -> atomic.settle(
+                        command, validity)
                 .recover(Outcome::fromFailure));
         registry.on(
                 CommandType.PURGE_SLOTS,

@@ -8,7 +8,7 @@ import io.slotkeeper.agent.copy.SlotCopy;
 import io.slotkeeper.agent.copy.SlotCutovers;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -54,7 +54,7 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
     }
 
     @Override
-    public Future<Outcome> handle(SlotCommand.CopySlots command, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.CopySlots command, Validity validity) {
         String conflict = pause.conflictWith(command.slots());
         if (!conflict.isEmpty()) {
             return Future.succeededFuture(Outcome.failed(conflict));
@@ -62,16 +62,16 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
         Future<Outcome> done =
                 switch (command.step()) {
                     case BEGIN ->
-                        stop().compose(stopped -> pause.abort(command.slots(), permit))
-                                .compose(resumed -> begin(command, permit));
+                        stop().compose(stopped -> pause.abort(command.slots(), validity))
+                                .compose(resumed -> begin(command, validity));
                     case GO_ON ->
-                        pause.abort(command.slots(), permit)
+                        pause.abort(command.slots(), validity)
                                 .compose(resumed -> runningCopy(command))
                                 .compose(running -> continueCopy(running, command));
-                    case FINISH -> runningCopy(command).compose(running -> finish(running, command, permit));
+                    case FINISH -> runningCopy(command).compose(running -> finish(running, command, validity));
                     case STOP ->
                         stop(command)
-                                .compose(stopped -> pause.abort(command.slots(), permit))
+                                .compose(stopped -> pause.abort(command.slots(), validity))
                                 .compose(resumed -> manuallyOpened
                                         .clearSlotStates(command.slots())
                                         .map(closed -> resumed));
@@ -104,14 +104,14 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
      * Starts a copy, and checks the command again after connecting. An agent that was suspended while connecting must
      * not write to slots that have since moved to another node.
      */
-    private Future<Outcome> begin(SlotCommand.CopySlots command, Permit permit) {
+    private Future<Outcome> begin(SlotCommand.CopySlots command, Validity validity) {
         finished.forget(command.slots());
         SlotCopy fresh = new SlotCopy(vertx, options, node, command);
         copy = Optional.of(fresh);
         return requireOnlyDatabase0()
                 .compose(only -> ShutdownCheck.requireNotShuttingDown(node))
                 .compose(stays -> fresh.begin())
-                .compose(begun -> permit.requireValid())
+                .compose(begun -> validity.requireValid())
                 .onFailure(e -> fresh.close())
                 .compose(permitted -> continueCopy(fresh, command));
     }
@@ -148,9 +148,9 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
         return running.run(command).map(caughtUp -> progressOutcome(running, caughtUp));
     }
 
-    private Future<Outcome> finish(SlotCopy running, SlotCommand.CopySlots command, Permit permit) {
+    private Future<Outcome> finish(SlotCopy running, SlotCommand.CopySlots command, Validity validity) {
         allowSilence(command);
-        return pause.begin(command, permit)
+        return pause.begin(command, validity)
                 .map(paused -> paused.result() == Result.DONE ? verifyStillOwned(command.slots(), paused) : paused)
                 .compose(paused -> paused.result() == Result.DONE
                         ? copyRest(running, command, paused.offset())
@@ -158,8 +158,8 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
                                         ? completeOutcome(running)
                                         : Future.succeededFuture(progressOutcome(running, false)))
                                 .recover(Outcome::fromFailure)
-                                .compose(outcome -> resumeUnlessComplete(outcome, command, permit))
-                        : pause.abort(command.slots(), permit).map(resumed -> paused));
+                                .compose(outcome -> resumeUnlessComplete(outcome, command, validity))
+                        : pause.abort(command.slots(), validity).map(resumed -> paused));
     }
 
     /**
@@ -213,10 +213,10 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
     }
 
     /** Keeps writes paused only if the copy is complete, because the leader never commits an incomplete copy. */
-    private Future<Outcome> resumeUnlessComplete(Outcome outcome, SlotCommand.CopySlots command, Permit permit) {
+    private Future<Outcome> resumeUnlessComplete(Outcome outcome, SlotCommand.CopySlots command, Validity validity) {
         boolean complete = outcome.result() == Result.DONE && outcome.stats().get("left") == 0;
         return complete
                 ? stop().map(closed -> outcome)
-                : pause.abort(command.slots(), permit).map(resumed -> outcome);
+                : pause.abort(command.slots(), validity).map(resumed -> outcome);
     }
 }

@@ -4,7 +4,7 @@ import io.slotkeeper.agent.copy.SlotCutover;
 import io.slotkeeper.agent.copy.SlotCutovers;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
@@ -48,25 +48,25 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
     }
 
     @Override
-    public Future<Outcome> handle(SlotCommand.CutOverSlots command, Permit permit) {
+    public Future<Outcome> handle(SlotCommand.CutOverSlots command, Validity validity) {
         Future<SlotCutover> open = command.sourceOnly()
                 ? cutovers.openSourceOnly(command.slots(), command.target())
                 : cutovers.open(command.slots(), command.target());
-        return open.compose(cutover -> execute(cutover, command, permit).eventually(cutover::close))
+        return open.compose(cutover -> execute(cutover, command, validity).eventually(cutover::close))
                 .otherwise(e -> Outcome.failed(e.getMessage()));
     }
 
-    private Future<Outcome> execute(SlotCutover cutover, SlotCommand.CutOverSlots command, Permit permit) {
+    private Future<Outcome> execute(SlotCutover cutover, SlotCommand.CutOverSlots command, Validity validity) {
         if (command.sourceOnly()) {
-            return permit.requireValid()
+            return validity.requireValid()
                     .compose(permitted ->
                             cutover.sourceLearnsByGossip() ? cutover.unassignOnSource() : cutover.reassignOnSource())
-                    .compose(given -> pause.complete(command.slots(), permit));
+                    .compose(given -> pause.complete(command.slots(), validity));
         }
         return raiseTargetEpoch(cutover, command.target().id(), System.nanoTime() + EPOCH_TIMEOUT_NANOS)
                 .compose(higher -> cutover.prepareTarget())
-                .compose(queued -> permit.requireValid())
-                .compose(permitted -> handOver(cutover, command, permit));
+                .compose(queued -> validity.requireValid())
+                .compose(permitted -> handOver(cutover, command, validity));
     }
 
     /**
@@ -110,14 +110,14 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
      * Transfers the slots, which the Raft log has already assigned to the target. If the target fails at this moment,
      * the source has given up the slots on its own, and keeps their keys.
      */
-    private Future<Outcome> handOver(SlotCutover cutover, SlotCommand.CutOverSlots command, Permit permit) {
+    private Future<Outcome> handOver(SlotCutover cutover, SlotCommand.CutOverSlots command, Validity validity) {
         Future<Void> taken = cutover.assignOnTarget();
         Future<Void> given = cutover.sourceLearnsByGossip()
                 ? taken.compose(owner ->
                                 cutover.announce(others(command.target().id())))
                         .compose(announced -> awaitOwnershipLoss(command.slots(), MAX_GOSSIP_POLLS))
                 : cutover.reassignOnSource();
-        return taken.compose(owner -> given.transform(ended -> resume(cutover, command, permit, ended)));
+        return taken.compose(owner -> given.transform(ended -> resume(cutover, command, validity, ended)));
     }
 
     /** Completes when the source has learned that it no longer owns the slots. */
@@ -142,11 +142,11 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
      * target.
      */
     private Future<Outcome> resume(
-            SlotCutover cutover, SlotCommand.CutOverSlots command, Permit permit, AsyncResult<Void> given) {
+            SlotCutover cutover, SlotCommand.CutOverSlots command, Validity validity, AsyncResult<Void> given) {
         Future<Outcome> resumed =
-                given.succeeded() ? pause.complete(command.slots(), permit) : Future.failedFuture(given.cause());
+                given.succeeded() ? pause.complete(command.slots(), validity) : Future.failedFuture(given.cause());
         // If the command is no longer valid, let the target's pause expire, because a newer pause may be in effect.
-        Future<Void> unpaused = permit.refusal().isEmpty() ? cutover.unpauseTarget() : Future.succeededFuture();
+        Future<Void> unpaused = validity.refusal().isEmpty() ? cutover.unpauseTarget() : Future.succeededFuture();
         return unpaused.compose(open -> cutover.announce(others(command.target().id())))
                 .transform(announced -> resumed);
     }

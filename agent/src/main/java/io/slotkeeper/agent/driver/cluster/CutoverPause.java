@@ -2,7 +2,7 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
@@ -34,11 +34,11 @@ final class CutoverPause {
     }
 
     /** Pauses writes. The outcome contains the replication offset after the last write. */
-    Future<Outcome> begin(SlotCommand.CopySlots command, Permit permit) {
+    Future<Outcome> begin(SlotCommand.CopySlots command, Validity validity) {
         slots = command.slots();
         long millis = command.limits().maxMillis() + SlotCommand.CopySlots.PAUSE_MILLIS;
         endsNanos = System.nanoTime() + millis * 1_000_000;
-        return writes.pause(new AgentCommand.PauseWrites(millis), permit)
+        return writes.pause(new AgentCommand.PauseWrites(millis), validity)
                 .onSuccess(paused -> endsNanos = writes.endsNanos());
     }
 
@@ -48,22 +48,22 @@ final class CutoverPause {
     }
 
     /** Resumes writes if they are paused for these slots. */
-    Future<Outcome> abort(SlotSet copied, Permit permit) {
-        return slots.isEmpty() || !slots.equals(copied) ? Future.succeededFuture(Outcome.DONE) : end(permit);
+    Future<Outcome> abort(SlotSet copied, Validity validity) {
+        return slots.isEmpty() || !slots.equals(copied) ? Future.succeededFuture(Outcome.DONE) : end(validity);
     }
 
     /**
      * Resumes writes after the cutover of these slots. A newly started agent cannot know whether writes are paused, so
      * it resumes them if the command is still valid.
      */
-    Future<Outcome> complete(SlotSet transferred, Permit permit) {
+    Future<Outcome> complete(SlotSet transferred, Validity validity) {
         if (slots.isEmpty()) {
-            return permit.requireValid().compose(permitted -> end(permit));
+            return validity.requireValid().compose(permitted -> end(validity));
         }
-        return slots.equals(transferred) ? end(permit) : Future.succeededFuture(Outcome.DONE);
+        return slots.equals(transferred) ? end(validity) : Future.succeededFuture(Outcome.DONE);
     }
 
-    private Future<Outcome> end(Permit permit) {
-        return writes.resume(new AgentCommand.ResumeWrites(false), permit).onSuccess(done -> slots = SlotSet.empty());
+    private Future<Outcome> end(Validity validity) {
+        return writes.resume(new AgentCommand.ResumeWrites(false), validity).onSuccess(done -> slots = SlotSet.empty());
     }
 }

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.SlotRequests;
@@ -22,8 +22,8 @@ final class DisclaimHandler implements CommandHandler<AgentCommand.DropSlotClaim
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.DropSlotClaims command, Permit permit) {
-        return node.refresh().compose(read -> permit.requireValid()).compose(permitted -> node.clusterNodes()
+    public Future<Outcome> handle(AgentCommand.DropSlotClaims command, Validity validity) {
+        return node.refresh().compose(read -> validity.requireValid()).compose(permitted -> node.clusterNodes()
                 .filter(nodes -> node.isViewFresh())
                 .filter(nodes -> nodes.lines().stream()
                         .anyMatch(line -> command.members().contains(line.id())))

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -34,7 +34,7 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Follow command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Follow command, Validity validity) {
         return node.refresh().compose(read -> {
             if (follows(command.primary())) {
                 return Future.succeededFuture(Outcome.DONE.markFresh());

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -25,7 +25,7 @@ final class ForgetHandler implements CommandHandler<AgentCommand.Forget> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Forget command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Forget command, Validity validity) {
         return node.refresh().compose(read -> {
             List<ClusterNodeLine> nonMembers = nonMembers(Set.copyOf(command.members()));
             List<ClusterNodeLine> owners =
@@ -47,7 +47,7 @@ final class ForgetHandler implements CommandHandler<AgentCommand.Forget> {
     }
 
     /** Lists the non-members that the node knows, without forgetting any. */
-    Future<Outcome> survey(AgentCommand.CheckMembers command, Permit permit) {
+    Future<Outcome> survey(AgentCommand.CheckMembers command, Validity validity) {
         return node.refresh().map(read -> {
             Set<NodeId> members = Set.copyOf(command.members());
             List<ClusterNodeLine> nonMembers = nonMembers(members);

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -46,10 +46,10 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Meet command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Meet command, Validity validity) {
         return node.refresh()
                 .compose(read -> resolver.resolve(command.peers()))
-                .compose(peers -> meet(peers, permit))
+                .compose(peers -> meet(peers, validity))
                 .compose(outcome -> correctOwnAddress().otherwiseEmpty().map(outcome));
     }
 
@@ -75,7 +75,7 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
                         : node.run(meetRequests(own)).mapEmpty());
     }
 
-    private Future<Outcome> meet(List<Endpoint> peers, Permit permit) {
+    private Future<Outcome> meet(List<Endpoint> peers, Validity validity) {
         ClusterNodesReply known = node.clusterNodes().orElse(new ClusterNodesReply(List.of()));
         List<Endpoint> unknown = peers.stream()
                 .filter(peer -> known.node(peer.id())
@@ -85,8 +85,8 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
         // Skip the address check for a joining node: it is alone, so it cannot merge two clusters, and other nodes are
         // waiting for it.
         return isJoining()
-                ? sendMeet(unknown, permit)
-                : withoutReusedAddresses(unknown).compose(verified -> sendMeet(verified, permit));
+                ? sendMeet(unknown, validity)
+                : withoutReusedAddresses(unknown).compose(verified -> sendMeet(verified, validity));
     }
 
     /**
@@ -113,13 +113,13 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
                 .toList();
     }
 
-    private Future<Outcome> sendMeet(List<Endpoint> peers, Permit permit) {
+    private Future<Outcome> sendMeet(List<Endpoint> peers, Validity validity) {
         List<Request> requests = meetRequests(peers);
         if (requests.isEmpty()) {
             return Future.succeededFuture(Outcome.DONE);
         }
         if (isNewOwner()) {
-            vertx.setTimer(HANDSHAKES_MILLIS, timerId -> repeat(requests, permit));
+            vertx.setTimer(HANDSHAKES_MILLIS, timerId -> repeat(requests, validity));
         }
         return (isJoining() ? rejoinDelay.run(requests) : node.run(requests)).map(Outcome::ofReplies);
     }
@@ -128,8 +128,8 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
      * Repeats the requests unless a newer command has arrived. The node may be a former primary by now, which must not
      * meet any node.
      */
-    private void repeat(List<Request> requests, Permit permit) {
-        if (permit.refusal().isEmpty() && isNewOwner()) {
+    private void repeat(List<Request> requests, Validity validity) {
+        if (validity.refusal().isEmpty() && isNewOwner()) {
             node.run(requests);
         }
     }

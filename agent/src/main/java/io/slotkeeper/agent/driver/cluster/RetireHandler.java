@@ -3,7 +3,7 @@ package io.slotkeeper.agent.driver.cluster;
 import io.slotkeeper.agent.driver.Erasure;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -33,7 +33,7 @@ final class RetireHandler implements CommandHandler<AgentCommand.Retire> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Retire command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Retire command, Validity validity) {
         return node.refresh().compose(read -> {
             Optional<ReportedNodeState> nodeState = node.state().nodeState();
             if (nodeState.isEmpty()) {

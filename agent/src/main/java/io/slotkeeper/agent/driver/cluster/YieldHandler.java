@@ -2,7 +2,7 @@ package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -36,11 +36,12 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Yield command, Permit permit) {
-        return runIfStillSafe(permit, () -> step(nodeState -> !nodeState.slots().isEmpty(), this::removeSlots))
+    public Future<Outcome> handle(AgentCommand.Yield command, Validity validity) {
+        return runIfStillSafe(
+                        validity, () -> step(nodeState -> !nodeState.slots().isEmpty(), this::removeSlots))
                 .compose(slots -> slots.result() == Outcome.DONE.result()
                         ? runIfStillSafe(
-                                permit, () -> step(nodeState -> nodeState.keys() > 0, nodeState -> flushKeys()))
+                                validity, () -> step(nodeState -> nodeState.keys() > 0, nodeState -> flushKeys()))
                         : Future.succeededFuture(slots));
     }
 
@@ -48,14 +49,14 @@ final class YieldHandler implements CommandHandler<AgentCommand.Yield> {
      * Checks the node and the command again before a step. The node may have stalled, and may hold the shard's last
      * copy of the data by now.
      */
-    private Future<Outcome> runIfStillSafe(Permit permit, Supplier<Future<Outcome>> step) {
+    private Future<Outcome> runIfStillSafe(Validity validity, Supplier<Future<Outcome>> step) {
         return node.runAndRefresh(List.of(NodeRequests.INFO_REPLICATION)).compose(replies -> {
             if (replies.get(0).isError()) {
                 return Future.succeededFuture(Outcome.ofReplies(replies).markFresh());
             }
             return isPrimaryWithReplicas(InfoReply.parse(replies.get(0).text()))
                     ? refused()
-                    : permit.requireValid().compose(permitted -> step.get(), Outcome::fromFailure);
+                    : validity.requireValid().compose(permitted -> step.get(), Outcome::fromFailure);
         });
     }
 

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.driver.standalone;
 import io.slotkeeper.agent.driver.Erasure;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -34,7 +34,7 @@ final class DetachHandler implements CommandHandler<AgentCommand.Retire> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Retire command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Retire command, Validity validity) {
         return node.refresh().compose(read -> obstacle()
                 .map(reason -> Future.succeededFuture(Outcome.failed(reason).markFresh()))
                 .orElseGet(this::detach));

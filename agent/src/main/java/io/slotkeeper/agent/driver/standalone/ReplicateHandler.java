@@ -3,11 +3,12 @@ package io.slotkeeper.agent.driver.standalone;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
-import io.slotkeeper.agent.handler.Permit;
+import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.core.agent.CommandChecks;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -41,34 +42,21 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
     }
 
     @Override
-    public Future<Outcome> handle(AgentCommand.Replicate command, Permit permit) {
+    public Future<Outcome> handle(AgentCommand.Replicate command, Validity validity) {
         return node.refresh().compose(read -> {
-            Optional<Outcome> refusal = permit.refusal().map(Outcome::refused).or(() -> obstacle(command)
+            Optional<Outcome> refusal = validity.refusal().map(Outcome::refused).or(() -> CommandChecks.checkReplicate(
+                            command, node.freshView())
                     .map(Outcome::failed));
             return refusal.isPresent()
                     ? Future.succeededFuture(refusal.get().markFresh())
-                    : replicate(command.primary(), permit);
+                    : replicate(command.primary(), validity);
         });
     }
 
-    private Optional<String> obstacle(AgentCommand.Replicate command) {
-        Optional<ReportedNodeState> nodeState = freshState();
-        if (nodeState.isEmpty()) {
-            return Optional.of("the node is not serving commands: it is busy, loading or unusable");
-        }
-        if (nodeState.get().id().equals(command.primary().id())) {
-            return Optional.of("the node cannot be a replica of itself; choose another primary");
-        }
-        return command.runId().isEmpty()
-                        || command.runId().equals(nodeState.get().runId())
-                ? Optional.empty()
-                : Optional.of("the node has restarted since its data was compared");
-    }
-
-    private Future<Outcome> replicate(Endpoint primary, Permit permit) {
+    private Future<Outcome> replicate(Endpoint primary, Validity validity) {
         List<Request> requests = new ArrayList<>();
         requests.add(NodeRequests.of("REPLICAOF", primary.host(), Integer.toString(primary.port())));
-        if (freshState().orElseThrow().role() == NodeRole.PRIMARY) {
+        if (node.freshView().orElseThrow().role() == NodeRole.PRIMARY) {
             requests.addAll(DISCONNECT_CLIENTS);
         }
         return node.runAndRefresh(requests).compose(replies -> {
@@ -83,7 +71,7 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
                             "Cannot disconnect the clients of this former primary, so they may keep getting READONLY."
                                     + " Allow the agent's user to run CLIENT KILL. The server replied: {}",
                             refusal.error()));
-            return pause.resume(new AgentCommand.ResumeWrites(false), permit);
+            return pause.resume(new AgentCommand.ResumeWrites(false), validity);
         });
     }
 
@@ -95,12 +83,8 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
     }
 
     private boolean follows(Endpoint primary) {
-        return freshState()
+        return node.freshView()
                 .flatMap(ReportedNodeState::primary)
                 .equals(Optional.of(NodeId.ofAddress(primary.host(), primary.port())));
-    }
-
-    private Optional<ReportedNodeState> freshState() {
-        return node.state().nodeState().filter(known -> node.isViewFresh());
     }
 }

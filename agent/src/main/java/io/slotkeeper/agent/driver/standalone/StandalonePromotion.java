@@ -7,10 +7,9 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.core.agent.CommandChecks;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.ResumePoint;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Sends {@code REPLICAOF NO ONE} and the probe that verifies it as one pipeline. A replica that restarts also becomes a
- * primary, with whatever its disk holds, so the role alone does not prove a promotion.
+ * Sends {@code REPLICAOF NO ONE} and the probe that verifies it as one pipeline.
  */
 final class StandalonePromotion implements Promotion {
     static final Request STOP_REPLICATING = NodeRequests.of("REPLICAOF", "NO", "ONE");
@@ -39,25 +37,8 @@ final class StandalonePromotion implements Promotion {
 
     @Override
     public Optional<String> obstacle(AgentCommand.Promote command) {
-        Optional<ReportedNodeState> nodeState = node.state().nodeState().filter(known -> node.isViewFresh());
-        if (nodeState.isEmpty()) {
-            return Optional.of("the node is not serving commands: BUSY or LOADING");
-        }
-        if (nodeState.get().isUnverified() && !nodeState.get().runId().equals(command.fencedRunId())) {
-            return Optional.of("the node is a primary only because it has restarted, and its data is not verified");
-        }
-        return nodeState.get().role() == NodeRole.PRIMARY && !continuesExpectedHistory(command)
-                ? Optional.of("the node became a primary before it had reached offset " + command.minOffset()
-                        + " of replication ID " + command.expectedData())
-                : Optional.empty();
-    }
-
-    /** Returns whether a node that is already a primary had received what a switchover requires. */
-    private boolean continuesExpectedHistory(AgentCommand.Promote command) {
-        ResumePoint fork = replication.get().resumed();
-        return command.minOffset() <= 0
-                || command.expectedData().isEmpty()
-                || (fork.replicationId().equals(command.expectedData()) && fork.offset() > command.minOffset());
+        return CommandChecks.checkStandalonePromotion(
+                command, node.freshView(), replication.get().resumed());
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.slotkeeper.simulation.cluster;
 
+import io.slotkeeper.core.agent.NodeGuard;
+import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.detect.ObservationSpan;
-import io.slotkeeper.core.lease.DataTracker;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;
@@ -16,24 +18,26 @@ import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.protocol.PeerLeaseRequest;
-import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.simulation.machine.FakeProcess;
 import io.slotkeeper.simulation.machine.VirtualTime;
-import io.slotkeeper.simulation.redis.FakeAgentCommands;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** A simulated agent process. It executes every command, unless a test has scheduled a different {@link Reaction}. */
+/** A simulated agent process, which runs the decisions of {@code core.agent} on a simulated server. It executes every command, unless a test has scheduled a different {@link Reaction}. */
 public final class FakeAgent {
-    private static final long DOWN_MICROS = 150;
+    /** The agent's default {@code hang-after}. */
+    static final long HANG_AFTER_NANOS = 1_000_000_000;
+
+    private static final long LONG_AGO_NANOS = 60_000_000_000L;
     private static final long HEARTBEAT_MILLIS = 100;
 
     private final FakeCluster cluster;
@@ -44,15 +48,20 @@ public final class FakeAgent {
     private final Map<CommandType, Deque<Reaction>> reactions = new EnumMap<>(CommandType.class);
     private AgentIdentity identity;
     private NodeProblem problem = NodeProblem.NONE;
-    private Optional<ReportedNodeState> lastState = Optional.empty();
+
     private Optional<DataReport> sentData = Optional.empty();
     private Optional<NodeCondition> condition = Optional.empty();
     private final ObservationSpan observed = new ObservationSpan();
     private long sequence;
     private int level = FeatureLevel.LATEST;
-    private HeartbeatPacer pacer = new HeartbeatPacer(HEARTBEAT_MILLIS);
+    private HeartbeatPacer pacer;
     private long dueNanos;
-    private FakeGuard guard;
+    private FakeNodeConnection connection;
+    private FakeGuardedNode server;
+    private NodeGuard guard;
+    private long reportedCpuLimit;
+    private List<NodeId> digestedPeers = List.of();
+    private long peerDigest = ViewDigest.ofNodes(List.of());
     private FakeExecutor executor;
     private FakeHistoryWatch data;
     private FakeReplicationWatch replication;
@@ -66,11 +75,24 @@ public final class FakeAgent {
         this.node = node;
         this.identity = identity;
         this.process = new FakeProcess(time, clockOffsetNanos);
-        this.dueNanos = clockNanos();
-        this.guard = new FakeGuard(cluster, this);
-        this.data = new FakeHistoryWatch(cluster, this);
-        this.replication = new FakeReplicationWatch(cluster, this);
-        this.executor = new FakeExecutor(cluster, this, guard, data);
+        startProcess();
+    }
+
+    private void startProcess() {
+        sequence = 0;
+        pacer = new HeartbeatPacer(HEARTBEAT_MILLIS);
+        dueNanos = clockNanos();
+        condition = Optional.empty();
+        connection = new FakeNodeConnection(cluster, this);
+        server = new FakeGuardedNode(cluster, this, connection);
+        data = new FakeHistoryWatch(cluster, this);
+        replication = new FakeReplicationWatch(cluster, this);
+        guard = new NodeGuard(
+                server,
+                new FakeAgentClock(process),
+                data.dataTracker(),
+                clockNanos() - (cluster.has(Flaw.PROMISE_FORGOTTEN) ? LONG_AGO_NANOS : 0));
+        executor = new FakeExecutor(cluster, this, data);
     }
 
     public String name() {
@@ -104,34 +126,36 @@ public final class FakeAgent {
         process.clockRate(rate);
     }
 
-    /** Returns whether the node is empty, or has restarted with less data than its previous process held. */
-    boolean lacksData(ReportedNodeState nodeState) {
-        return nodeState.keys() == 0 || dataMemory().mayHaveLostData(nodeState.runId());
-    }
-
     /** Returns whether the agent fences its node when the lease expires. */
     public boolean enforcesLease() {
-        return guard.guards();
-    }
-
-    DataTracker dataMemory() {
-        return data.dataTracker();
+        return guard.enforcesLease();
     }
 
     FakeExecutor executor() {
         return executor;
     }
 
-    FakeGuard guard() {
+    NodeGuard guard() {
         return guard;
     }
 
-    Optional<ReportedNodeState> lastState() {
-        return lastState;
+    FakeNodeConnection connection() {
+        return connection;
     }
 
-    void onPeerLeaseRequest(PeerLeaseRequest request, FakeGuard requester) {
-        process.run(() -> guard.onPeerLeaseRequest(request, requester));
+    NodeState state() {
+        return connection.state(problem);
+    }
+
+    boolean canKill() {
+        return contactLoss != ContactLoss.REFUSED;
+    }
+
+    /** Sends a heartbeat at once if the CPU limit has changed. */
+    void reportCpuLimitChange() {
+        if (reportedCpuLimit != process.cpuLimitMillis()) {
+            cluster.bus().report(this);
+        }
     }
 
     /** Schedules the reaction to the next command of this type. */
@@ -200,16 +224,8 @@ public final class FakeAgent {
 
     public void restart() {
         process.start();
-        sequence = 0;
-        pacer = new HeartbeatPacer(HEARTBEAT_MILLIS);
-        dueNanos = clockNanos();
-        lastState = Optional.empty();
-        condition = Optional.empty();
         guard.stop();
-        guard = new FakeGuard(cluster, this);
-        replication = new FakeReplicationWatch(cluster, this);
-        data = new FakeHistoryWatch(cluster, this);
-        executor = new FakeExecutor(cluster, this, guard, data);
+        startProcess();
         identity = new AgentIdentity(
                 identity.name(),
                 "i" + process.incarnation(),
@@ -243,10 +259,11 @@ public final class FakeAgent {
     Heartbeat heartbeat() {
         sentData = data.dataTracker().newest();
         AgentReport report = report();
+        reportedCpuLimit = process.cpuLimitMillis();
         return new Heartbeat(
                 level,
                 report,
-                Optional.of(guard.takeLeaseStatus()),
+                Optional.of(guard.takeLeaseStatus(identity, reportedCpuLimit)),
                 cluster.has(Flaw.DATA_NOT_TOLD) ? Optional.empty() : sentData,
                 currentCondition(),
                 Optional.empty(),
@@ -256,10 +273,11 @@ public final class FakeAgent {
     }
 
     private Optional<NodeCondition> currentCondition() {
-        if (contactLoss != ContactLoss.NONE) {
+        ContactLoss loss = state().contactLoss();
+        if (loss != ContactLoss.NONE) {
             return Optional.of(replication
                     .condition(priority.orElse(NodeCondition.DEFAULT_PRIORITY))
-                    .withContactLoss(contactLoss));
+                    .withContactLoss(loss));
         }
         return reportsReplication() && condition.isEmpty()
                 ? Optional.of(replication.condition(priority.getAsInt()))
@@ -280,63 +298,50 @@ public final class FakeAgent {
     }
 
     AgentReport report() {
-        AgentReport report = probeNode();
+        probe();
+        NodeState state = state();
+        long observedMicros = observed.onReport(clockNanos());
+        AgentReport report = new AgentReport(
+                identity,
+                ++sequence,
+                clockNanos(),
+                state.process(),
+                Math.min(state.downMicros(), observedMicros),
+                Math.min(state.silentMicros(), observedMicros),
+                state.problem(),
+                guardStatus(),
+                state.nodeState());
         pacer.onReportSent(report);
         return report;
     }
 
-    private AgentReport probeNode() {
-        ProcessState state = processState();
-        if (state == ProcessState.UP && !node.hung) {
-            ReportedNodeState nodeState = redis.nodeState(node);
-            lastState = Optional.of(nodeState);
+    /** Probes the server, and passes the result on in the same order as a real agent. */
+    void probe() {
+        if (!connection.probe()) {
+            return;
+        }
+        Optional<ReportedNodeState> view = connection.freshView().filter(answered -> connection.isOpen());
+        view.ifPresent(nodeState -> {
             cluster.dataInvariants().onNodeRead(nodeState);
             data.onProbe(nodeState);
-        }
-        guard.probeNode();
-        long down = state == ProcessState.GONE ? DOWN_MICROS : 0;
-        long observedMicros = observed.onReport(clockNanos());
-        if (reportsReplication()) {
             replication.onProbe();
-            down = contactLoss == ContactLoss.NONE ? Math.min(replication.downMicros(), observedMicros) : 0;
-        }
-        return new AgentReport(
-                identity,
-                ++sequence,
-                clockNanos(),
-                state,
-                down,
-                Math.min(replication.silentMicros(), observedMicros),
-                problem,
-                new GuardStatus(
-                        contactLoss != ContactLoss.REFUSED, guard.guards(), name(), node.port, 0, guard.peerDigest()),
-                lastState);
+        });
+        guard.onStateRead();
+        view.ifPresent(server::updateSyncGuard);
     }
 
-    private ProcessState processState() {
-        if (contactLoss == ContactLoss.REFUSED) {
-            return ProcessState.UNKNOWN;
+    private GuardStatus guardStatus() {
+        List<NodeId> peers = guard.peerReplicas();
+        if (!peers.equals(digestedPeers)) {
+            digestedPeers = peers;
+            peerDigest = ViewDigest.ofNodes(peers);
         }
-        if (contactLoss == ContactLoss.NO_REPLY && node.up) {
-            return ProcessState.HUNG;
-        }
-        if (!node.up) {
-            return ProcessState.GONE;
-        }
-        if (node.hung && !node.cpuWait.isWaiting()) {
-            return node.stopped ? ProcessState.HUNG : ProcessState.SILENT;
-        }
-        return ProcessState.UP;
+        return new GuardStatus(canKill(), guard.enforcesLease(), name(), node.port, 0, peerDigest);
     }
 
     Reaction pollReaction(GuardedCommand command) {
         Deque<Reaction> planned = reactions.get(command.command().type());
         return planned == null || planned.isEmpty() ? Reaction.OBEY : planned.remove();
-    }
-
-    /** Returns whether the agent has to wait before it can execute the command. */
-    boolean mustWait(GuardedCommand command) {
-        return FakeAgentCommands.mustWait(command.command(), node) || executor.awaitsReplicas(command);
     }
 
     /** Returns the fencing token of the highest term that the agent has seen. */

@@ -1,5 +1,6 @@
 package io.slotkeeper.simulation.cluster;
 
+import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -61,7 +62,8 @@ public final class FakeBus {
                 .ifPresent(agent -> cluster.network().send(sender.name(), agent.name(), () -> {
                     // A grant in flight does not reach the next process of the agent.
                     if (agent.ownsAddress(effect.address())) {
-                        agent.guard().onLeaseGranted(given);
+                        NodeGuard guard = agent.guard();
+                        agent.process().run(() -> guard.onLeaseGranted(given));
                     }
                 }));
     }
@@ -107,7 +109,7 @@ public final class FakeBus {
         if (reaction.isExecuted()) {
             agent.executor().begin(command);
         }
-        boolean waits = reaction.isExecuted() && agent.mustWait(command);
+        boolean waits = reaction.isExecuted() && agent.executor().mustWait(command.command());
         if (waits && agent.executor().validate(command).isEmpty()) {
             awaitAndFinish(sender, agent, command, reaction, waitUntilNanos);
         } else {
@@ -117,7 +119,7 @@ public final class FakeBus {
 
     private void awaitAndFinish(
             Requester sender, FakeAgent agent, GuardedCommand command, Reaction reaction, long waitUntilNanos) {
-        if (agent.mustWait(command) && cluster.nanos() < waitUntilNanos) {
+        if (agent.executor().mustWait(command.command()) && cluster.nanos() < waitUntilNanos) {
             agent.process().after(WAIT_MICROS, () -> awaitAndFinish(sender, agent, command, reaction, waitUntilNanos));
         } else {
             finish(sender, agent, command, reaction, true);

@@ -48,6 +48,7 @@ public class FakeCluster implements FaultInjection {
     private static final double FLAWED_CLOCK_DRIFT = 0.15;
 
     private final DataInvariants data = new DataInvariants(this);
+    private final UnfenceableNodes unfenceable = new UnfenceableNodes(this);
     private final Invariants invariants = new Invariants(this);
     private final VirtualTime time = new VirtualTime(invariants::check);
     private final FaultTriggers faultTriggers = new FaultTriggers();
@@ -150,8 +151,7 @@ public class FakeCluster implements FaultInjection {
                 bus.report(agent);
             }
         });
-        agent.process().every(firstReportMicros, CPU_LIMIT_CHECK_MICROS, () -> agent.guard()
-                .reportCpuLimitChange());
+        agent.process().every(firstReportMicros, CPU_LIMIT_CHECK_MICROS, () -> agent.reportCpuLimitChange());
         return agent;
     }
 
@@ -280,6 +280,10 @@ public class FakeCluster implements FaultInjection {
 
     Invariants invariants() {
         return invariants;
+    }
+
+    public UnfenceableNodes unfenceable() {
+        return unfenceable;
     }
 
     public DataInvariants dataInvariants() {

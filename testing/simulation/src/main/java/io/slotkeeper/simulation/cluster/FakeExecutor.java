@@ -1,42 +1,48 @@
 package io.slotkeeper.simulation.cluster;
 
+import io.slotkeeper.core.agent.CommandChecks;
+import io.slotkeeper.core.agent.NodeGuard;
+import io.slotkeeper.core.agent.PauseKeeper;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandGuard;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.ContactLoss;
+import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.MoveStats;
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ObservedWrites;
 import io.slotkeeper.core.protocol.Presence;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.simulation.redis.FakeAgentCommands;
-import io.slotkeeper.simulation.redis.FakeGroupAgentCommands;
+import io.slotkeeper.simulation.redis.ClusterCommandEffects;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
+import io.slotkeeper.simulation.redis.StandaloneCommandEffects;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Validates and executes the commands for one process of a {@link FakeAgent}. */
+/** Executes the commands for one process of a {@link FakeAgent}, if the product's checks allow them. */
 final class FakeExecutor {
     private final FakeCluster cluster;
     private final FakeRedisCluster redis;
     private final FakeAgent agent;
-    private final FakeGuard guard;
+    private final NodeGuard guard;
     private final FakeSlotCopy copy;
     private final FakeHistoryWatch data;
     private final CommandGuard commands = new CommandGuard();
 
-    FakeExecutor(FakeCluster cluster, FakeAgent agent, FakeGuard guard, FakeHistoryWatch data) {
+    FakeExecutor(FakeCluster cluster, FakeAgent agent, FakeHistoryWatch data) {
         this.cluster = cluster;
         this.redis = cluster.redis();
         this.agent = agent;
-        this.guard = guard;
-        this.copy = new FakeSlotCopy(cluster, agent, guard);
+        this.guard = agent.guard();
+        this.copy = new FakeSlotCopy(cluster, agent, this);
         this.data = data;
     }
 
@@ -51,7 +57,9 @@ final class FakeExecutor {
 
     /** Returns the reason to refuse a command, if there is one. Also remembers the command's term and epoch. */
     Optional<Result> validate(GuardedCommand command) {
-        return refusal(command).or(() -> peerLeaseRefusal(command.command()));
+        Optional<Result> refusal = refusal(command);
+        guard.onTermAccepted(commands.highestTerm());
+        return refusal.or(() -> peerLeaseRefusal(command.command()));
     }
 
     /** Runs the part of a command that precedes its wait. */
@@ -64,15 +72,10 @@ final class FakeExecutor {
         }
     }
 
-    /** Returns whether the command waits for the replicas of a migration's target. */
-    boolean awaitsReplicas(GuardedCommand command) {
-        return copy.awaitsReplicas(command.command());
-    }
-
     private Optional<Result> peerLeaseRefusal(AgentCommand command) {
         return Optional.of(command)
                 .filter(AgentCommand.Promote.class::isInstance)
-                .flatMap(o -> guard.promotionRefusal((AgentCommand.Promote) o))
+                .flatMap(o -> guard.checkPromotion((AgentCommand.Promote) o))
                 .filter(reason -> !cluster.has(Flaw.PROMISE_IGNORED))
                 .map(reason -> Result.REFUSED_PROMISED);
     }
@@ -178,78 +181,143 @@ final class FakeExecutor {
         if (agentCommand instanceof AgentCommand.StopScript) {
             return redis.stopScript(node()) ? Result.DONE : Result.FAILED;
         }
-        if (agentCommand instanceof AgentCommand.Release) {
-            if (node().up && !guard.checkFullSyncAllowed(command.guard())) {
-                return Result.FAILED;
-            }
-            guard.onReleased();
+        if (!agent.connection().isOpen()) {
+            // A real agent reaches a new process only over a new connection, on which it probes first.
+            agent.probe();
         }
-        if (!node().up
-                || (agent.contactLoss() != ContactLoss.NONE
-                        && !(agentCommand instanceof AgentCommand.KillNode
-                                && agent.contactLoss() == ContactLoss.NO_REPLY))) {
+        if (agentCommand instanceof AgentCommand.Release
+                && guard.tryRelease(command.guard()).isPresent()) {
+            return Result.FAILED;
+        }
+        if (agentCommand instanceof AgentCommand.KillNode && node().up && agent.canKill()) {
+            redis.crash(node());
+            return Result.DONE;
+        }
+        if (!node().up || agent.contactLoss() != ContactLoss.NONE) {
             return Result.FAILED;
         }
         if (agentCommand instanceof AgentCommand.Drill drill) {
             return drill.dryRun() ? Result.DONE : injectFault(drill);
         }
-        if (agentCommand instanceof AgentCommand.KillNode) {
-            redis.crash(node());
-            return Result.DONE;
-        }
-        if (agentCommand instanceof AgentCommand.Unfence
-                && !node().hung
-                && !guard.tryUnfence(command.guard().epoch())) {
-            return Result.FAILED;
-        }
-        if (agentCommand instanceof AgentCommand.AllowSync && !guard.checkFullSyncAllowed(command.guard())) {
-            return Result.FAILED;
-        }
-        if (agentCommand instanceof AgentCommand.Fence && !node().hung) {
-            guard.onFenceCommand(command.guard().epoch());
-        }
-        if (agentCommand instanceof AgentCommand.PauseWrites pause && !node().hung) {
-            guard.onWritesPaused(pause.millis());
-        }
-        if (agentCommand instanceof AgentCommand.ResumeWrites resume
-                && !node().hung
-                && (!resume.afterDemotion() || node().role == NodeRole.REPLICA)) {
-            guard.onWritesResumed();
-        }
-        if (agentCommand instanceof AgentCommand.Promote promote && !node().hung) {
-            if (!promote.isFor(node().runId) && !cluster.has(Flaw.RESTART_NOT_NOTICED)) {
-                return Result.FAILED;
+        return node().hung ? Result.UNKNOWN : executeOnNode(command);
+    }
+
+    private Result executeOnNode(GuardedCommand guarded) {
+        AgentCommand command = guarded.command();
+        return switch (command.type()) {
+            case FENCE -> {
+                guard.onFenceCommand(guarded.guard().epoch());
+                yield apply(command);
             }
-            if (!node().isPrimary()
-                    && !promote.acceptsReplicationId(node().replicationId)
-                    && !cluster.has(Flaw.RESTART_NOT_NOTICED)) {
-                return Result.UNKNOWN;
+            case UNFENCE ->
+                guard.tryUnfence(guarded.guard().epoch()).isEmpty() || cluster.has(Flaw.UNFENCED_WITHOUT_LEASE)
+                        ? apply(command)
+                        : Result.FAILED;
+            case ALLOW_SYNC -> guard.mayAllowSync(guarded.guard()) ? apply(command) : Result.FAILED;
+            case PAUSE_WRITES ->
+                fireIfDone(FaultTriggers.Event.PAUSE, pause(((AgentCommand.PauseWrites) command).millis()));
+            case RESUME_WRITES ->
+                ((AgentCommand.ResumeWrites) command).afterDemotion() && node().isPrimary() ? Result.FAILED : unpause();
+            case PROMOTE ->
+                fireIfDone(FaultTriggers.Event.PROMOTION, promote((AgentCommand.Promote) command, guarded.guard()));
+            case REPLICATE -> replicate((AgentCommand.Replicate) command);
+            case RELEASE -> {
+                if (node().isStandalone()) {
+                    unpause();
+                }
+                yield apply(command);
             }
-            guard.onPromoting(promote, command.guard());
-            cluster.dataInvariants().onPromoting(node(), command.guard());
-        }
-        if (node().hung) {
-            return Result.UNKNOWN;
-        }
-        if (agentCommand instanceof SlotCommand.CopySlots slots) {
-            return copy.execute(slots);
-        }
-        if (agentCommand instanceof SlotCommand.CutOverSlots slots) {
-            return copy.execute(slots);
-        }
-        if (!new FakeKeyTransfers(cluster).apply(agentCommand, node())) {
+            case COPY_SLOTS -> copy.execute((SlotCommand.CopySlots) command);
+            case SWITCH_SLOTS -> copy.execute((SlotCommand.CutOverSlots) command);
+            default -> apply(command);
+        };
+    }
+
+    private Result apply(AgentCommand command) {
+        if (!new FakeKeyTransfers(cluster).apply(command, node())) {
             return Result.FAILED;
         }
-        Result result = node().isStandalone()
-                ? FakeGroupAgentCommands.execute(agentCommand, node(), redis, cluster.time())
-                : FakeAgentCommands.execute(agentCommand, node(), redis, cluster.time());
-        if (agentCommand instanceof AgentCommand.PauseWrites && result == Result.DONE) {
-            cluster.faultTriggers().fire(FaultTriggers.Event.PAUSE, agent);
-        }
-        if (agentCommand instanceof AgentCommand.Promote && result == Result.DONE) {
-            cluster.faultTriggers().fire(FaultTriggers.Event.PROMOTION, agent);
+        return node().isStandalone()
+                ? StandaloneCommandEffects.apply(command, node(), redis, cluster.time())
+                : ClusterCommandEffects.apply(command, node(), redis, cluster.time());
+    }
+
+    private Result fireIfDone(FaultTriggers.Event event, Result result) {
+        if (result == Result.DONE) {
+            cluster.faultTriggers().fire(event, agent);
         }
         return result;
+    }
+
+    Result pause(long millis) {
+        if (!node().isPrimary()) {
+            return Result.FAILED;
+        }
+        PauseKeeper pauses = guard.pauses();
+        long generation = pauses.beginCommand();
+        PauseKeeper.Attempt attempt = pauses.attempt(generation, millis);
+        // Redis never shortens a pause.
+        node().pausedUntilNanos =
+                Math.max(node().pausedUntilNanos, cluster.nanos() + attempt.serverMillis() * 1_000_000);
+        if (attempt.blocksFullSyncs()) {
+            node().standalone().syncGuard = SyncGuard.FENCED;
+        }
+        pauses.onConfirmed(attempt);
+        pauses.endCommand(generation);
+        return Result.DONE;
+    }
+
+    Result unpause() {
+        guard.pauses().resume();
+        node().pausedUntilNanos = Long.MIN_VALUE;
+        return Result.DONE;
+    }
+
+    /** Returns whether the agent has to wait before it can execute the command. */
+    boolean mustWait(AgentCommand command) {
+        if (command instanceof AgentCommand.ResumeWrites resume) {
+            return resume.afterDemotion() && node().up && node().isPrimary();
+        }
+        return command instanceof AgentCommand.Promote promote
+                ? node().up && isBehind(promote)
+                : copy.awaitsReplicas(command);
+    }
+
+    private boolean isBehind(AgentCommand.Promote command) {
+        return command.minOffset() > 0
+                && !node().isPrimary()
+                && !CommandChecks.hasReceived(command, node().replicationId, node().link.up, node().offset);
+    }
+
+    private Result promote(AgentCommand.Promote command, Guard commandGuard) {
+        redis.replicate();
+        if (isBehind(command)) {
+            return Result.FAILED;
+        }
+        boolean checksProcess = !cluster.has(Flaw.RESTART_NOT_NOTICED);
+        if (checksProcess && !node().isPrimary() && !command.acceptsReplicationId(node().replicationId)) {
+            return Result.UNKNOWN;
+        }
+        Optional<ReportedNodeState> view = agent.connection().freshView();
+        ResumePoint fork = new ResumePoint(node().formerReplicationId, node().formerEnd + 1);
+        if ((checksProcess && CommandChecks.checkProcess(command, view).isPresent())
+                || (node().isStandalone()
+                        && CommandChecks.checkStandalonePromotion(command, view, fork)
+                                .isPresent())) {
+            return Result.FAILED;
+        }
+        guard.onPromoting(command, commandGuard);
+        cluster.dataInvariants().onPromoting(node(), commandGuard);
+        return apply(command);
+    }
+
+    private Result replicate(AgentCommand.Replicate command) {
+        agent.probe();
+        boolean follows =
+                CommandChecks.checkReplicate(command, agent.connection().freshView())
+                                .isEmpty()
+                        && apply(command) == Result.DONE;
+        return follows ? unpause() : Result.FAILED;
     }
 
     private Result injectFault(AgentCommand.Drill drill) {

@@ -1,7 +1,7 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.lease.DataTracker;
-import io.slotkeeper.core.lease.HistoryMarker;
+import io.slotkeeper.core.agent.DataTracker;
+import io.slotkeeper.core.agent.HistoryMarker;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.ReportedNodeState;

@@ -31,6 +31,7 @@ public final class FakeRaft implements FakeConsensus {
     private final Map<FakeCoordinator, RaftMember> members = new LinkedHashMap<>();
     private final Map<RaftMember, List<RaftMember>> others = new LinkedHashMap<>();
     private final Map<RaftMember, Long> slowDisks = new LinkedHashMap<>();
+    private Optional<FakeCoordinator> lost = Optional.empty();
     private final Map<FakeCoordinator, List<SlotMapRecord>> pendingProposals = new LinkedHashMap<>();
     private final List<RaftMember.Entry> committed = new ArrayList<>();
     private final List<ApplyOutcome> outcomes = new ArrayList<>();
@@ -90,7 +91,21 @@ public final class FakeRaft implements FakeConsensus {
         pendingProposals.get(coordinator).clear();
     }
 
+    /** Kills a running coordinator for good, if the others can form a quorum without it. */
+    public boolean tryLose(FakeCoordinator coordinator) {
+        if (lost.isPresent() || members.size() < 3 || !coordinator.process().isUp()) {
+            return false;
+        }
+        lost = Optional.of(coordinator);
+        crash(coordinator);
+        return true;
+    }
+
+    /** Starts a coordinator again, unless it is {@linkplain #tryLose lost}. */
     public void restart(FakeCoordinator coordinator) {
+        if (lost.equals(Optional.of(coordinator))) {
+            return;
+        }
         cluster.trace(() -> coordinator.name() + " starts");
         coordinator.restart();
         members.get(coordinator).restart(cluster.has(Flaw.DISK_FORGETS));

@@ -8,7 +8,6 @@ import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
-import io.slotkeeper.simulation.redis.FakeAgentCommands;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import io.slotkeeper.simulation.redis.Write;
@@ -24,7 +23,7 @@ final class FakeSlotCopy {
     private final FakeCluster cluster;
     private final FakeAgent agent;
     private final FakeRedisCluster redis;
-    private final FakeGuard guard;
+    private final FakeExecutor executor;
     private final VirtualTime time;
     private SlotSet copied = SlotSet.empty();
     /** The slots of the latest copy, even if it has failed. */
@@ -40,11 +39,11 @@ final class FakeSlotCopy {
     /** A copy whose last keys have reached the target. */
     private record SentCopy(SlotCommand.CopySlots command, Write write, String history, long offset, long untilNanos) {}
 
-    FakeSlotCopy(FakeCluster cluster, FakeAgent agent, FakeGuard guard) {
+    FakeSlotCopy(FakeCluster cluster, FakeAgent agent, FakeExecutor executor) {
         this.cluster = cluster;
         this.agent = agent;
         this.redis = cluster.redis();
-        this.guard = guard;
+        this.executor = executor;
         this.time = cluster.time();
     }
 
@@ -110,7 +109,7 @@ final class FakeSlotCopy {
             return executeStep(command);
         }
         if (sentBy(command).filter(this::isAcknowledged).isEmpty() && pausedSlots.equals(command.slots())) {
-            resume(agent.node());
+            resume();
         }
         return sentBy(command).isPresent() ? Result.DONE : Result.FAILED;
     }
@@ -120,7 +119,7 @@ final class FakeSlotCopy {
         if (isTargetOutOfMemory(command) && !cluster.has(Flaw.MEMORY_NOT_WATCHED)) {
             copied = SlotSet.empty();
             if (pausedSlots.equals(command.slots())) {
-                resume(node);
+                resume();
             }
             return Result.FAILED;
         }
@@ -136,7 +135,7 @@ final class FakeSlotCopy {
         }
         if (command.step() != CopyStep.FINISH) {
             if (pausedSlots.equals(command.slots())) {
-                resume(node);
+                resume();
             }
             return Result.DONE;
         }
@@ -145,8 +144,7 @@ final class FakeSlotCopy {
         }
         pausedSlots = command.slots();
         long millis = command.limits().maxMillis() + SlotCommand.CopySlots.PAUSE_MILLIS;
-        guard.onWritesPaused(millis);
-        return FakeAgentCommands.pause(new AgentCommand.PauseWrites(millis), node, time);
+        return executor.pause(millis);
     }
 
     Result execute(SlotCommand.CutOverSlots command) {
@@ -163,14 +161,13 @@ final class FakeSlotCopy {
             target.pausedUntilNanos = Long.MIN_VALUE;
         }
         if (pausedSlots.isEmpty() || pausedSlots.equals(command.slots())) {
-            resume(node);
+            resume();
         }
         return Result.DONE;
     }
 
-    private void resume(FakeNode node) {
+    private void resume() {
         pausedSlots = SlotSet.empty();
-        guard.onWritesResumed();
-        node.pausedUntilNanos = Long.MIN_VALUE;
+        executor.unpause();
     }
 }

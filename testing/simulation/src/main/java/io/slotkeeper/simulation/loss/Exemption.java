@@ -12,8 +12,8 @@ public enum Exemption {
             "a demoted primary of Redis 7.2 or 8 could not be promoted again, and the operator ran a failover"),
     RESTART_WHILE_RELEASED(
             "a node restarted while its group was released, so Slotkeeper neither prevented nor reported a loss"),
-    AGENT_DOWN_DURING_FAULT(
-            "a fault was skipped or shortened, because a primary's agent would have been down during another fault");
+    PRIMARY_CANNOT_BE_FENCED(
+            "a primary accepted writes beside its successor, because its agent was absent during another fault");
 
     private final String description;
 

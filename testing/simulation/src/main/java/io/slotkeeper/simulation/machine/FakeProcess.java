@@ -53,11 +53,11 @@ public final class FakeProcess {
     }
 
     /**
-     * Returns the simulated time until the process's clock shows this value. The result is at least 1, so an action
-     * that is already due runs after the current one.
+     * Returns the time on the simulation's clock at which the process's clock shows this value. The result lies in the
+     * future, so an action that is already due runs after the current one.
      */
-    public long microsUntil(long nanosOfClock) {
-        return Math.max(1, (long) Math.ceil((nanosOfClock - clockNanos()) / clockRate / 1000));
+    public long simulationNanosAt(long nanosOfClock) {
+        return time.nanos() + 1000 * Math.max(1, (long) Math.ceil((nanosOfClock - clockNanos()) / clockRate / 1000));
     }
 
     /** Suspends the whole process, like a garbage collection pause. */

@@ -58,7 +58,7 @@ public final class FakeNode extends FakeClusterMember {
     public String formerReplicationId = "";
     private int emptied;
     /** The offset at which the previous replication ID ended. */
-    long formerEnd;
+    public long formerEnd;
     /** The first offset in the replication backlog. */
     public long backlogFrom = FakeReplication.NO_BACKLOG;
 

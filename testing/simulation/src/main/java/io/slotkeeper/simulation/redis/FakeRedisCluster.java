@@ -370,7 +370,7 @@ public final class FakeRedisCluster {
         return gossip.slotsOfPrimary(replica);
     }
 
-    void replicate() {
+    public void replicate() {
         replication.replicate();
     }
 

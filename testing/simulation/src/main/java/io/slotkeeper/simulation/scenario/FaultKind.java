@@ -22,7 +22,7 @@ enum FaultKind {
     LEADER_ISOLATED(NetworkFaults::isolateLeader),
     LEADER_AND_PRIMARY_APART(NetworkFaults::cutLeaderAndPrimary),
     MESSAGES_LATE(NetworkFaults::delay),
-    ORDER_LATE(NetworkFaults::delayCommand),
+    COMMAND_LATE(NetworkFaults::delayCommand),
     PROMOTION_LATE(NetworkFaults::delayPromotion),
     NODE_CRASH(NodeFaults::crash),
     PRIMARY_CRASH(NodeFaults::crashPrimary),
@@ -87,7 +87,9 @@ enum FaultKind {
 
     FOREIGN_REPLICA_SYNC(ForeignDataFaults::syncReplica),
     FOREIGN_PRIMARY_SYNC(ForeignDataFaults::syncPrimary),
-    FOREIGN_FILES(ForeignDataFaults::replaceFiles);
+    FOREIGN_FILES(ForeignDataFaults::replaceFiles),
+    SERVER_HIDDEN(NodeFaults::hide),
+    LEADER_LOST(ProcessFaults::loseLeader);
 
     private static final Set<FaultKind> SET_UP_AT_START =
             EnumSet.of(PROMISER_RESTART, PAUSED_UNHEARD, PROMOTED_ISOLATED, PROMOTED_CRASH, DUMPS_ONLY);
@@ -105,7 +107,8 @@ enum FaultKind {
                 .filter(kind -> !groups().contains(kind)
                         && kind != PRIMARY_EMPTIED
                         && !replicas().contains(kind)
-                        && !foreignData().contains(kind))
+                        && !foreignData().contains(kind)
+                        && !absences().contains(kind))
                 .toList();
     }
 
@@ -131,6 +134,11 @@ enum FaultKind {
     /** Returns the faults that bring in the data of an unrelated server. */
     static List<FaultKind> foreignData() {
         return List.copyOf(EnumSet.range(FOREIGN_REPLICA_SYNC, FOREIGN_FILES));
+    }
+
+    /** Returns the faults after which a component is silent for long, without any evidence of its state. */
+    static List<FaultKind> absences() {
+        return List.of(SERVER_HIDDEN, LEADER_LOST);
     }
 
     /** Returns the faults that make data outdated or destroy it. */

@@ -21,9 +21,10 @@ final class GroupFaults {
     /** Releases a group, and adopts it again after the fault's duration. {@link GroupOperator} retries a refusal. */
     static String release(Storm storm, Fault fault) {
         String group = storm.shard(fault.first());
-        if (!hasLiveAgent(storm.cluster().leader(), group) || !storm.tryAdmitRelease()) {
+        if (!hasLiveAgent(storm.cluster().leader(), group)) {
             return "";
         }
+        storm.onAgentAbsent(storm.cluster().primaryOf(group), fault.durationMillis());
         storm.cluster().request(new ManagementRequest(ManagementAction.RELEASE, false, Optional.of(group)));
         storm.scheduleEnd(fault.durationMillis(), "the operator adopts " + group, () -> storm.cluster()
                 .request(new ManagementRequest(ManagementAction.ADOPT, false, Optional.of(group))));

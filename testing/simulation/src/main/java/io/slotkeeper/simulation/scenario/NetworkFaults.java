@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Network faults between hosts. Each cut heals after a while. No cut starts while a primary's agent is unable to fence.
+ * Network faults between hosts. Each cut heals after a while.
  */
 final class NetworkFaults {
     private static final double LATE_SHARE = 0.3;
@@ -78,9 +78,7 @@ final class NetworkFaults {
     }
 
     static String cut(Storm storm, List<String> from, List<String> to, boolean bothWays, Fault fault) {
-        if (!storm.tryAdmitDisruption()) {
-            return "";
-        }
+        storm.onDisruption();
         FakeNetwork network = storm.cluster().network();
         List<String[]> directions = new ArrayList<>();
         for (String one : from) {

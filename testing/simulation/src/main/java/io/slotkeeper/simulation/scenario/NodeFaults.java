@@ -1,12 +1,15 @@
 package io.slotkeeper.simulation.scenario;
 
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.List;
 
 /** Faults of Redis processes. */
 final class NodeFaults {
+    private static final long HIDDEN_MILLIS = 1000;
+
     private NodeFaults() {}
 
     static String crash(Storm storm, Fault fault) {
@@ -31,9 +34,10 @@ final class NodeFaults {
      */
     static String loseHost(Storm storm, Fault fault) {
         FakeAgent agent = fault.second() % 2 == 0 ? storm.primary(fault.first()) : storm.agent(fault.first());
-        if (!agent.isRunning() || !storm.tryAdmitDisruption()) {
+        if (!agent.isRunning()) {
             return "";
         }
+        storm.onDisruption();
         agent.stop();
         storm.cluster().redis().crash(agent.node());
         agent.node().addressTaken = true;
@@ -111,9 +115,10 @@ final class NodeFaults {
 
     private static String hang(Storm storm, FakeAgent agent, boolean visibly, Fault fault) {
         FakeNode node = agent.node();
-        if (!node.up || node.hung || !storm.tryAdmitDisruption()) {
+        if (!node.up || node.hung) {
             return "";
         }
+        storm.onDisruption();
         if (visibly) {
             storm.cluster().stopProcess(agent);
         } else {
@@ -126,6 +131,19 @@ final class NodeFaults {
             }
         });
         return "the node of " + agent.name() + (visibly ? " is stopped" : " does not answer");
+    }
+
+    /** Hides a server from its own agent, like a firewall rule that rejects or drops the agent's connections. */
+    static String hide(Storm storm, Fault fault) {
+        FakeAgent agent = fault.second() % 2 == 0 ? storm.primary(fault.first()) : storm.agent(fault.first());
+        ContactLoss loss = fault.second() % 4 < 2 ? ContactLoss.REFUSED : ContactLoss.NO_REPLY;
+        long millis = HIDDEN_MILLIS + fault.durationMillis();
+        if (loss == ContactLoss.REFUSED && agent.node().isPrimary()) {
+            storm.onAgentAbsent(agent, millis);
+        }
+        agent.loseContact(loss);
+        storm.scheduleEnd(millis, agent.name() + " reaches its node again", () -> agent.loseContact(ContactLoss.NONE));
+        return "the node of " + agent.name() + " is hidden from its agent: " + loss;
     }
 
     static String freeze(Storm storm, Fault fault) {

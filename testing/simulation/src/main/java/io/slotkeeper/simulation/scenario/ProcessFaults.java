@@ -1,6 +1,5 @@
 package io.slotkeeper.simulation.scenario;
 
-import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.record.ElectionKind;
 import io.slotkeeper.core.record.Maintenance;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -18,7 +17,7 @@ final class ProcessFaults {
 
     private static final long MAX_AGENT_WAIT_PERCENT = 60;
     private static final long MAX_NODE_WAIT_PERCENT = 12;
-    private static final long SETTLE_MILLIS = 1500;
+
     private static final long MIN_MAINTENANCE_MILLIS = 1000;
     private static final long SLOWEST_DISK_MICROS = 400_000;
 
@@ -31,8 +30,8 @@ final class ProcessFaults {
     static String pauseAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         long millis = fault.durationMillis();
-        if (agent.node().role == NodeRole.PRIMARY && !storm.tryAdmitAbsentAgent(millis + SETTLE_MILLIS)) {
-            millis = millis % ofFenceWithin(storm, SHORT_PAUSE_PERCENT);
+        if (agent.node().isPrimary() && millis >= ofFenceWithin(storm, SHORT_PAUSE_PERCENT)) {
+            storm.onAgentAbsent(agent, millis);
         }
         agent.process().pause(millis);
         return agent.name() + " is paused for " + millis + " ms";
@@ -60,15 +59,13 @@ final class ProcessFaults {
         return "the node of " + agent.name() + " is starved of CPU for " + fault.durationMillis() + " ms";
     }
 
-    /**
-     * Kills an agent. A primary without an agent cannot be fenced, so no other fault may hit it meanwhile (the gap
-     * described in docs/safety.md).
-     */
     static String killAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
-        boolean primary = agent.node().role == NodeRole.PRIMARY;
-        if (!agent.isRunning() || (primary && !storm.tryAdmitAbsentAgent(fault.durationMillis() + SETTLE_MILLIS))) {
+        if (!agent.isRunning()) {
             return "";
+        }
+        if (agent.node().isPrimary()) {
+            storm.onAgentAbsent(agent, fault.durationMillis());
         }
         agent.stop();
         storm.scheduleEnd(fault.durationMillis(), agent.name() + " starts", () -> {
@@ -113,6 +110,11 @@ final class ProcessFaults {
         if (!coordinator.process().isUp()) {
             storm.raft().restart(coordinator);
         }
+    }
+
+    static String loseLeader(Storm storm, Fault fault) {
+        FakeCoordinator leader = storm.cluster().leader();
+        return storm.raft().tryLose(leader) ? leader.name() + " dies and never returns" : "";
     }
 
     static String killLeaderAndPrimary(Storm storm, Fault fault) {

@@ -26,7 +26,7 @@ import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.FakeGroups;
 import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.cluster.Flaw;
-import io.slotkeeper.simulation.redis.FakeAgentCommands;
+import io.slotkeeper.simulation.redis.ClusterCommandEffects;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Release;
 import io.slotkeeper.simulation.redis.Write;
@@ -113,7 +113,7 @@ final class ReadyCluster {
                 nodes.forEach(other -> node.known.add(other.id()));
                 node.currentEpoch = setup.shards();
             }
-            FakeAgentCommands.configure(node);
+            ClusterCommandEffects.configure(node);
             node.syncHeld = false;
             node.receivesPrimaryFirst = setup.release() == Release.REDIS_7_2 && random.nextBoolean();
             node.link.connectsLate = node.port % 2 == 0;

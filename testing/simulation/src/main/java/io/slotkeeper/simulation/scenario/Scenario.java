@@ -34,6 +34,7 @@ record Scenario(
 
     private static final int SHORT_LEASE_MILLIS = 250;
     private static final int FOREIGN_DATA_ONE_IN = 4;
+    private static final int ABSENCES_ONE_IN = 4;
     private static final int MAX_MOVES = 5;
     private static final int MAX_DATA_FAULTS = 6;
     private static final int MAX_GROUP_FAULTS = 3;
@@ -110,6 +111,9 @@ record Scenario(
         Release release = RELEASES.get(random.nextInt(RELEASES.size()));
         if (withDataFaults && random.nextInt(FOREIGN_DATA_ONE_IN) == 0) {
             faults.addAll(randomFaults(FaultKind.foreignData(), 2, random, at));
+        }
+        if (withDataFaults && random.nextInt(ABSENCES_ONE_IN) == 0) {
+            faults.addAll(randomFaults(FaultKind.absences(), 2, random, at));
         }
         faults.sort(Comparator.comparingLong(Fault::atMillis));
         return new Scenario(seed, setup.withStrict(strict).withAtomic(atomic).with(release), faults);

@@ -80,7 +80,7 @@ final class SlotFaults {
         boolean busy =
                 cluster.consensus().state().operations().batches().findAny().isPresent();
         SlotSet slots = slots(fault).intersect(from.slots);
-        if (busy || from == to || slots.isEmpty() || slots.equals(from.slots) || !storm.tryBlockFaults(0)) {
+        if (busy || from == to || slots.isEmpty() || slots.equals(from.slots) || !storm.isUndisturbed()) {
             return "";
         }
         cluster.redis().commands().moveSlots(from, to, slots);

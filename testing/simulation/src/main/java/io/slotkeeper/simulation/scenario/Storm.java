@@ -8,16 +8,18 @@ import io.slotkeeper.simulation.cluster.FakeCoordinator;
 import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.cluster.FaultTriggers;
 import io.slotkeeper.simulation.cluster.Flaw;
-import io.slotkeeper.simulation.loss.Exemption;
 import io.slotkeeper.simulation.machine.FakeNetwork;
 import io.slotkeeper.simulation.machine.InvariantViolation;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Runs a {@link Scenario} in these phases:
@@ -48,6 +50,8 @@ public final class Storm {
     private static final long WRITE_MICROS = 20_000;
     private static final long GOSSIP_MICROS = 500_000;
     private static final long REPAIR_MILLIS = 2000;
+    /** How long an agent needs after its return to learn that it has to fence. */
+    private static final long SETTLE_MILLIS = 1500;
 
     private final Scenario scenario;
     private final Random random;
@@ -59,9 +63,11 @@ public final class Storm {
     private final List<String> hosts = new ArrayList<>();
     private final List<Runnable> unfinished = new ArrayList<>();
     private final Optional<ConfirmedRun> confirmed;
+    /** Until when each primary's agent is unable to fence. */
+    private final Map<FakeAgent, Long> absentUntilNanos = new HashMap<>();
+
     private boolean calm;
-    private boolean released;
-    private long faultsBlockedUntilNanos;
+
     private long readyNanos;
 
     Storm(Scenario scenario, Set<Flaw> flaws, boolean traced) {
@@ -241,63 +247,32 @@ public final class Storm {
         }));
     }
 
-    /**
-     * Returns whether a fault is allowed that a primary's agent would have to handle. If not, counts an exemption, and
-     * the caller skips the fault.
-     */
-    boolean tryAdmitDisruption() {
-        return !areFaultsBlocked() || admitDespiteAbsentAgent();
-    }
-
-    /**
-     * Returns whether a primary's agent may be absent for this long. If not, counts an exemption, and the caller skips
-     * or shortens the fault.
-     */
-    boolean tryAdmitAbsentAgent(long millis) {
-        return tryBlockFaults(millis) || admitDespiteAbsentAgent();
-    }
-
-    /** Confirmed writes must survive even a split-brain, so their runs skip no fault. */
-    private boolean admitDespiteAbsentAgent() {
-        confirmed.ifPresentOrElse(
-                run -> cluster.dataInvariants().allowSplitBrain(),
-                () -> cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT));
-        return confirmed.isPresent();
-    }
-
-    private boolean areFaultsBlocked() {
-        return cluster.nanos() < faultsBlockedUntilNanos || (released && isAnyPrimaryUnguarded());
-    }
-
-    /**
-     * Returns whether a group may be released. The agent of a released primary fences nothing, so disruptive faults
-     * are blocked until it has a lease again.
-     */
-    boolean tryAdmitRelease() {
-        boolean admitted = cluster.network().hasNoCuts() && agents.stream().noneMatch(agent -> agent.node().hung);
-        released |= admitted;
-        if (!admitted) {
-            cluster.exempt(Exemption.AGENT_DOWN_DURING_FAULT);
+    /** Records that an agent is unable to fence for this long. That alone must not cause split-brain. */
+    void onAgentAbsent(FakeAgent agent, long millis) {
+        boolean disturbed = !isUndisturbed();
+        absentUntilNanos.merge(agent, cluster.nanos() + (millis + SETTLE_MILLIS) * 1_000_000, Math::max);
+        if (disturbed) {
+            onDisruption();
         }
-        return admitted;
     }
 
-    private boolean isAnyPrimaryUnguarded() {
-        return cluster.map().shards().stream()
-                .anyMatch(group -> !group.state().isManaged()
-                        || !cluster.primaryOf(group.id()).enforcesLease());
+    /** Records a fault that can hide a running server from the leader. Together with an absent agent, it breaks assumption A4. */
+    void onDisruption() {
+        absentAgents().forEach(agent -> cluster.unfenceable().add(agent, absentUntilNanos.get(agent)));
     }
 
-    /** If the cluster is undisturbed now, blocks disruptive faults for this long and returns true. */
-    boolean tryBlockFaults(long millis) {
-        boolean undisturbed = !areFaultsBlocked()
+    /** An agent that has restarted or was released fences nothing until it has a lease again. */
+    private Stream<FakeAgent> absentAgents() {
+        return absentUntilNanos.keySet().stream()
+                .filter(agent -> cluster.nanos() < absentUntilNanos.get(agent)
+                        || (agent.node().isPrimary() && !agent.enforcesLease()));
+    }
+
+    boolean isUndisturbed() {
+        return absentAgents().findAny().isEmpty()
                 && cluster.network().hasNoCuts()
                 && cluster.allActive()
                 && agents.stream().noneMatch(a -> !a.node().up || a.node().hung || isDeposed(a.node()));
-        if (undisturbed) {
-            faultsBlockedUntilNanos = cluster.nanos() + millis * 1_000_000;
-        }
-        return undisturbed;
     }
 
     /** Returns whether the node still acts as a primary although another node has been promoted. */
@@ -319,7 +294,7 @@ public final class Storm {
         return alone
                 && unfinished.isEmpty()
                 && !cluster.faultTriggers().hasPending()
-                && !areFaultsBlocked()
+                && absentAgents().findAny().isEmpty()
                 && cluster.network().hasNoCuts()
                 && cluster.allActive()
                 && !isUnderMaintenance()

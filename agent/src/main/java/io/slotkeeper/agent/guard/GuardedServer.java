@@ -1,0 +1,131 @@
+package io.slotkeeper.agent.guard;
+
+import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.core.agent.GuardedNode;
+import io.slotkeeper.core.agent.LeaseEffect;
+import io.slotkeeper.core.agent.NodeState;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.LeasePeer;
+import io.slotkeeper.core.protocol.PeerLeaseReply;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Executes the decisions of the {@link NodeGuard} on a real server. Runs on the agent's event loop. */
+final class GuardedServer implements GuardedNode {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedServer.class);
+
+    private final NodeDriver driver;
+    private final NodeWatch node;
+    private final NodeSettings settings;
+    private final PeerLeaseTransport peers;
+
+    GuardedServer(NodeDriver driver, NodeSettings settings, PeerLeaseTransport peers) {
+        this.driver = driver;
+        this.node = driver.node();
+        this.settings = settings;
+        this.peers = peers;
+    }
+
+    @Override
+    public NodeState state() {
+        return node.state();
+    }
+
+    @Override
+    public boolean isViewFresh() {
+        return node.isViewFresh();
+    }
+
+    @Override
+    public boolean isStandalone() {
+        return driver.isStandalone();
+    }
+
+    @Override
+    public NodeId idKnownToReplicas(ReportedNodeState nodeState) {
+        return driver.idKnownToReplicas(nodeState);
+    }
+
+    @Override
+    public boolean isManaged() {
+        return settings.isManaged();
+    }
+
+    @Override
+    public void setManaged(boolean managed) {
+        settings.managed(managed);
+    }
+
+    @Override
+    public void fence(Consumer<Boolean> onResult) {
+        node.runAndRefresh(driver.fence())
+                .map(replies -> replies.stream().noneMatch(NodeReply::isError))
+                .onFailure(e -> LOG.debug("The fence could not be set: {}", e.getMessage()))
+                .otherwise(false)
+                .onSuccess(onResult::accept);
+    }
+
+    @Override
+    public void liftFence(Runnable onFailure) {
+        node.runAndRefresh(List.of(NodeRequests.configSet(NodeSettings.MIN_REPLICAS, settings.unfencedValue())))
+                .map(replies -> replies.get(0).error())
+                .otherwise(Throwable::toString)
+                .onSuccess(problem -> {
+                    if (!problem.isEmpty()) {
+                        LOG.warn("The node's fence could not be lifted: {}", problem);
+                        onFailure.run();
+                    }
+                });
+    }
+
+    @Override
+    public void unpause(Runnable onFailure) {
+        node.run(NodeRequests.UNPAUSE).onComplete(result -> {
+            if (result.failed() || result.result().isError("BUSY")) {
+                onFailure.run();
+            }
+        });
+    }
+
+    @Override
+    public void measureCpuWait(String runId, LongConsumer onResult) {
+        node.process().waitedNanos(runId).onSuccess(onResult::accept);
+    }
+
+    @Override
+    public void kill(LeaseEffect.Kill kill) {
+        LOG.warn("Killing the node: {}", kill.reason().text());
+        node.process()
+                .kill(kill.runId())
+                .onFailure(e -> LOG.error("The node could neither be fenced nor killed: {}", e.getMessage()));
+    }
+
+    @Override
+    public void requestPeerLease(LeasePeer peer, PeerLeaseRequest request, Consumer<PeerLeaseReply> onReply) {
+        peers.requestLease(peer, request)
+                .onSuccess(onReply::accept)
+                .onFailure(e -> LOG.debug("No peer lease from the agent of {}: {}", peer.node(), e.getMessage()));
+    }
+
+    @Override
+    public void onDecision(LeaseEffect decision) {
+        if (decision instanceof LeaseEffect.Fence) {
+            LOG.warn(
+                    "Fencing the node: it has neither a lease from the leader nor peer leases from the agents of all its replicas");
+        } else if (decision instanceof LeaseEffect.Refence) {
+            LOG.warn(
+                    "The node's fence was lifted externally. Fencing it again, because another node may be serving its slots");
+        } else if (decision instanceof LeaseEffect.Unfence) {
+            LOG.info("The node may accept writes again");
+        }
+    }
+}

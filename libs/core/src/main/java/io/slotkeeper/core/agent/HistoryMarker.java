@@ -1,0 +1,33 @@
+package io.slotkeeper.core.agent;
+
+import io.slotkeeper.core.safety.ReplicationHistory;
+import java.util.List;
+
+/**
+ * The history marker, which stores a {@link ReplicationHistory} inside the node's data. The marker is the code of a function
+ * library that has no side effects.
+ */
+public final class HistoryMarker {
+    /** The name of the function library that holds the marker. */
+    public static final String LIBRARY = "slotkeeper";
+
+    private HistoryMarker() {}
+
+    /** Returns the Redis command that writes the marker, as a list of arguments. */
+    public static List<String> command(ReplicationHistory history) {
+        String code = "#!lua name=" + LIBRARY + "\n"
+                + "-- Slotkeeper notes here how new this data is, so that old data never replaces newer.\n"
+                + "redis.register_function('slotkeeper_lineage', function() return '" + history.text() + "' end)";
+        return List.of("FUNCTION", "LOAD", "REPLACE", code);
+    }
+
+    /** Returns the number of bytes by which that command advances the replication offset. */
+    public static long bytes(ReplicationHistory history) {
+        List<String> arguments = command(history);
+        long bytes = ("*" + arguments.size() + "\r\n").length();
+        for (String argument : arguments) {
+            bytes += ("$" + argument.length() + "\r\n" + argument + "\r\n").length();
+        }
+        return bytes;
+    }
+}

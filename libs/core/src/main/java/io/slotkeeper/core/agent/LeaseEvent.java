@@ -1,0 +1,79 @@
+package io.slotkeeper.core.agent;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.Guard;
+import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeaseTiming;
+
+/** An input of the {@link LeaseKeeper}. */
+public sealed interface LeaseEvent {
+    /** A timer tick. Sent periodically, and when a {@link LeaseEffect.WakeAt} is due. */
+    record Tick() implements LeaseEvent {}
+
+    /** The leader has acknowledged a heartbeat with a lease. */
+    record Granted(LeaseGrant grant) implements LeaseEvent {}
+
+    /**
+     * The node has answered a probe.
+     *
+     * @param id the node ID
+     * @param runId the run ID of the node's process
+     * @param primary whether the node is a primary that owns slots
+     * @param fenced whether the node is fenced
+     * @param empty whether the node has no keys, or may lack keys that its previous process had
+     */
+    record NodeProbed(NodeId id, String runId, boolean primary, boolean fenced, boolean empty) implements LeaseEvent {}
+
+    /** The node's process is down. */
+    record NodeDown() implements LeaseEvent {}
+
+    /**
+     * The leader has sent a command to promote the node.
+     *
+     * @param readNanos when the agent read the command
+     * @param guard distinguishes the command from other commands and from its own duplicates
+     */
+    record Promoted(String runId, long readNanos, LeaseTiming timing, Guard guard) implements LeaseEvent {}
+
+    /**
+     * The leader has sent a command to fence the node, with the given shard epoch. Only a later command from a leader
+     * may lift this fence.
+     */
+    record FenceCommanded(long epoch) implements LeaseEvent {}
+
+    /**
+     * The leader has paused writes on the node. If the leader has not ended the pause by {@code untilNanos}, the node
+     * must be fenced.
+     *
+     * @param graceNanos how much longer the server's own {@code CLIENT PAUSE} lasts; see
+     *     {@link LeaseKeeper#pauseGraceNanos}
+     */
+    record WritesPaused(long untilNanos, long graceNanos) implements LeaseEvent {
+        public WritesPaused(long untilNanos) {
+            this(untilNanos, 0);
+        }
+    }
+
+    /** The leader has ended the write pause. */
+    record WritesResumed() implements LeaseEvent {}
+
+    /** The leader has sent a command to lift the node's fence. */
+    record UnfenceCommanded() implements LeaseEvent {}
+
+    /** A peer has replied to a {@link LeaseEffect.RequestPeerLease}. */
+    record PeerReplied(long round, NodeId peer, boolean granted) implements LeaseEvent {}
+
+    /**
+     * A {@link LeaseEffect.Fence} has completed. If {@code done} is true, the node rejects writes; otherwise its state
+     * is unknown.
+     */
+    record FenceCompleted(boolean done) implements LeaseEvent {}
+
+    /**
+     * A {@link LeaseEffect.MeasureCpuWait} has completed.
+     *
+     * @param waitedNanos the total time for which the process was runnable but had no CPU, since its start; 0 if
+     *     unknown
+     */
+    record CpuWaitMeasured(String runId, long waitedNanos) implements LeaseEvent {}
+}

@@ -1,0 +1,386 @@
+package io.slotkeeper.core.agent;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.Guard;
+import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeaseTiming;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The agent's side of leases: decides whether the agent's node may accept writes. This is a state machine,
+ * {@code (state, event, now) → effects}, that reads no clock and does no I/O. An instance belongs to one agent.
+ *
+ * <pre>
+ * node                         lease                          action
+ * not a primary, or a primary  any                            none
+ * without replicas
+ * primary with replicas        valid                          let the node serve
+ *                              expires within ask-before      request a peer lease from all replicas' agents
+ *                              expired                        fence the node; keep requesting peer leases
+ *                              expired, fence not confirmed   kill the node after the fence timeout
+ *                              expired, and noticed more      wait briefly for a lease, then fence: the agent
+ *                              than fence-within too late     was stalled ("The gap" in docs/safety.md)
+ *                              valid again                    lift the keeper's own fence, never a leader's
+ * primary that has not         expired                        fence and kill, as without the leader's command
+ * confirmed a leader's fence
+ * primary whose fence was      any                            restore the fence
+ * lifted outside Slotkeeper
+ * primary that restarted       none from a leader since       request no peer lease, so that the node stays
+ * without its data             the restart                    fenced: a replica may have the data, and only
+ *                                                             a leader can decide
+ * primary whose write pause    any                            fence the node until a leader lifts the fence:
+ * expired before the leader                                   a replica may have been promoted, or slots may
+ * ended it                                                    have changed owner
+ * </pre>
+ *
+ * <p>{@link FenceEscalation} describes the fence timeout. A restarted process has lost its write pause, or the fence
+ * that replaced it, so its pause counts as expired at once.
+ *
+ * <p>{@link HeldLease} describes when a lease expires. The keeper starts to enforce leases with the first lease,
+ * promote command or fence command. Until then it cannot know whether Slotkeeper manages the node.
+ */
+public final class LeaseKeeper {
+
+    private final List<LeaseEffect> effects = new ArrayList<>();
+    private final HeldLease lease;
+    private NodeId node;
+    private String runId = "";
+    private boolean primary;
+    /** Whether this keeper has received a lease, a promote command or a fence command since it started. */
+    private boolean enforcesLease;
+
+    private final RestartTracker restarts = new RestartTracker();
+    /** Whether the shard has no replicas. */
+    private boolean hasNoReplicas;
+
+    private final Fencing fencing = new Fencing();
+    private final StallTracker stalls = new StallTracker();
+
+    private boolean fencedByLeader;
+    /** Whether the node has not confirmed a leader's fence yet, and may still be using its lease. */
+    private boolean leaderFencePending;
+
+    private long fenceEpoch;
+    private final PauseDeadline pause = new PauseDeadline();
+    /** Whether the fence replaces a write pause that has expired. */
+    private boolean fencedByPause;
+
+    private final LateExpiry lateExpiry = new LateExpiry(stalls);
+    private final FenceEscalation escalation = new FenceEscalation(fencing, stalls, lateExpiry, restarts, pause);
+    private final LiftedFence lifted = new LiftedFence();
+
+    /**
+     * Creates a keeper that holds no lease.
+     *
+     * @param timing the lease timing to use until a leader sends another
+     */
+    public LeaseKeeper(LeaseTiming timing) {
+        this.lease = new HeldLease(timing);
+    }
+
+    /** Processes one event and returns the effects to perform, in order. */
+    public List<LeaseEffect> step(LeaseEvent event, long now) {
+        effects.clear();
+        stalls.onRun(now);
+        if (event instanceof LeaseEvent.Granted grant) {
+            onGranted(grant.grant());
+        } else if (event instanceof LeaseEvent.NodeProbed probe) {
+            onNodeProbed(probe, now);
+        } else if (event instanceof LeaseEvent.NodeDown) {
+            onNodeDown();
+        } else if (event instanceof LeaseEvent.Promoted promote) {
+            onPromoted(promote, now);
+        } else if (event instanceof LeaseEvent.FenceCommanded ordered) {
+            onFenceCommand(ordered.epoch());
+        } else if (event instanceof LeaseEvent.UnfenceCommanded) {
+            forgetFence();
+        } else if (event instanceof LeaseEvent.PeerReplied answer) {
+            lease.onPeerReply(answer);
+        } else if (event instanceof LeaseEvent.FenceCompleted ended) {
+            if (ended.done()) {
+                fencing.onConfirmed();
+                leaderFencePending = false;
+            }
+        } else if (event instanceof LeaseEvent.CpuWaitMeasured measurement) {
+            escalation
+                    .onCpuWaitMeasured(measurement, runId, lease.timing(), now)
+                    .ifPresent(effects::add);
+        } else {
+            onPauseEvent(event);
+        }
+        enforce(now);
+        return List.copyOf(effects);
+    }
+
+    private void onFenceCommand(long epoch) {
+        // A leader manages this node, so the node's next process must not serve without a lease.
+        enforcesLease = true;
+        leaderFencePending |= lease.exists() && !fencedByLeader && !fencing.isConfirmed();
+        fencedByLeader = true;
+        fencedByPause = false;
+        fenceEpoch = Math.max(fenceEpoch, epoch);
+        lateExpiry.reset();
+    }
+
+    private void forgetFence() {
+        fencedByLeader = false;
+        leaderFencePending = false;
+        fencedByPause = false;
+        fencing.end();
+    }
+
+    private void onPauseEvent(LeaseEvent event) {
+        if (event instanceof LeaseEvent.WritesPaused ordered) {
+            pause.begin(ordered.untilNanos(), ordered.graceNanos());
+        } else if (event instanceof LeaseEvent.WritesResumed) {
+            pause.end();
+            if (fencedByPause) {
+                // The leader now knows that no other node serves the shard. The fence becomes the keeper's own, which a
+                // lease lifts.
+                fencedByPause = false;
+                fencedByLeader = false;
+                fencing.markFenced();
+            }
+        }
+    }
+
+    /**
+     * Returns whether a leader's command may lift the node's fence. A primary stays fenced in these cases:
+     *
+     * <ul>
+     *   <li>The primary has replicas, and no valid lease.
+     *   <li>The keeper has not received its first lease yet, because the command could come from a leader that was
+     *       deposed long ago.
+     *   <li>The command's shard epoch is not above the fence's. Such a command was sent before the fence, and was
+     *       delayed.
+     * </ul>
+     *
+     * @param epoch the shard epoch of the command
+     */
+    public boolean mayUnfence(long epoch, long now) {
+        return !primary || (epoch > fenceEpoch && enforcesLease && (hasNoReplicas || lease.isValid(now)));
+    }
+
+    /**
+     * Returns whether an {@link AgentCommand.AllowSync} was issued for the current process. A later process may have started
+     * with older data.
+     */
+    public boolean mayAllowSync(Guard guard) {
+        return guard.notAfterNanos() == Long.MAX_VALUE
+                || !restarts.hasRestartedAfter(guard.notAfterNanos() - AgentCommand.AllowSync.VALIDITY_NANOS);
+    }
+
+    /** Returns whether the keeper fences the node when its lease expires; see the class comment. */
+    public boolean enforcesLease() {
+        return enforcesLease;
+    }
+
+    /**
+     * Returns how much longer than usual the server's own {@code CLIENT PAUSE} should last. During that time the server
+     * is not killed for an unconfirmed fence. In return, writes wait that much longer if the agent crashes.
+     */
+    public long pauseGraceNanos() {
+        return hasNoReplicas ? AgentCommand.PauseWrites.GRACE_MILLIS * 1_000_000 : 0;
+    }
+
+    /** Returns the lease timing that the keeper currently uses. */
+    public LeaseTiming timing() {
+        return lease.timing();
+    }
+
+    /** Returns the lease length that the keeper currently uses. */
+    public long leaseMillis() {
+        return lease.timing().leaseMillis();
+    }
+
+    /** Returns whether the node is fenced or is being fenced, by this keeper or by a leader's command. */
+    public boolean isFenced() {
+        return !fencing.isNone() || fencedByLeader;
+    }
+
+    /** Returns whether the node is being fenced and has not confirmed the fence yet. */
+    public boolean isFencing() {
+        return fencing.isPending();
+    }
+
+    /** Returns whether the node, in its last known state, may accept writes. */
+    public boolean mayServe(long now) {
+        return !pause.isExpired(now) && (!needsLease() || lease.isValid(now));
+    }
+
+    /**
+     * Returns the replicas whose agents are asked for peer leases. Replicas that have joined since the last grant are
+     * not included.
+     */
+    public List<NodeId> peerReplicas() {
+        return lease.peerReplicas();
+    }
+
+    private void onGranted(LeaseGrant grant) {
+        if (grant.runId().equals(runId) && lease.tryAccept(grant)) {
+            enforcesLease = true;
+            restarts.onLeaderApproval();
+            hasNoReplicas = grant.peers().isEmpty();
+        }
+    }
+
+    private void onNodeProbed(LeaseEvent.NodeProbed probe, long now) {
+        if (!probe.runId().equals(runId)) {
+            if (!runId.isEmpty()) {
+                restarts.onRestart(now);
+            }
+            onNewProcess(probe, now);
+        }
+        if (!probe.empty()) {
+            restarts.onDataComplete();
+        }
+        leaderFencePending &= !probe.fenced();
+        node = probe.id();
+        primary = probe.primary();
+        lease.onRole(primary, now);
+        if (!primary) {
+            endGrace(now);
+            pause.clear();
+        }
+        if (lifted.onProbe(probe.fenced(), fencedByLeader || fencing.isConfirmed(), now)) {
+            onFenceLifted();
+        }
+    }
+
+    /**
+     * Restores or forgets a fence that was lifted outside Slotkeeper. If the keeper kept relying on that fence, it
+     * would never fence this process again.
+     */
+    private void onFenceLifted() {
+        if (primary && enforcesLease) {
+            effects.add(new LeaseEffect.Refence());
+        } else {
+            forgetFence();
+        }
+    }
+
+    /**
+     * Starts tracking a new server process, which inherits neither the lease nor the fence. If the process is already
+     * fenced, the fence is not the keeper's own.
+     */
+    private void onNewProcess(LeaseEvent.NodeProbed probe, long now) {
+        if (fencedByPause) {
+            pause.onFenceLost();
+        }
+        runId = probe.runId();
+        fencedByLeader = probe.fenced();
+        fenceEpoch = 0;
+        fencedByPause = false;
+        onNodeDown();
+        pause.onProcessStarted(now);
+    }
+
+    private void onNodeDown() {
+        lease.drop();
+        leaderFencePending = false;
+        lateExpiry.reset();
+        fencing.end();
+        primary = false;
+        pause.onProcessDown();
+    }
+
+    private void onPromoted(LeaseEvent.Promoted promote, long now) {
+        if (promote.runId().equals(runId) && lease.tryAccept(promote)) {
+            enforcesLease = true;
+            restarts.onLeaderApproval();
+            hasNoReplicas = false;
+            if (!primary && !fencedByLeader && !pause.isActive() && lease.isValid(now)) {
+                // This is a former primary that has just come back. Lift its fence before the takeover, not after it.
+                unfence();
+            }
+        }
+    }
+
+    private boolean needsLease() {
+        return primary && enforcesLease && !hasNoReplicas;
+    }
+
+    private void enforce(long now) {
+        if (pause.isExpired(now)) {
+            onPauseExpired(now);
+            return;
+        }
+        if (needsLease() && leaderFencePending) {
+            if (lease.isValid(now)) {
+                wakeAt(lease.expiryNanos());
+            } else {
+                fence(now);
+            }
+            return;
+        }
+        if (!needsLease() || fencedByLeader) {
+            pause.endNanos().ifPresent(this::wakeExactlyAt);
+            return;
+        }
+        if (!restarts.mayLackData()) {
+            lease.requestPeerLeaseIfDue(node, runId, now).ifPresent(effects::add);
+        }
+        if (lease.isValid(now)) {
+            lateExpiry.onValid();
+            unfence();
+            wakeAt(lease.nextCheckNanos(now));
+            return;
+        }
+        long waitNanos = lateExpiry.onExpired(lease.expiryNanos(), lease.timing(), now);
+        if (waitNanos > 0) {
+            wakeAt(now + waitNanos);
+        } else {
+            fence(now);
+        }
+    }
+
+    /**
+     * Fences a node whose write pause has expired. A replica may have been promoted in the meantime, so only the leader
+     * may let the node serve again.
+     */
+    private void onPauseExpired(long now) {
+        if (!fencing.isConfirmed() && !fencedByLeader) {
+            fence(now);
+            return;
+        }
+        if (fencing.isConfirmed() || fencedByPause) {
+            endGrace(now);
+        }
+        fencedByPause |= !fencedByLeader;
+        fencedByLeader = true;
+        fencing.end();
+        pause.clear();
+        lateExpiry.reset();
+    }
+
+    /** Ends the extended {@code CLIENT PAUSE} of a node that rejects writes anyway. */
+    private void endGrace(long now) {
+        if (pause.hasGrace(now)) {
+            effects.add(new LeaseEffect.Unpause());
+        }
+    }
+
+    private void wakeAt(long nanos) {
+        long pauseEnds = pause.endNanos().orElse(nanos);
+        wakeExactlyAt(pauseEnds - nanos < 0 ? pauseEnds : nanos);
+    }
+
+    private void wakeExactlyAt(long nanos) {
+        stalls.expectWakeUp(nanos);
+        effects.add(new LeaseEffect.WakeAt(nanos));
+    }
+
+    private void fence(long now) {
+        effects.addAll(escalation.advance(runId, lease.timing(), now));
+        wakeExactlyAt(now + lease.timing().fenceWithinNanos() / 2);
+    }
+
+    private void unfence() {
+        if (!fencing.isNone()) {
+            fencing.end();
+            effects.add(new LeaseEffect.Unfence());
+        }
+    }
+}

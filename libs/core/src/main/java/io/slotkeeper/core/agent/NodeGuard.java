@@ -1,0 +1,324 @@
+package io.slotkeeper.core.agent;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.AgentLeaseStatus;
+import io.slotkeeper.core.protocol.FencingToken;
+import io.slotkeeper.core.protocol.Guard;
+import io.slotkeeper.core.protocol.KillReason;
+import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PeerLeaseReply;
+import io.slotkeeper.core.protocol.PeerLeaseRequest;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps a server from accepting writes without the right to do so. Passes leases, commands and the server's state to the
+ * {@link LeaseKeeper} and the {@link PeerLeaseGranter}, and executes their decisions through its ports. An instance
+ * belongs to one agent process and runs on its thread.
+ */
+public final class NodeGuard implements PromotionGuard {
+    private static final long FENCE_RETRY_MILLIS = 20;
+    private static final long UNFENCE_RETRY_MILLIS = 500;
+    /** If the agent was scheduled late, the reply to its fence may still be unread, because timers run first. */
+    private static final long KILL_DELAY_MILLIS = 10;
+
+    private final GuardedNode node;
+    private final AgentClock clock;
+    private final DataTracker data;
+    private final PeerLeaseGranter peerLeases;
+    private final PauseKeeper pauses;
+    private final FenceTimer fences = new FenceTimer();
+    private LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());
+    /** The last process that this agent killed on its own initiative. */
+    private Optional<LeaseEffect.Kill> killed = Optional.empty();
+
+    private long releasedNanos = Long.MIN_VALUE;
+    /** The highest term, as a fencing token, of any accepted command or lease. */
+    private long highestTerm;
+
+    private boolean stopped;
+
+    /**
+     * Creates a guard that enforces nothing until the first lease or command.
+     *
+     * @param startedNanos when the agent process started; its predecessor may have granted peer leases until then
+     */
+    public NodeGuard(GuardedNode node, AgentClock clock, DataTracker data, long startedNanos) {
+        this.node = node;
+        this.clock = clock;
+        this.data = data;
+        this.peerLeases = new PeerLeaseGranter(startedNanos);
+        this.pauses = new PauseKeeper(node, clock, this::step, () -> keeper.pauseGraceNanos());
+    }
+
+    /** Stops guarding, without changing the server. */
+    public void stop() {
+        stopped = true;
+    }
+
+    /** Called when the server's state may have changed. */
+    public void onStateRead() {
+        NodeState state = node.state();
+        if (state.mayBeDown()) {
+            // If the process is running after all, it needs a new lease.
+            step(new LeaseEvent.NodeDown());
+        } else if (state.process() == ProcessState.UP && node.isViewFresh()) {
+            state.nodeState().ifPresent(nodeState -> {
+                onView(nodeState);
+                pauses.endLingeringPause(nodeState, isLeased());
+            });
+        }
+    }
+
+    private void onView(ReportedNodeState nodeState) {
+        boolean primary =
+                nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
+        fences.onView(nodeState, clock.nanos());
+        boolean lacksData = nodeState.keys() == 0 || data.mayHaveLostData(nodeState.runId());
+        step(new LeaseEvent.NodeProbed(
+                node.idKnownToReplicas(nodeState), nodeState.runId(), primary, nodeState.fenced(), lacksData));
+    }
+
+    public void onLeaseGranted(LeaseGrant grant) {
+        boolean ofOlderGeneration = FencingToken.generation(grant.term()) < FencingToken.generation(highestTerm);
+        if (!ofOlderGeneration && grant.sentNanos() > releasedNanos) {
+            onTermAccepted(grant.term());
+            node.setManaged(true);
+            fences.onLeaseGranted();
+            data.onLeaseGranted();
+            step(new LeaseEvent.Granted(grant));
+        }
+    }
+
+    /** Records the term of an accepted command, as a {@link FencingToken}. */
+    public void onTermAccepted(long term) {
+        highestTerm = Math.max(highestTerm, term);
+    }
+
+    public PeerLeaseReply answer(PeerLeaseRequest request) {
+        return peerLeases.answer(request, node.state().nodeState(), data, clock.nanos());
+    }
+
+    // --- commands ------------------------------------------------------------------------------------------------
+
+    @Override
+    public Optional<String> checkPromotion(AgentCommand.Promote command) {
+        return peerLeases.checkPromote(command, clock.nanos());
+    }
+
+    @Override
+    public void onPromoting(AgentCommand.Promote command, Guard guard) {
+        currentRunId().ifPresent(runId -> step(new LeaseEvent.Promoted(runId, clock.nanos(), command.timing(), guard)));
+    }
+
+    /** Records that a leader's fence is about to be sent to the server. Only a leader may lift that fence. */
+    public void onFenceCommand(long epoch) {
+        step(new LeaseEvent.FenceCommanded(epoch));
+    }
+
+    /** Records that a leader's fence could not be set. An earlier fence stays in effect. */
+    public void onFenceFailed() {
+        if (node.state().nodeState().filter(ReportedNodeState::fenced).isEmpty()) {
+            step(new LeaseEvent.UnfenceCommanded());
+        }
+    }
+
+    /** Returns why a leader may not lift the fence now. If the result is empty, the caller must lift it. */
+    public Optional<String> tryUnfence(long epoch) {
+        if (mayHaveRestarted()
+                || (node.isStandalone()
+                        && node.state()
+                                .nodeState()
+                                .filter(ReportedNodeState::isUnverified)
+                                .isPresent())) {
+            return Optional.of("the node may have restarted, and stays fenced until its data is verified");
+        }
+        if (!keeper.mayUnfence(epoch, clock.nanos())) {
+            return Optional.of("the node has no lease, or a newer command has fenced it; a new lease lifts a fence"
+                    + " caused by lease expiry, otherwise repeat the command once the node has a lease");
+        }
+        step(new LeaseEvent.UnfenceCommanded());
+        return Optional.empty();
+    }
+
+    /**
+     * Returns whether a standalone process that the agent has not identified yet may be answering. It would accept a
+     * setting while it loads its data, and serve without its boot guard afterwards.
+     */
+    public boolean mayHaveRestarted() {
+        return !node.isViewFresh() && node.isStandalone();
+    }
+
+    /** Returns whether a command to allow full syncs was issued for the server's current process. */
+    public boolean mayAllowSync(Guard guard) {
+        return node.isViewFresh() && keeper.mayAllowSync(guard);
+    }
+
+    /**
+     * Stops guarding a released server, and ignores the leases that are still in flight.
+     *
+     * @return why the server must keep Slotkeeper's settings; empty if the caller may restore the original ones
+     */
+    public Optional<String> tryRelease(Guard guard) {
+        boolean down = node.state().mayBeDown();
+        if (!down && !node.isViewFresh()) {
+            return Optional.of(CommandChecks.NOT_SERVING);
+        }
+        boolean checked = mayAllowSync(guard);
+        if (down || checked) {
+            releasedNanos = clock.nanos();
+            keeper = new LeaseKeeper(LeaseTiming.defaults());
+            // The new keeper guards nothing, but it must detect a restart that happens before a repeated release.
+            node.state().nodeState().ifPresent(this::onView);
+            node.setManaged(false);
+        }
+        // A process that has started since the check may be empty, and its original settings would let it overwrite
+        // its replicas.
+        return down || !checked
+                ? Optional.of("the node is down, or has restarted since the leader checked it")
+                : Optional.empty();
+    }
+
+    public PauseKeeper pauses() {
+        return pauses;
+    }
+
+    // --- status --------------------------------------------------------------------------------------------------
+
+    /** Returns whether the server is fenced or being fenced, by the leader or by this agent. */
+    public boolean isFenced() {
+        return keeper.isFenced();
+    }
+
+    /** Returns whether the server is fenced when its lease expires. */
+    public boolean enforcesLease() {
+        return keeper.enforcesLease();
+    }
+
+    /** Returns whether the agent enforces leases, and they let the server serve now. Says nothing about the fence. */
+    public boolean isLeased() {
+        return keeper.enforcesLease() && keeper.mayServe(clock.nanos());
+    }
+
+    /** Returns whether the server, if it is a primary, has a lease and is not being switched over. */
+    public boolean isConfirmedPrimary() {
+        return isLeased() && !pauses.isActive();
+    }
+
+    public LeaseTiming timing() {
+        return keeper.timing();
+    }
+
+    /** Returns the replicas whose agents are asked for peer leases. */
+    public List<NodeId> peerReplicas() {
+        return keeper.peerReplicas();
+    }
+
+    /** Returns the agent's own status for the heartbeat that is being sent. */
+    public AgentLeaseStatus takeLeaseStatus(AgentIdentity identity, long cpuLimitMillicores) {
+        return new AgentLeaseStatus(
+                identity.name(),
+                identity.instance(),
+                keeper.leaseMillis(),
+                killed.map(LeaseEffect.Kill::runId).orElse(""),
+                killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
+                highestTerm,
+                cpuLimitMillicores,
+                fences.takeForHeartbeat());
+    }
+
+    // --- effects -------------------------------------------------------------------------------------------------
+
+    private void step(LeaseEvent event) {
+        if (!stopped) {
+            keeper.step(event, clock.nanos()).forEach(this::perform);
+        }
+    }
+
+    private void perform(LeaseEffect effect) {
+        node.onDecision(effect);
+        if (effect instanceof LeaseEffect.WakeAt wake) {
+            clock.wakeAt(wake.nanos(), () -> step(new LeaseEvent.Tick()));
+        } else if (effect instanceof LeaseEffect.RequestPeerLease ask) {
+            ask.peers()
+                    .forEach(peer -> node.requestPeerLease(
+                            peer,
+                            ask.request(peer, keeper.isFenced(), data),
+                            reply -> step(new LeaseEvent.PeerReplied(reply.round(), reply.node(), reply.granted()))));
+        } else if (effect instanceof LeaseEffect.Fence) {
+            fences.onLeaseExpired();
+            fence();
+        } else if (effect instanceof LeaseEffect.Refence) {
+            // The next probe shows the result.
+            node.fence(confirmed -> {});
+        } else if (effect instanceof LeaseEffect.Unfence) {
+            unfence();
+        } else if (effect instanceof LeaseEffect.Unpause) {
+            pauses.endGrace();
+        } else if (effect instanceof LeaseEffect.MeasureCpuWait measure) {
+            node.measureCpuWait(
+                    measure.runId(), waited -> step(new LeaseEvent.CpuWaitMeasured(measure.runId(), waited)));
+        } else if (effect instanceof LeaseEffect.Kill kill) {
+            after(KILL_DELAY_MILLIS, () -> {
+                if (keeper.isFencing()) {
+                    killed = Optional.of(kill);
+                    node.kill(kill);
+                }
+            });
+        }
+    }
+
+    /** Fences the server, and retries until it may serve again, is no longer guarded, or was killed. */
+    private void fence() {
+        node.fence(confirmed -> {
+            step(new LeaseEvent.FenceCompleted(confirmed));
+            if (!confirmed) {
+                after(FENCE_RETRY_MILLIS, () -> {
+                    if (!keeper.mayServe(clock.nanos())) {
+                        fence();
+                    }
+                });
+            }
+        });
+    }
+
+    private void unfence() {
+        Optional<String> runId = currentRunId();
+        node.liftFence(() -> unfenceLater(runId));
+    }
+
+    /**
+     * Retries lifting the fence, because nothing else would lift it without a leader. Applies only to the same process,
+     * and only while it may serve.
+     */
+    private void unfenceLater(Optional<String> runId) {
+        after(UNFENCE_RETRY_MILLIS, () -> {
+            if (keeper.isFenced() || !keeper.enforcesLease() || !runId.equals(currentRunId())) {
+                return;
+            }
+            if (node.state().process() == ProcessState.UP && node.isViewFresh() && keeper.mayServe(clock.nanos())) {
+                unfence();
+            } else {
+                unfenceLater(runId);
+            }
+        });
+    }
+
+    private void after(long millis, Runnable action) {
+        clock.after(millis, () -> {
+            if (!stopped) {
+                action.run();
+            }
+        });
+    }
+
+    private Optional<String> currentRunId() {
+        return node.state().nodeState().map(ReportedNodeState::runId);
+    }
+}

@@ -1,0 +1,90 @@
+package io.slotkeeper.core.agent;
+
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SyncGuard;
+import java.util.Optional;
+
+/**
+ * Decides the {@link SyncGuard} transitions that need no leader. An instance belongs to one agent.
+ *
+ * <pre>
+ * node               guard              condition                                  next guard
+ * any primary        OPEN, ON_DEMAND    it is fenced, and may have a successor     FENCED
+ * cluster node       FENCED             its fence is lifted                        OPEN
+ * cluster replica    awaits the leader  it is in sync, and a tool wants an RDB     OPEN
+ * group member       ON_DEMAND          it is or was a replica without a command   UNVERIFIED
+ * group primary      FENCED, ON_DEMAND  it has a lease, and a sync is requested    OPEN
+ * group primary      FENCED, OPEN       it has a lease, and no sync is requested   ON_DEMAND
+ * group replica      any other          it is in sync, and a tool wants an RDB     OPEN
+ * group replica      OPEN               no tool wants an RDB                       FENCED
+ * </pre>
+ *
+ * <p>A fenced primary may have been replaced and still win through gossip. Its successor then becomes its replica, and must
+ * keep its data.
+ */
+public final class SyncGuardPolicy {
+
+    /** The last state of the current process as a primary that accepts writes. */
+    private Optional<ReportedNodeState> serving = Optional.empty();
+
+    /**
+     * What the agent has read from its node.
+     *
+     * @param syncRequested whether a client that may have an RDB is waiting for one
+     * @param hasPreviousStream whether the server reports a second replication ID, as it does after a promotion
+     * @param leased whether the node has a lease, and its writes are not paused
+     */
+    public record View(ReportedNodeState node, boolean syncRequested, boolean hasPreviousStream, boolean leased) {}
+
+    /** Processes a probe, and returns the guard that the node should have. */
+    public SyncGuard next(View view) {
+        ReportedNodeState node = view.node;
+        serving = serving.filter(before -> before.runId().equals(node.runId()));
+        if (node.syncGuard() == SyncGuard.ON_DEMAND && wasDemoted(view)) {
+            return SyncGuard.UNVERIFIED;
+        }
+        if (node.role() == NodeRole.REPLICA) {
+            serving = Optional.empty();
+            return ofReplica(view);
+        }
+        if (!node.fenced()) {
+            serving = Optional.of(node);
+        }
+        return node.syncGuard().awaitsLeader() ? node.syncGuard() : ofPrimary(view);
+    }
+
+    /** A primary can be a replica between two probes. Only a promotion gives it a new stream that continues another. */
+    private boolean wasDemoted(View view) {
+        return view.node.role() == NodeRole.REPLICA
+                || (view.hasPreviousStream
+                        && serving.filter(before -> !before.replicationId().equals(view.node.replicationId()))
+                                .isPresent());
+    }
+
+    private SyncGuard ofPrimary(View view) {
+        ReportedNodeState node = view.node;
+        if (!node.isStandalone()) {
+            return node.fenced() ? SyncGuard.FENCED : SyncGuard.OPEN;
+        }
+        if (node.fenced()) {
+            // The primary of a new group keeps its boot fence until its replicas have synced, and has no successor.
+            return serving.isPresent() ? SyncGuard.FENCED : node.syncGuard();
+        }
+        if (!view.leased) {
+            return node.syncGuard();
+        }
+        return view.syncRequested ? SyncGuard.OPEN : SyncGuard.ON_DEMAND;
+    }
+
+    /** A replica that is in sync holds its primary's data, so there is nothing to verify before a backup. */
+    private static SyncGuard ofReplica(View view) {
+        SyncGuard guard = view.node.syncGuard();
+        boolean backup = view.syncRequested && view.node.linkUp();
+        if (view.node.isStandalone()) {
+            return backup ? SyncGuard.OPEN : guard == SyncGuard.OPEN && !view.syncRequested ? SyncGuard.FENCED : guard;
+        }
+        boolean opens = guard == SyncGuard.FENCED ? !view.node.fenced() : backup;
+        return opens ? SyncGuard.OPEN : guard;
+    }
+}
