@@ -10,18 +10,14 @@
   </parent>
   <artifactId>slotkeeper-admin-client</artifactId>
   <name>Slotkeeper admin client</name>
-  <description>A blocking client for the coordinators' REST API and slot map stream.</description>
+  <description>A blocking client for the coordinators' REST API.</description>
 
   <properties>
     <layer.may-use>io.slotkeeper:slotkeeper-command-line</layer.may-use>
-    <layer.shared>io.slotkeeper:slotkeeper-client</layer.shared>
+    <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-client</artifactId>
-    </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-command-line</artifactId>

@@ -15,7 +15,6 @@
   <properties>
     <layer.may-use>io.slotkeeper:slotkeeper-command-line</layer.may-use>
     <layer.shared>io.slotkeeper:slotkeeper-admin-client</layer.shared>
-    <layer.transitive>io.slotkeeper:slotkeeper-client</layer.transitive>
   </properties>
 
   <dependencies>

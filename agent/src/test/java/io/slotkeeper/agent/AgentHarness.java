@@ -251,12 +251,12 @@ final class AgentHarness implements AutoCloseable {
     }
 
     /** Promotes a node. Retries, because an agent that has just started refuses promotions at first. */
-    CommandReply promote(int index, String harmlessRunId) {
-        return promote(index, SlotSet.all(), harmlessRunId);
+    CommandReply promote(int index, String stoppedRunId) {
+        return promote(index, SlotSet.all(), stoppedRunId);
     }
 
-    CommandReply promote(int index, SlotSet slots, String harmlessRunId) {
-        return promote(index, new AgentCommand.Promote(slots, 0, harmlessRunId, LeaseTiming.defaults()));
+    CommandReply promote(int index, SlotSet slots, String stoppedRunId) {
+        return promote(index, new AgentCommand.Promote(slots, 0, stoppedRunId, LeaseTiming.defaults()));
     }
 
     /**

@@ -65,7 +65,7 @@ class StandaloneDriverIT {
                     .contains("has no slots");
             assertThat(Presence.fromStats(harness.expectDone(0, new AgentCommand.ProbeNode(harness.endpoint(1)))
                             .stats()))
-                    .contains(Presence.SOMEBODY);
+                    .contains(Presence.UNIDENTIFIED);
 
             switchOver(group);
 

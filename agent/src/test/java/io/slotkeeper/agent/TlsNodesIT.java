@@ -76,7 +76,7 @@ class TlsNodesIT {
                     for (int i = 0; i < 5; i++) {
                         assertThat(Presence.fromStats(
                                         harness.execute(0, probeCommand).stats()))
-                                .contains(Presence.ITSELF);
+                                .contains(Presence.EXPECTED_NODE);
                     }
                     assertThat(probe.command("INFO", "commandstats").toString())
                             .as("each new connection starts with a PING")

@@ -46,7 +46,7 @@ public final class ProbeAddressHandler implements CommandHandler<AgentCommand.Pr
     }
 
     private Future<Optional<ObservedWrites>> readWriteState(Endpoint node, Presence found) {
-        if (found == Presence.NOBODY || found == Presence.ANOTHER) {
+        if (found == Presence.NO_REPLY || found == Presence.OTHER_SERVER) {
             return Future.succeededFuture(Optional.empty());
         }
         return peers.run(RedisAddress.tcp(node.host(), node.port()), WRITE_STATE)
@@ -67,9 +67,9 @@ public final class ProbeAddressHandler implements CommandHandler<AgentCommand.Pr
     private static Outcome outcome(Endpoint node, Presence found) {
         String address = node.host() + ":" + node.port();
         return switch (found) {
-            case ITSELF, SOMEBODY -> Outcome.DONE;
-            case ANOTHER -> Outcome.failed("another server answers at " + address);
-            case NOBODY -> Outcome.failed(address + " does not answer");
+            case EXPECTED_NODE, UNIDENTIFIED -> Outcome.DONE;
+            case OTHER_SERVER -> Outcome.failed("another server answers at " + address);
+            case NO_REPLY -> Outcome.failed(address + " does not answer");
         };
     }
 }

@@ -13,5 +13,5 @@ public interface CommandHandler<O extends AgentCommand> {
     /**
      * Executes the command. Fails with {@link io.slotkeeper.agent.node.NodeLostException} if the node does not reply.
      */
-    Future<Outcome> handle(O order, Validity validity);
+    Future<Outcome> handle(O command, Validity validity);
 }

@@ -208,7 +208,7 @@ public final class NodeProbe {
      * be the primary, restarted with an outdated {@code replicaof} line.
      */
     boolean isSyncRequested() {
-        return topology.isStandalone() && replication.isReplica()
+        return (topology.isStandalone() && replication.isReplica())
                 ? replication.hasWaitingTool()
                 : replication.hasWaitingReplica();
     }

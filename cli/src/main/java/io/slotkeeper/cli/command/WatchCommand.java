@@ -2,7 +2,7 @@ package io.slotkeeper.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.SlotMapFollower;
+import io.slotkeeper.cli.stream.SlotMapFollower;
 import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

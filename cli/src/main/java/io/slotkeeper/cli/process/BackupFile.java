@@ -11,7 +11,7 @@ import io.slotkeeper.coordinator.consensus.LogBackup;
 import io.slotkeeper.core.codec.LaterReleaseException;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.codec.SavedText;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.slotkeeper.cli.quickstart;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.SlotMapFollower;
 import io.slotkeeper.cli.command.ChangeView;
+import io.slotkeeper.cli.stream.SlotMapFollower;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.StopSignal;
 

@@ -4,7 +4,7 @@ import io.slotkeeper.cli.config.NearestName;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.coordinator.notify.NotifyOptions;
-import io.slotkeeper.core.record.ReasonCodes;
+import io.slotkeeper.core.raftlog.ReasonCodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

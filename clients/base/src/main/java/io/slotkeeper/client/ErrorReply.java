@@ -53,7 +53,7 @@ public final class ErrorReply {
      */
     public static boolean didNotRun(String message) {
         return message != null
-                && (isPassing(message)
+                && (isTransient(message)
                         || message.startsWith("MOVED ")
                         || message.startsWith("ASK ")
                         || message.startsWith("EXECABORT "));
@@ -68,10 +68,15 @@ public final class ErrorReply {
      *
      * @param message the error reply without the leading {@code -}; may be null
      */
-    public static boolean isPassing(String message) {
+    public static boolean isTransient(String message) {
         return message != null
                 && (message.startsWith(DEMOTED)
                         || TRANSIENT_CODES.stream()
                                 .anyMatch(code -> message.equals(code) || message.startsWith(code + " ")));
+    }
+
+    /** The name of {@link #isTransient} up to release 0.3. */
+    public static boolean isPassing(String message) {
+        return isTransient(message);
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * {@code OutcomeUnknownException} instead.
  *
  * <p>This setting does not affect commands that certainly did not run, because the node was unreachable or rejected
- * them with a transient error. The adapters retry those until the patience of the retry policy runs out.
+ * them with a transient error. The adapters retry those until the retry timeout of the retry policy runs out.
  *
  * @see RetryPolicy
  */

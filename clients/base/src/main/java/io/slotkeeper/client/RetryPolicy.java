@@ -9,18 +9,18 @@ import java.util.Optional;
  * Immutable.
  *
  * <pre>{@code
- * RetryPolicy policy = RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(10)).withResend(Resend.REPEATABLE);
+ * RetryPolicy policy = RetryPolicy.DEFAULT.withRetryTimeout(Duration.ofSeconds(10)).withResend(Resend.REPEATABLE);
  * }</pre>
  *
- * <p>The patience is not a command timeout. It does not end the wait for a reply from a node that has received the
+ * <p>The retry timeout is not a command timeout. It does not end the wait for a reply from a node that has received the
  * command, nor the wait while Lettuce reconnects to a node. The Redis client's own timeout limits those.
  *
- * @param patience the retry timeout: the total time that a command waits for a node that can serve it, for example
+ * @param retryTimeout the total time that a command waits for a node that can serve it, for example
  *     during a failover; must not be negative
  * @param resend the commands that are retried although they may already have run
  * @param confirmTimeout how long a write waits for its replicas; empty if writes are not confirmed
  */
-public record RetryPolicy(Duration patience, Resend resend, Optional<Duration> confirmTimeout) {
+public record RetryPolicy(Duration retryTimeout, Resend resend, Optional<Duration> confirmTimeout) {
     /** The default of {@link #confirmTimeout}. It outlasts the removal of a dead replica from the in-sync set. */
     public static final Duration DEFAULT_CONFIRM_TIMEOUT = Duration.ofSeconds(5);
 
@@ -31,8 +31,8 @@ public record RetryPolicy(Duration patience, Resend resend, Optional<Duration> c
 
     public RetryPolicy {
         Objects.requireNonNull(resend);
-        if (patience.isNegative()) {
-            throw new IllegalArgumentException("patience must not be negative, but is " + patience);
+        if (retryTimeout.isNegative()) {
+            throw new IllegalArgumentException("the retry timeout must not be negative, but is " + retryTimeout);
         }
         confirmTimeout.ifPresent(timeout -> {
             if (timeout.toMillis() < 1) {
@@ -42,8 +42,8 @@ public record RetryPolicy(Duration patience, Resend resend, Optional<Duration> c
     }
 
     /** Creates a policy that does not confirm writes. */
-    public RetryPolicy(Duration patience, Resend resend) {
-        this(patience, resend, Optional.empty());
+    public RetryPolicy(Duration retryTimeout, Resend resend) {
+        this(retryTimeout, resend, Optional.empty());
     }
 
     /**
@@ -52,13 +52,13 @@ public record RetryPolicy(Duration patience, Resend resend, Optional<Duration> c
      * @param longest the total time that a command waits for a node that can serve it
      * @throws IllegalArgumentException if the duration is negative
      */
-    public RetryPolicy withPatience(Duration longest) {
+    public RetryPolicy withRetryTimeout(Duration longest) {
         return new RetryPolicy(longest, resend, confirmTimeout);
     }
 
     /** Returns a copy that retries the given commands when their outcome is unknown. */
     public RetryPolicy withResend(Resend commands) {
-        return new RetryPolicy(patience, commands, confirmTimeout);
+        return new RetryPolicy(retryTimeout, commands, confirmTimeout);
     }
 
     /**
@@ -79,11 +79,21 @@ public record RetryPolicy(Duration patience, Resend resend, Optional<Duration> c
      * @throws IllegalArgumentException if the timeout is less than a millisecond
      */
     public RetryPolicy withConfirmedWrites(Duration timeout) {
-        return new RetryPolicy(patience, resend, Optional.of(timeout));
+        return new RetryPolicy(retryTimeout, resend, Optional.of(timeout));
     }
 
     /** Returns whether this policy confirms writes, and the command with this name may be one. */
     public boolean mustConfirm(String command) {
         return confirmTimeout.isPresent() && CommandNames.isWrite(command);
+    }
+
+    /** The name of {@link #retryTimeout} up to release 0.3. */
+    public Duration patience() {
+        return retryTimeout;
+    }
+
+    /** The name of {@link #withRetryTimeout} up to release 0.3. */
+    public RetryPolicy withPatience(Duration longest) {
+        return withRetryTimeout(longest);
     }
 }

@@ -50,7 +50,7 @@ class RetryPolicyTest {
                 "UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)"
             })
     void errorsForCommandsThatDidNotRunAreTransient(String reply) {
-        assertThat(ErrorReply.isPassing(reply)).isTrue();
+        assertThat(ErrorReply.isTransient(reply)).isTrue();
     }
 
     @ParameterizedTest
@@ -63,13 +63,22 @@ class RetryPolicyTest {
                 "UNBLOCKED client unblocked via CLIENT UNBLOCK"
             })
     void otherErrorsArePassedToTheApplication(String reply) {
-        assertThat(ErrorReply.isPassing(reply)).isFalse();
+        assertThat(ErrorReply.isTransient(reply)).isFalse();
     }
 
     @Test
-    void refusesNegativePatience() {
-        assertThat(ErrorReply.isPassing(null)).isFalse();
-        assertThatThrownBy(() -> RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(-1)))
+    void refusesANegativeRetryTimeout() {
+        assertThat(ErrorReply.isTransient(null)).isFalse();
+        assertThatThrownBy(() -> RetryPolicy.DEFAULT.withRetryTimeout(Duration.ofSeconds(-1)))
                 .hasMessageContaining("must not be negative");
+    }
+
+    @Test
+    void theNamesOfRelease03StillWork() {
+        assertThat(RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(7)).patience())
+                .hasSeconds(7);
+        assertThat(ErrorReply.isPassing("LOADING Redis is loading the dataset in memory"))
+                .isTrue();
+        assertThat(ErrorReply.isPassing("ERR syntax error")).isFalse();
     }
 }

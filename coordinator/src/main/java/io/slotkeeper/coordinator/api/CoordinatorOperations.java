@@ -4,7 +4,7 @@ import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.request.Request;
 import io.slotkeeper.core.request.Result;
 import io.vertx.core.Future;

@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.ManagementRequest;

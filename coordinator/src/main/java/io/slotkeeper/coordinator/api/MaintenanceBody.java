@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.core.record.Maintenance;
+import io.slotkeeper.core.raftlog.Maintenance;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import java.util.Set;
 import java.util.function.Supplier;

@@ -47,7 +47,7 @@ record ManagementEndpoints(CoordinatorOperations operations) {
     static JsonNode reply(ManagementRequest request, ManagementResult result) {
         if (result instanceof ManagementResult.Accepted accepted) {
             return ApiJson.object()
-                    .put("wish", request.wish().label())
+                    .put("wish", request.action().label())
                     .put("dryRun", request.dryRun())
                     .put("text", accepted.text());
         }

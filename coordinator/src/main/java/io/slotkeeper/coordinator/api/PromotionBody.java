@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.PromotionResult.Planned;
 import io.slotkeeper.core.request.PromotionResult.Promoted;

@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.consensus;
 
-import io.slotkeeper.core.record.ApplyOutcome;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

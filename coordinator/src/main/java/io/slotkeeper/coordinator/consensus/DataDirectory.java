@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.coordinator.consensus.workaround.VoteFile;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

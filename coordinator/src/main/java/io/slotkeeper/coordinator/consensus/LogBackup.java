@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.consensus;
 
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

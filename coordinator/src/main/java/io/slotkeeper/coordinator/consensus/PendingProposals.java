@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.consensus;
 
-import io.slotkeeper.core.record.ApplyOutcome;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

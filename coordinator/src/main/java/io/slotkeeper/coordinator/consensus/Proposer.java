@@ -1,9 +1,9 @@
 package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.coordinator.consensus.PendingProposals.Proposal;
-import io.slotkeeper.core.record.ApplyOutcome;
-import io.slotkeeper.core.record.RecordCodec;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.RecordCodec;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.core.codec.LaterReleaseException;
-import io.slotkeeper.core.record.RecordCodec;
+import io.slotkeeper.core.raftlog.RecordCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

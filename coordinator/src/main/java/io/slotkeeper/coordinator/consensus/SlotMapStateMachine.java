@@ -2,10 +2,10 @@ package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.coordinator.consensus.workaround.OwnVote;
 import io.slotkeeper.core.codec.LaterReleaseException;
-import io.slotkeeper.core.record.ApplyOutcome;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.RecordCodec;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.RecordCodec;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

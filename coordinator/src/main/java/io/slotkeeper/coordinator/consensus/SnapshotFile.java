@@ -2,8 +2,8 @@ package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.core.codec.LaterReleaseException;
 import io.slotkeeper.core.codec.MalformedEncodingException;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.StateCodec;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.StateCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

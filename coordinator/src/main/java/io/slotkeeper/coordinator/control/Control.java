@@ -8,15 +8,15 @@ import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
-import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.control.ControlLoop;
+import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.DrillPermission;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Request;
@@ -64,7 +64,7 @@ public final class Control implements CoordinatorOperations {
      *
      * @param id the ID of this coordinator
      * @param level the highest feature level of records that may be written to the log, see
-     *     {@link io.slotkeeper.core.record.RecordType}
+     *     {@link io.slotkeeper.core.raftlog.RecordType}
      * @param drills the faults that this coordinator or its agents may inject on request
      */
     public Control(String id, int level, ControlOptions options, DrillPermission drills, MeterRegistry registry) {

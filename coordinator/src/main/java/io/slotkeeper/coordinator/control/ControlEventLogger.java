@@ -1,12 +1,12 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.LeaseChanged;
-import io.slotkeeper.core.record.OperationChanged;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.LeaseChanged;
+import io.slotkeeper.core.raftlog.OperationChanged;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,7 +3,7 @@ package io.slotkeeper.coordinator.control;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * @param id the ID of this coordinator
  * @param peers supplies the IDs of all current coordinators of the group, including this coordinator
  * @param level the highest feature level of records that this coordinator allows in the log, see
- *     {@link io.slotkeeper.core.record.RecordType}
+ *     {@link io.slotkeeper.core.raftlog.RecordType}
  * @param transport the connections to agents and other coordinators
  * @param inbox passes work from other threads to the control loop's context
  * @param log the log to which decisions are committed

@@ -2,8 +2,8 @@ package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.vertx.core.Future;

@@ -1,10 +1,10 @@
 package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.record.ApplyOutcome;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;

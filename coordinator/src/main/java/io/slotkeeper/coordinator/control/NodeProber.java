@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.RedisPing;
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.Presence;
 import io.vertx.core.Future;
@@ -27,11 +27,11 @@ final class NodeProber {
         Future<Presence> presence = node.isStandalone()
                 ? timed.probeStandalone(node.host(), node.port())
                 : timed.probe(node.host(), node.port(), node.id());
-        presence.otherwise(Presence.NOBODY).onSuccess(found -> {
+        presence.otherwise(Presence.NO_REPLY).onSuccess(found -> {
             loop.accept(new ControlEvent.NodeProbed(node.id(), found, ""));
-            if (found == Presence.ITSELF) {
+            if (found == Presence.EXPECTED_NODE) {
                 runIds.of(node).onSuccess(runId -> loop.accept(new ControlEvent.NodeProbed(node.id(), found, runId)));
-            } else if (found == Presence.SOMEBODY && node.isStandalone()) {
+            } else if (found == Presence.UNIDENTIFIED && node.isStandalone()) {
                 runIds.of(node).onSuccess(runId -> onStandaloneRunId(node, runId));
             }
         });
@@ -40,7 +40,7 @@ final class NodeProber {
     /** A standalone server has no ID. Its run ID shows the control loop whether it is still the same process. */
     private void onStandaloneRunId(Node node, String runId) {
         if (!runId.isEmpty()) {
-            loop.accept(new ControlEvent.NodeProbed(node.id(), Presence.ITSELF, runId));
+            loop.accept(new ControlEvent.NodeProbed(node.id(), Presence.EXPECTED_NODE, runId));
         }
     }
 }

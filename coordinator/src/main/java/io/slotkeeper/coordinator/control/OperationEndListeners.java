@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.core.context.ControlEvent;
+import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.operation.Operation;
-import io.slotkeeper.core.record.OperationChanged;
+import io.slotkeeper.core.raftlog.OperationChanged;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -127,27 +127,31 @@ enum RequestCodec {
             return OperationCodec.decodeResult(json.getBinary(BYTES));
         }
     },
-    CUSTODY("custody", List.of(ManagementRequest.class)) {
+    MANAGEMENT("custody", List.of(ManagementRequest.class)) {
         /**
          * The prefix of an action on a group. A leader of release 0.2 ignores unknown fields and would adopt or release
          * its cluster, but it refuses an unknown action.
          */
         private static final String ON_GROUP = "ON_GROUP_";
 
+        /** The name under which all releases send the action. */
+        private static final String ACTION = "wish";
+
         @Override
         JsonObject write(Request<?> request) {
             JsonObject json = super.write(request);
+            Object action = json.remove("action");
             if (json.getValue("group") == null) {
                 json.remove("group");
-                return json;
+                return json.put(ACTION, action);
             }
-            return json.put("wish", ON_GROUP + json.getString("wish"));
+            return json.put(ACTION, ON_GROUP + action);
         }
 
         @Override
         Request<?> readRequest(JsonObject json) {
             return super.readRequest(
-                    json.copy().put("wish", json.getString("wish").replace(ON_GROUP, "")));
+                    json.copy().put("action", json.getString(ACTION).replace(ON_GROUP, "")));
         }
 
         @Override

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.bus.access.AccessOptions;
-import io.slotkeeper.core.record.DecisionRecorded;
+import io.slotkeeper.core.raftlog.DecisionRecorded;
 import io.slotkeeper.testkit.Browser;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -20,20 +20,20 @@ import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.SlotPlanner;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.ScanStats;
-import io.slotkeeper.core.record.ApplyOutcome;
-import io.slotkeeper.core.record.ClusterInitialized;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.Election;
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.NodeRegistered;
-import io.slotkeeper.core.record.OperationChanged;
-import io.slotkeeper.core.record.OperationStarted;
-import io.slotkeeper.core.record.OperationThrottled;
-import io.slotkeeper.core.record.PrimaryActivated;
-import io.slotkeeper.core.record.PrimaryElected;
-import io.slotkeeper.core.record.ShardFormed;
-import io.slotkeeper.core.record.ShardsPlanned;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.ClusterInitialized;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.Election;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.NodeRegistered;
+import io.slotkeeper.core.raftlog.OperationChanged;
+import io.slotkeeper.core.raftlog.OperationStarted;
+import io.slotkeeper.core.raftlog.OperationThrottled;
+import io.slotkeeper.core.raftlog.PrimaryActivated;
+import io.slotkeeper.core.raftlog.PrimaryElected;
+import io.slotkeeper.core.raftlog.ShardFormed;
+import io.slotkeeper.core.raftlog.ShardsPlanned;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -348,7 +348,7 @@ public class FakeOperations implements CoordinatorOperations {
     private Future<ManagementResult> manage(ManagementRequest request) {
         managementRequests.add(request);
         return Future.succeededFuture(
-                request.wish() == ManagementAction.RELEASE
+                request.action() == ManagementAction.RELEASE
                         ? new ManagementResult.Accepted("10.0.0.1:6379 gets back its settings.")
                         : new Result.Refused(
                                 RefusalCode.ALREADY_IN_CHARGE, "Slotkeeper is in-charge; there is nothing to adopt"));

@@ -14,7 +14,7 @@ import io.slotkeeper.core.protocol.ReplicaRequirement;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.TopologyAnomalies;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;

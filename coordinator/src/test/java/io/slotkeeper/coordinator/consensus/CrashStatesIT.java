@@ -3,7 +3,7 @@ package io.slotkeeper.coordinator.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.coordinator.consensus.workaround.VoteFile;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

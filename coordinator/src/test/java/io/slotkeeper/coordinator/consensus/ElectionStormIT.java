@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.record.HistoryEntry;
+import io.slotkeeper.core.raftlog.HistoryEntry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;

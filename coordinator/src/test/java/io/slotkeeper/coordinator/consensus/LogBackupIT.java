@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.record.ClusterInitialized;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.raftlog.ClusterInitialized;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.ManagementMode;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;

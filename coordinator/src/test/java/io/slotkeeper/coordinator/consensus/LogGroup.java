@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.bus.access.ClusterIdentity;
-import io.slotkeeper.core.record.DecisionRecorded;
+import io.slotkeeper.core.raftlog.DecisionRecorded;
 import io.slotkeeper.local.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.LiveProgress;
 import java.io.IOException;

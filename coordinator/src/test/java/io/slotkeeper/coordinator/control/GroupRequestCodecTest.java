@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class GroupRequestCodecTest {
     @Test
     void aRequestWithoutAGroupHasExactlyTheReleasedFields() {
-        assertThat(RequestCodec.CUSTODY
+        assertThat(RequestCodec.MANAGEMENT
                         .write(new ManagementRequest(ManagementAction.ADOPT, true))
                         .encode())
                 .isEqualTo("{\"wish\":\"ADOPT\",\"dryRun\":true}");
@@ -22,10 +22,10 @@ class GroupRequestCodecTest {
     @Test
     void aRequestForAGroupDoesNotLookLikeOneForTheCluster() {
         ManagementRequest request = new ManagementRequest(ManagementAction.RELEASE, false, Optional.of("jobs"));
-        JsonObject written = RequestCodec.CUSTODY.write(request);
+        JsonObject written = RequestCodec.MANAGEMENT.write(request);
 
         assertThat(Stream.of(ManagementAction.values()).map(ManagementAction::name))
                 .doesNotContain(written.getString("wish"));
-        assertThat(RequestCodec.CUSTODY.readRequest(written)).isEqualTo(request);
+        assertThat(RequestCodec.MANAGEMENT.readRequest(written)).isEqualTo(request);
     }
 }

@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

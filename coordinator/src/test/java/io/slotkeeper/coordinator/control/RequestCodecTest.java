@@ -9,7 +9,7 @@ import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.DrillFault;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -82,7 +82,7 @@ class RequestCodecTest {
         return Stream.of(
                 Arguments.of(RequestCodec.PROMOTION, refused, refusal),
                 Arguments.of(RequestCodec.MAINTENANCE, refused, refusal),
-                Arguments.of(RequestCodec.CUSTODY, refused, refusal),
+                Arguments.of(RequestCodec.MANAGEMENT, refused, refusal),
                 Arguments.of(RequestCodec.DRILL, refused, refusal),
                 Arguments.of(
                         RequestCodec.PROMOTION,
@@ -97,7 +97,9 @@ class RequestCodecTest {
                         new MaintenanceResult.Done("", Optional.empty(), 5000, "It is paused."),
                         "{'shard':'','node':null,'leftMillis':5000,'text':'It is paused.'}"),
                 Arguments.of(
-                        RequestCodec.CUSTODY, new ManagementResult.Accepted("Three nodes."), "{'text':'Three nodes.'}"),
+                        RequestCodec.MANAGEMENT,
+                        new ManagementResult.Accepted("Three nodes."),
+                        "{'text':'Three nodes.'}"),
                 Arguments.of(
                         RequestCodec.DRILL,
                         new DrillResult.Started(DrillFault.HANG, "It hangs.", false),

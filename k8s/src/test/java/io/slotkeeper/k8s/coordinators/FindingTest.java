@@ -2,7 +2,7 @@ package io.slotkeeper.k8s.coordinators;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.analysis.AnalysisCode;
+import io.slotkeeper.core.diagnosis.AnalysisCode;
 import io.slotkeeper.k8s.coordinators.Finding.Impact;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,11 +1,12 @@
 package io.slotkeeper.admin;
 
-import io.slotkeeper.client.PemAuthorities;
+import io.slotkeeper.commandline.CaFile;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -46,8 +47,10 @@ public record ClientAccess(Optional<String> token, Optional<SSLContext> trust) {
 
     private static SSLContext readTrustedCas(Path caFile) {
         try {
-            return PemAuthorities.read(caFile);
-        } catch (IOException e) {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, CaFile.read(caFile), null);
+            return context;
+        } catch (IOException | GeneralSecurityException e) {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "--api-ca-file " + caFile + " cannot be used ("

@@ -1,6 +1,5 @@
 package io.slotkeeper.admin;
 
-import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.io.IOException;
@@ -89,11 +88,9 @@ public final class CoordinatorClient {
         return coordinators;
     }
 
-    /** Returns the same URLs and credentials in the form that the client library's stream needs. */
-    Coordinators forStream() {
-        Coordinators named = Coordinators.at(coordinators);
-        Coordinators known = access.token().map(named::withToken).orElse(named);
-        return trust(coordinators, access).map(known::withTrust).orElse(known);
+    /** Returns the credentials for other connections to the same coordinators. */
+    public ClientAccess access() {
+        return new ClientAccess(access.token(), trust(coordinators, access));
     }
 
     private Optional<String> authorization() {

@@ -8,13 +8,13 @@ import java.util.List;
 import javax.net.ssl.SSLHandshakeException;
 
 /** Builds the error messages for unreachable coordinators. */
-final class UnreachableErrors {
+public final class UnreachableErrors {
     /** The JDK's message for a connection that was closed without a response. */
     private static final String NO_HTTP = "header parser received no bytes";
 
     private UnreachableErrors() {}
 
-    static CommandFailure noCoordinator(List<String> failures) {
+    public static CommandFailure noCoordinator(List<String> failures) {
         return new CommandFailure(
                 ExitCode.UNREACHABLE,
                 "No coordinator can be reached: " + String.join(", ", failures)

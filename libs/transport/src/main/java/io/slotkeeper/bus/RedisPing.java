@@ -63,7 +63,8 @@ public final class RedisPing {
 
     /** Only a server in cluster mode replies to {@code CLUSTER MYID} with anything but an error. */
     private static Optional<Presence> standaloneResult(Buffer received) {
-        return Optional.of(isTls(received) || received.getByte(0) == '-' ? Presence.SOMEBODY : Presence.ANOTHER);
+        return Optional.of(
+                isTls(received) || received.getByte(0) == '-' ? Presence.UNIDENTIFIED : Presence.OTHER_SERVER);
     }
 
     private Future<Presence> probeWith(String host, int port, Function<Buffer, Optional<Presence>> parser) {
@@ -76,7 +77,7 @@ public final class RedisPing {
     /** Interprets the reply to {@code CLUSTER MYID}. Returns empty while the reply is incomplete. */
     private static Optional<Presence> plainResult(Buffer received, NodeId expected) {
         if (isTls(received)) {
-            return Optional.of(Presence.SOMEBODY);
+            return Optional.of(Presence.UNIDENTIFIED);
         }
         String text = received.toString(StandardCharsets.ISO_8859_1);
         if (!text.startsWith("$")) {
@@ -90,7 +91,7 @@ public final class RedisPing {
 
     /** Interprets the reply to the ClientHello. A reply that is not TLS is ignored. */
     private static Optional<Presence> tlsResult(Buffer received) {
-        return isTls(received) ? Optional.of(Presence.SOMEBODY) : Optional.empty();
+        return isTls(received) ? Optional.of(Presence.UNIDENTIFIED) : Optional.empty();
     }
 
     private static boolean isTls(Buffer received) {

@@ -47,7 +47,7 @@ class AdapterRetriesIT extends SingleShardAdapterFixture {
     @Test
     void aVertxPopFollowsASwitchoverAfterBlockingBeyondTheRetryTimeout() {
         Duration timeout = Duration.ofSeconds(2);
-        FollowingRedis redis = redis(RetryPolicy.DEFAULT.withPatience(timeout));
+        FollowingRedis redis = redis(RetryPolicy.DEFAULT.withRetryTimeout(timeout));
         Future<String> job = text(redis.send(cmd(Command.BLPOP, "jobs", 0)));
         awaitInfo(primary, "blocked_clients", "1");
         assertThat(job).failsWithin(timeout).withThrowableOfType(TimeoutException.class);
@@ -74,7 +74,7 @@ class AdapterRetriesIT extends SingleShardAdapterFixture {
     @Test
     void aBatchIsRetriedAfterAFenceIfOnlyItsReadsRan() {
         setFenced(true);
-        Future<String> answers = text(redis(RetryPolicy.DEFAULT.withPatience(TIMEOUT))
+        Future<String> answers = text(redis(RetryPolicy.DEFAULT.withRetryTimeout(TIMEOUT))
                 .batch(List.of(cmd(Command.EXISTS, "count"), cmd(Command.INCR, "count"))));
         try (Jedis node = new Jedis(primary.address())) {
             Await.until(TIMEOUT, () -> "a NOREPLICAS error", () -> node.info("errorstats")

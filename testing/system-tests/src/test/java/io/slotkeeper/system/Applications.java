@@ -44,7 +44,7 @@ final class Applications implements AutoCloseable {
      * interrupted.
      */
     private static final RetryPolicy POLICY =
-            RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(20)).withResend(Resend.REPEATABLE);
+            RetryPolicy.DEFAULT.withRetryTimeout(Duration.ofSeconds(20)).withResend(Resend.REPEATABLE);
 
     private static final int THREADS = 3;
     /** A thread count above the size of the connection pools: 8 in Jedis, 6 in Vert.x. */

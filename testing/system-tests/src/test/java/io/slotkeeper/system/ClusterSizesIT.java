@@ -2,7 +2,7 @@ package io.slotkeeper.system;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.slotkeeper.core.context.Introductions;
+import io.slotkeeper.core.observation.Introductions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -25,7 +25,7 @@ import redis.clients.jedis.JedisSentinelPool;
 /** Tests confirmed writes of the client libraries with real coordinators and agents. */
 class ConfirmingAdaptersFailoverIT {
     private static final RetryPolicy POLICY =
-            RetryPolicy.DEFAULT.withPatience(SOON).withConfirmedWrites(SOON);
+            RetryPolicy.DEFAULT.withRetryTimeout(SOON).withConfirmedWrites(SOON);
 
     @Test
     void noConfirmedWriteIsLost() throws InterruptedException {

@@ -24,7 +24,7 @@ import redis.clients.jedis.Jedis;
 
 /** Tests what the adapters send to confirm writes, and what they report if the replica does not acknowledge them. */
 class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
-    private static final RetryPolicy PATIENT =
+    private static final RetryPolicy LONG_RETRIES =
             RetryPolicy.DEFAULT.withResend(Resend.EVERYTHING).withConfirmedWrites(TIMEOUT);
 
     @AfterEach
@@ -36,7 +36,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     @ParameterizedTest
     @EnumSource
     void eachBatchOfWritesSendsOneWait(ConfirmingAdapter adapter) {
-        try (Client redis = connect(adapter, PATIENT)) {
+        try (Client redis = connect(adapter, LONG_RETRIES)) {
             assertThat(redis.incr("count")).isOne();
 
             assertWaits(0, () -> assertThat(redis.get("count")).isEqualTo("1"));
@@ -53,7 +53,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     @EnumSource
     void concurrentWritesShareWaitsAndGetTheirOwnReplies(ConfirmingAdapter adapter) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(20);
-        try (Client redis = connect(adapter, PATIENT)) {
+        try (Client redis = connect(adapter, LONG_RETRIES)) {
             List<Callable<Boolean>> writers = IntStream.range(0, 20)
                     .<Callable<Boolean>>mapToObj(writer -> () -> {
                         run(primary, "SET", "count" + writer, Integer.toString(writer * 1000));
@@ -75,7 +75,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     @ParameterizedTest
     @EnumSource
     void withAStoppedReplicaEveryOutcomeIsUnknown(ConfirmingAdapter adapter) {
-        try (Client redis = connect(adapter, PATIENT.withConfirmedWrites(Duration.ofMillis(100)))) {
+        try (Client redis = connect(adapter, LONG_RETRIES.withConfirmedWrites(Duration.ofMillis(100)))) {
             Future<String> job = CompletableFuture.supplyAsync(() -> redis.blpop("jobs"));
             awaitInfo(primary, "blocked_clients", "1");
             replica.sigstop();
@@ -93,7 +93,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     @ParameterizedTest
     @EnumSource
     void aWriteIsNeitherResentNorConfirmedOnAnotherConnection(ConfirmingAdapter adapter) {
-        try (Client redis = connect(adapter, PATIENT)) {
+        try (Client redis = connect(adapter, LONG_RETRIES)) {
             replica.sigstop();
             Future<Boolean> first = CompletableFuture.supplyAsync(() -> redis.setIfAbsent("lock"));
             awaitInfo(primary, "blocked_clients", "1");
@@ -116,7 +116,8 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     @ParameterizedTest
     @EnumSource
     void withoutAcksNoWriteIsSent(ConfirmingAdapter adapter) {
-        try (Client redis = adapter.connect(slots, primary.address(), PATIENT.withPatience(Duration.ofMillis(200)))) {
+        try (Client redis =
+                adapter.connect(slots, primary.address(), LONG_RETRIES.withRetryTimeout(Duration.ofMillis(200)))) {
             assertThatThrownBy(() -> redis.incr("count"))
                     .hasMessageContainingAll("not sent", "--write-safety confirmed");
             assertThat(run(primary, "EXISTS", "count")).isEqualTo(0L);
@@ -126,7 +127,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     @ParameterizedTest
     @EnumSource
     void aRedirectedWriteWaitsForTheMapThatNamesItsNode(ConfirmingAdapter adapter) {
-        try (Client redis = connect(adapter, PATIENT.withPatience(TIMEOUT))) {
+        try (Client redis = connect(adapter, LONG_RETRIES.withRetryTimeout(TIMEOUT))) {
             promoteReplica();
             cluster.awaitHealthy(TIMEOUT);
             Future<Long> count = CompletableFuture.supplyAsync(() -> redis.incr("count"));
@@ -152,7 +153,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     @ParameterizedTest
     @EnumSource
     void theServerTellsWhichUnknownCommandsBlock(ConfirmingAdapter adapter) {
-        try (Client redis = connect(adapter, PATIENT)) {
+        try (Client redis = connect(adapter, LONG_RETRIES)) {
             redis.call("PUT", "list", "one");
             redis.call("PUT", "list", "two");
             assertThat(calls("psetex")).as("markers").isZero();
@@ -169,7 +170,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     }
 
     private void assertUnknownCommandIsNotConfirmed(ConfirmingAdapter adapter) {
-        try (Client redis = connect(adapter, PATIENT.withConfirmedWrites(Duration.ofMillis(100)))) {
+        try (Client redis = connect(adapter, LONG_RETRIES.withConfirmedWrites(Duration.ofMillis(100)))) {
             Future<Void> job = CompletableFuture.runAsync(() -> redis.call("TAKE", "jobs", "0"));
             awaitInfo(primary, "blocked_clients", "1");
             replica.sigstop();
@@ -186,7 +187,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     void aDeniedMarkerDoesNotFailLaterWrites(ConfirmingAdapter adapter) {
         run(primary, "ACL", "SETUSER", "default", "-psetex", "-unlink");
         run(primary, "LPUSH", "jobs", "one");
-        try (Client redis = connect(adapter, PATIENT)) {
+        try (Client redis = connect(adapter, LONG_RETRIES)) {
             assertUnknown(() -> redis.blpop("jobs"));
 
             assertThat(redis.incr("count")).isEqualTo(1);

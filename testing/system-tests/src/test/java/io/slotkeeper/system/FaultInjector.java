@@ -2,7 +2,7 @@ package io.slotkeeper.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.ForgetBlacklist;
+import io.slotkeeper.core.observation.ForgetBlacklist;
 import io.slotkeeper.system.Storm.Hosts;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.net.Host;

@@ -3,7 +3,7 @@ package io.slotkeeper.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.core.context.ForgetBlacklist;
+import io.slotkeeper.core.observation.ForgetBlacklist;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.slotkeeper.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.SlotMapFollower;
+import io.slotkeeper.cli.stream.SlotMapFollower;
 import io.slotkeeper.testkit.Certificates;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.Login;

@@ -26,7 +26,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Somebody who connects to ports of this machine by TLS, and takes whoever answers for the right one. Thread-safe. */
 public final class Visitor {
-    private static final int PATIENCE_MILLIS = 2000;
+    private static final int TIMEOUT_MILLIS = 2000;
 
     private final SSLContext context;
 
@@ -62,7 +62,7 @@ public final class Visitor {
     private boolean isLetIn(int port) {
         try (SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             SSLParameters parameters = socket.getSSLParameters();
             // Raft's port speaks nothing else.
             parameters.setApplicationProtocols(new String[] {"h2"});
@@ -79,7 +79,7 @@ public final class Visitor {
     /** Whether a port answers a command of Redis that comes without TLS and without a password. */
     public static boolean isServedAt(int port) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write("*1\r\n$4\r\nINFO\r\n".getBytes(StandardCharsets.US_ASCII));
             return socket.getInputStream().read() >= 0;
         } catch (IOException e) {

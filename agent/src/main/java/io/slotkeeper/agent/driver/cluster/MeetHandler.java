@@ -97,7 +97,7 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
         List<Future<Presence>> found =
                 peers.stream().map(addressProbe::identify).toList();
         return Future.join(found).map(all -> IntStream.range(0, peers.size())
-                .filter(i -> found.get(i).result() != Presence.ANOTHER)
+                .filter(i -> found.get(i).result() != Presence.OTHER_SERVER)
                 .mapToObj(peers::get)
                 .toList());
     }

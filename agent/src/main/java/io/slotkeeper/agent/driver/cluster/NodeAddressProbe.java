@@ -59,16 +59,16 @@ final class NodeAddressProbe {
             RedisPing timed, Endpoint node, Function<RedisAddress, Future<List<NodeReply>>> queryId) {
         boolean canLogIn = options.credentials().isPresent() || options.tls().isPresent();
         return timed.probe(node.host(), node.port(), node.id())
-                .compose(answer -> answer == Presence.SOMEBODY && canLogIn
+                .compose(answer -> answer == Presence.UNIDENTIFIED && canLogIn
                         ? presenceOf(node, queryId.apply(RedisAddress.tcp(node.host(), node.port())))
                         : Future.succeededFuture(answer))
-                .otherwise(Presence.NOBODY);
+                .otherwise(Presence.NO_REPLY);
     }
 
     private static Future<Presence> presenceOf(Endpoint node, Future<List<NodeReply>> id) {
         return id.map(replies -> replies.get(0).isError()
                         ? Presence.ofError("-" + replies.get(0).error())
                         : Presence.of(node.id(), replies.get(0).text()))
-                .otherwise(Presence.SOMEBODY);
+                .otherwise(Presence.UNIDENTIFIED);
     }
 }

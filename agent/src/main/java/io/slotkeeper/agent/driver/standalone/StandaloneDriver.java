@@ -131,7 +131,7 @@ public final class StandaloneDriver implements NodeDriver {
                 new ProbeAddressHandler(new PeerConnections(vertx, options), probe -> ping.withConnectTimeout(
                                 probe.connectMillis())
                         .probeStandalone(probe.node().host(), probe.node().port())
-                        .otherwise(Presence.NOBODY)));
+                        .otherwise(Presence.NO_REPLY)));
     }
 
     @Override

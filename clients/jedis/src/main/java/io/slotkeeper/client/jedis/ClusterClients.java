@@ -45,7 +45,7 @@ final class ClusterClients {
         }
         SlotMapConnectionProvider provider = connect(adapter);
         JedisCluster cluster = new JedisCluster(
-                provider, RetryingExecutor.ATTEMPTS, adapter.policy().patience());
+                provider, RetryingExecutor.ATTEMPTS, adapter.policy().retryTimeout());
         JedisInternals.setExecutor(cluster, new RetryingExecutor(provider, adapter.policy()));
         return cluster;
     }

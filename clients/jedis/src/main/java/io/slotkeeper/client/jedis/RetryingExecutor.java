@@ -43,7 +43,7 @@ final class RetryingExecutor extends ClusterCommandExecutor {
 
     @SuppressWarnings("deprecation") // This is the only constructor before Jedis 7.1.
     RetryingExecutor(SlotMapConnectionProvider nodes, RetryPolicy policy) {
-        super(nodes, ATTEMPTS, policy.patience());
+        super(nodes, ATTEMPTS, policy.retryTimeout());
         this.nodes = nodes;
         this.policy = policy;
         this.inFlight = new InFlightCommands(nodes.slots(), MapChange::abandoned);
@@ -196,7 +196,7 @@ final class RetryingExecutor extends ClusterCommandExecutor {
 
     private static boolean isTransient(JedisException failure) {
         return failure instanceof NotSentException
-                || (failure instanceof JedisDataException && ErrorReply.isPassing(failure.getMessage()));
+                || (failure instanceof JedisDataException && ErrorReply.isTransient(failure.getMessage()));
     }
 
     private void requireRepeatable(CommandArguments arguments, JedisException broken) {

@@ -42,7 +42,7 @@ public final class ShardedSubscription {
      * @param channels one or more channels in the same hash slot; all of them are subscribed again after a change of
      *     node
      * @throws redis.clients.jedis.exceptions.JedisClusterOperationException if the slot has no reachable primary for
-     *     longer than the patience of the client's retry policy
+     *     longer than the retry timeout of the client's retry policy
      */
     public static void follow(
             SlotMapSubscription slots, RedisClusterClient redis, JedisShardedPubSub listener, String... channels) {

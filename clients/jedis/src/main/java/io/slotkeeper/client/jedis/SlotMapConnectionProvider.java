@@ -58,7 +58,7 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
     SlotMapConnectionProvider(JedisAdapter adapter) {
         super(adapter.nodes(), adapter.config(), adapter.pool());
         this.slots = adapter.slots();
-        this.retryTimeout = adapter.policy().patience();
+        this.retryTimeout = adapter.policy().retryTimeout();
         this.zone = adapter.zone();
         this.adapter = adapter;
         this.confirming = WriteConfirmer.of(slots, adapter.policy())

@@ -171,7 +171,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
 
     private static boolean isTransient(String error) {
         // A redirection gets here only if Lettuce's limit is exceeded, which means that the nodes briefly disagree.
-        return ErrorReply.isPassing(error) || isRedirection(error);
+        return ErrorReply.isTransient(error) || isRedirection(error);
     }
 
     private static boolean isRedirection(String error) {
@@ -188,7 +188,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     private boolean tryRetry() {
         long now = System.nanoTime();
         failingSince = failingSince == 0 ? now : failingSince;
-        if (now - failingSince >= connection.client().policy().patience().toNanos() || connection.isClosed()) {
+        if (now - failingSince >= connection.client().policy().retryTimeout().toNanos() || connection.isClosed()) {
             return false;
         }
         if (getOutput() != null) {

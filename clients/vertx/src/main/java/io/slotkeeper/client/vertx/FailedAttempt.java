@@ -52,7 +52,7 @@ record FailedAttempt(Map<Integer, String> errors, boolean broken) {
     /** Returns whether a request did not run and may succeed later or on another node. */
     boolean wasRejected(int request) {
         String error = errors.getOrDefault(request, "");
-        return isRedirection(error) || ErrorReply.isPassing(error);
+        return isRedirection(error) || ErrorReply.isTransient(error);
     }
 
     Optional<String> redirection() {

@@ -265,7 +265,7 @@ final class RetryingRequest<T> {
         }
         failingSince = OptionalLong.of(failingSince.orElseGet(System::nanoTime));
         if (System.nanoTime() - failingSince.getAsLong()
-                >= client.policy().patience().toNanos()) {
+                >= client.policy().retryTimeout().toNanos()) {
             result.tryFail(cause);
             return;
         }

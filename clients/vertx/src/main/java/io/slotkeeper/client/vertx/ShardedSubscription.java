@@ -70,7 +70,7 @@ public final class ShardedSubscription {
         this.started = context.promise();
         this.lastMap = client.slots().map();
         this.mapListener = map -> context.runOnContext(none -> follow(map));
-        this.deadline = System.nanoTime() + client.policy().patience().toNanos();
+        this.deadline = System.nanoTime() + client.policy().retryTimeout().toNanos();
     }
 
     /**
@@ -80,7 +80,7 @@ public final class ShardedSubscription {
      * @param channel the name of the shard channel
      * @param listener receives the payload of each message, on the caller's context
      * @return a future that completes when the subscription is active; it fails if a node rejects the subscription with
-     *     a permanent error, or if no node accepts it within the patience of the client's retry policy
+     *     a permanent error, or if no node accepts it within the retry timeout of the client's retry policy
      */
     public static Future<ShardedSubscription> follow(
             FollowingRedis client, String channel, Handler<Response> listener) {
@@ -184,7 +184,7 @@ public final class ShardedSubscription {
             redirected = true;
             disconnect();
             subscribe(client.slots().map().targetOf(text.substring(text.lastIndexOf(' ') + 1)));
-        } else if (text.startsWith(MOVED) || ErrorReply.isPassing(text)) {
+        } else if (text.startsWith(MOVED) || ErrorReply.isTransient(text)) {
             lost(current, new IllegalStateException(text));
         } else {
             if (started.future().succeeded()) {

@@ -1,14 +1,14 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.declare.Declarations;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.GenerationStarted;
-import io.slotkeeper.core.record.ManagementMode;
-import io.slotkeeper.core.record.ManagementModeChanged;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.GenerationStarted;
+import io.slotkeeper.core.raftlog.ManagementMode;
+import io.slotkeeper.core.raftlog.ManagementModeChanged;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.ManagementRequest;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;

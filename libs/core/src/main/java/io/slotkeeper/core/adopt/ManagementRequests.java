@@ -1,16 +1,16 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.declare.CommonNodeConfig;
 import io.slotkeeper.core.declare.Declarations;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.RefusalCode;
@@ -50,7 +50,7 @@ final class ManagementRequests {
 
     void onRequest(long requestId, ManagementRequest request) {
         boolean dryRun = request.dryRun();
-        switch (request.wish()) {
+        switch (request.action()) {
             case OBSERVE -> pendingRegistrations.await(() -> observe(requestId, dryRun));
             case ADOPT -> pendingRegistrations.await(() -> adopt(requestId, dryRun, ADOPTION_CHECKS));
             case RELEASE -> release(requestId, dryRun);

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.BootGuard;
-import io.slotkeeper.core.record.ManagementMode;
-import io.slotkeeper.core.record.ManagementState;
+import io.slotkeeper.core.raftlog.ManagementMode;
+import io.slotkeeper.core.raftlog.ManagementState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.record.ManagementMode;
-import io.slotkeeper.core.record.ManagementModeChanged;
+import io.slotkeeper.core.raftlog.ManagementMode;
+import io.slotkeeper.core.raftlog.ManagementModeChanged;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardConditions;
-import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardConditions;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.List;

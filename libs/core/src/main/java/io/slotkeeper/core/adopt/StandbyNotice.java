@@ -1,9 +1,9 @@
 package io.slotkeeper.core.adopt;
 
-import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
+import io.slotkeeper.core.observation.ClusterModel;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;

@@ -1,12 +1,12 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.FailureDetector;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ControlOptions;
@@ -18,9 +18,9 @@ import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.ProposalSubject;
-import io.slotkeeper.core.record.PublishTimed;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.ProposalSubject;
+import io.slotkeeper.core.raftlog.PublishTimed;
 import java.util.List;
 import java.util.Optional;
 

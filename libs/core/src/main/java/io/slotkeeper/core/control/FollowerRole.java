@@ -1,13 +1,13 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.maintenance.Pauses;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.ClusterWarnings;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.overview.OperationProgressTracker;
 import io.slotkeeper.core.overview.OverviewBuilder;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.RefusalCode;
 import java.util.Optional;
 

@@ -1,15 +1,15 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.ApplyOutcome;
-import io.slotkeeper.core.record.LeaderNoOp;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.LeaderNoOp;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.Collection;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.record.LeaderNoOp;
-import io.slotkeeper.core.record.ProposalSubject;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.LeaderNoOp;
+import io.slotkeeper.core.raftlog.ProposalSubject;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.lease.StrictWrites;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.ReplicaAdmission;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.replication.DataSets;
 import io.slotkeeper.core.replication.InSyncSets;
 import io.slotkeeper.core.replication.Standbys;

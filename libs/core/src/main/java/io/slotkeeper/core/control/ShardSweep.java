@@ -1,17 +1,17 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.record.ApplyOutcome;
-import io.slotkeeper.core.record.DecisionRecorded;
-import io.slotkeeper.core.record.DownNodesChanged;
-import io.slotkeeper.core.record.LeaderNoOp;
-import io.slotkeeper.core.record.LeaseChanged;
-import io.slotkeeper.core.record.PrimaryActivated;
-import io.slotkeeper.core.record.PrimaryElected;
-import io.slotkeeper.core.record.PublishTimed;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.DecisionRecorded;
+import io.slotkeeper.core.raftlog.DownNodesChanged;
+import io.slotkeeper.core.raftlog.LeaderNoOp;
+import io.slotkeeper.core.raftlog.LeaseChanged;
+import io.slotkeeper.core.raftlog.PrimaryActivated;
+import io.slotkeeper.core.raftlog.PrimaryElected;
+import io.slotkeeper.core.raftlog.PublishTimed;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

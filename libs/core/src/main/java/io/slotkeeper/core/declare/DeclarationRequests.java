@@ -1,17 +1,17 @@
 package io.slotkeeper.core.declare;
 
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.FeatureGate;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.NotManaging;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.FeatureGate;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.membership.GroupMembership;
+import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.record.DeclarationChanged;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.raftlog.DeclarationChanged;
+import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.RefusalCode;

@@ -1,14 +1,14 @@
 package io.slotkeeper.core.declare;
 
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.record.DeclarationChanged;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.raftlog.DeclarationChanged;
+import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import java.util.Collection;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;

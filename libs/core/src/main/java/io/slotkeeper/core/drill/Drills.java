@@ -1,22 +1,22 @@
 package io.slotkeeper.core.drill;
 
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.NodeNames;
-import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.failover.Promotions;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.observation.NodeNames;
+import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.overview.OverviewBuilder;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.DecisionRecorded;
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.DecisionRecorded;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.DrillResult;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -109,7 +109,7 @@ public final class Drills {
                         : refused(
                                 RefusalCode.UNKNOWN_NODE,
                                 "'" + request.target() + "' is not the agent name or node ID of a node in any "
-                                        + (context.state().map().isStandalone() ? "group" : "shard"));
+                                        + ShardNames.noun(context.state().map()));
         };
     }
 

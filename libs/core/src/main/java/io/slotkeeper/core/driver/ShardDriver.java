@@ -1,13 +1,13 @@
 package io.slotkeeper.core.driver;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Permit;
 import java.util.Optional;

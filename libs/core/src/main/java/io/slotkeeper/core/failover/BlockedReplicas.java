@@ -1,17 +1,17 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.Finding;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardConditions;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.ClusterModel;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.decide.FailoverPlanner;
-import io.slotkeeper.core.decide.ReplicaRanking;
+import io.slotkeeper.core.candidate.FailoverPlanner;
+import io.slotkeeper.core.candidate.ReplicaRanking;
+import io.slotkeeper.core.diagnosis.Finding;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardConditions;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.HashMap;
 import java.util.HashSet;

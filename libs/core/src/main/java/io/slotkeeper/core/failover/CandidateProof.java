@@ -1,15 +1,15 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ConfirmedWrites;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ConfirmedWrites;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.raftlog.Election;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.raftlog.Election;
 import java.util.Optional;
 
 /**

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.CrossCheck;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.SilentNodeProbe;
+import io.slotkeeper.core.diagnosis.CrossCheck;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.SilentNodeProbe;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import java.util.HashMap;

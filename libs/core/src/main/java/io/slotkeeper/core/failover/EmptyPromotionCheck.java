@@ -1,8 +1,8 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.NodeRole;

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.analysis.VersionSkew;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.decide.Exclusion;
-import io.slotkeeper.core.decide.PrimaryPreference;
+import io.slotkeeper.core.candidate.Exclusion;
+import io.slotkeeper.core.candidate.PrimaryPreference;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.diagnosis.VersionSkew;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;

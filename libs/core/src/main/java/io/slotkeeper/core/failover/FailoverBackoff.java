@@ -1,11 +1,11 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.ElectionAborted;
-import io.slotkeeper.core.record.PrimaryActivated;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.ElectionAborted;
+import io.slotkeeper.core.raftlog.PrimaryActivated;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.HashMap;
 import java.util.Map;
 

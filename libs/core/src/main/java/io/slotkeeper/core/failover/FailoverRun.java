@@ -1,14 +1,14 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Gate;
 import io.slotkeeper.core.safety.Permit;
@@ -306,7 +306,7 @@ final class FailoverRun extends PromotionRun {
         Phase promoting = new Phase.Promoting(context.now().nanos());
         phase = promoting;
         AgentCommand command =
-                promoteCommand(permit, 0, watch.pinProcess(), evidence.harmlessRunId(), watch.replicationIdToPin());
+                promoteCommand(permit, 0, watch.pinProcess(), evidence.stoppedRunId(), watch.replicationIdToPin());
         sendCommand(
                 candidate, command, notAfter, COMMAND_TIMEOUT_MILLIS, outcome -> onPromoteOutcome(promoting, outcome));
     }

@@ -1,20 +1,20 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.Finding;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardAnalyzer;
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.diagnosis.AnalysisCode;
+import io.slotkeeper.core.diagnosis.Finding;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardAnalyzer;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.safety.Facts;
 import java.util.Optional;
 
@@ -38,7 +38,7 @@ final class FenceEvidence {
     /** The run ID of the old primary's process that a command has fenced or killed; empty if there is none. */
     private String fencedRunId = "";
     /** The run ID of the old primary's process that certainly accepts no writes; empty if there is none. */
-    private String harmlessRunId;
+    private String stoppedRunId;
 
     /**
      * Starts to collect evidence.
@@ -52,7 +52,7 @@ final class FenceEvidence {
         this.shard = shard;
         this.oldPrimary = shard.node(election.oldPrimary()).orElseThrow();
         this.beganNanos = context.now().nanos();
-        this.harmlessRunId = downRunId;
+        this.stoppedRunId = downRunId;
     }
 
     /** Records that a command has fenced or killed the old primary's process. */
@@ -61,11 +61,11 @@ final class FenceEvidence {
                 .flatMap(AgentReport::nodeState)
                 .map(ReportedNodeState::runId)
                 .orElse("");
-        harmlessRunId = fencedRunId;
+        stoppedRunId = fencedRunId;
     }
 
-    String harmlessRunId() {
-        return harmlessRunId;
+    String stoppedRunId() {
+        return stoppedRunId;
     }
 
     /**
@@ -87,7 +87,7 @@ final class FenceEvidence {
         if (stalled || fenceCommand(old).isPresent()) {
             return Facts.OldPrimary.MAY_WRITE;
         }
-        boolean stopped = old.isDown() || (!harmlessRunId.isEmpty() && harmlessRunId.equals(old.runId()));
+        boolean stopped = old.isDown() || (!stoppedRunId.isEmpty() && stoppedRunId.equals(old.runId()));
         if (stopped && context.now().nanos() - evidenceExpiresNanos() < 0) {
             return isFenced(old) ? Facts.OldPrimary.FENCED : Facts.OldPrimary.EXITED;
         }
@@ -143,7 +143,7 @@ final class FenceEvidence {
     /** Records the run ID of a process that is seen down. A process that starts later does not count as harmless. */
     void recordIfDown(ObservedNode old) {
         if (old.isDown()) {
-            harmlessRunId = old.runId();
+            stoppedRunId = old.runId();
         }
     }
 

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;

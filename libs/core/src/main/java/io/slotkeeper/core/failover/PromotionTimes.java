@@ -1,7 +1,7 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ObservedNode;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 
 /**
  * What the leader knew when it proposed an election. Times are on the leader's monotonic clock.

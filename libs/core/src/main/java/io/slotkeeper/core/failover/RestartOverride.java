@@ -1,14 +1,14 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ShardConditions;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.NodeNames;
+import io.slotkeeper.core.diagnosis.ShardConditions;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.record.Election;
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.InSyncSetEnded;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.observation.NodeNames;
+import io.slotkeeper.core.raftlog.Election;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.InSyncSetEnded;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;

@@ -1,15 +1,15 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.RecordType;
-import io.slotkeeper.core.record.SentinelTargetChanged;
+import io.slotkeeper.core.raftlog.RecordType;
+import io.slotkeeper.core.raftlog.SentinelTargetChanged;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.RefusalCode;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.request.PromotionRequest;

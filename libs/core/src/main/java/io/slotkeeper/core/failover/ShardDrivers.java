@@ -1,9 +1,9 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.driver.cluster.ClusterShardDriver;
 import io.slotkeeper.core.driver.standalone.StandaloneShardDriver;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 
 /**

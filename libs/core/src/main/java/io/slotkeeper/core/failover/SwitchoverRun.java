@@ -1,16 +1,16 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Gate;
 import io.slotkeeper.core.safety.Origin;

@@ -1,12 +1,12 @@
 package io.slotkeeper.core.failover;
 
-import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.Finding;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardAnalyzer;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.AnalysisCode;
+import io.slotkeeper.core.diagnosis.Finding;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardAnalyzer;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.WriteObstacle;

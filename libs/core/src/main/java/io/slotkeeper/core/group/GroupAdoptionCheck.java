@@ -1,7 +1,7 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;

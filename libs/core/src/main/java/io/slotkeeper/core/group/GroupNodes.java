@@ -1,14 +1,14 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.ClusterModel;
-import io.slotkeeper.core.decide.PrimaryPreference;
+import io.slotkeeper.core.candidate.PrimaryPreference;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.membership.GroupMembership;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.plan.NaturalOrder;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.NodeRole;

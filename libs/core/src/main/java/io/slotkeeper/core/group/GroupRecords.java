@@ -1,14 +1,14 @@
 package io.slotkeeper.core.group;
 
-import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.record.GroupChanged;
-import io.slotkeeper.core.record.ManagementModeChanged;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.raftlog.GroupChanged;
+import io.slotkeeper.core.raftlog.ManagementModeChanged;
+import io.slotkeeper.core.raftlog.RecordType;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

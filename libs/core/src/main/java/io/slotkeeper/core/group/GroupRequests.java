@@ -1,15 +1,15 @@
 package io.slotkeeper.core.group;
 
 import io.slotkeeper.core.adopt.StandbyNotice;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.declare.Declarations;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
-import io.slotkeeper.core.record.GroupChanged;
+import io.slotkeeper.core.raftlog.GroupChanged;
 import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.RefusalCode;
@@ -28,7 +28,7 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
                 throw new RefusedException(
                         RefusalCode.WRONG_STATE, "these coordinators manage a cluster, which has no groups");
             }
-            switch (request.wish()) {
+            switch (request.action()) {
                 case OBSERVE ->
                     answer(id, "Slotkeeper observes every group that it does not manage, without a request.");
                 case ADOPT -> adoptIfSettingsFit(id, request);

@@ -1,10 +1,10 @@
 package io.slotkeeper.core.group;
 
 import io.slotkeeper.core.adopt.ClusterRelease;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.declare.Declarations;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;

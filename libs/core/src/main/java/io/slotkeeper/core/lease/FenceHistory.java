@@ -1,7 +1,7 @@
 package io.slotkeeper.core.lease;
 
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;

@@ -1,13 +1,13 @@
 package io.slotkeeper.core.lease;
 
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.record.LeaseChanged;
+import io.slotkeeper.core.raftlog.LeaseChanged;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

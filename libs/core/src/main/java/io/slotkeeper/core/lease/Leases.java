@@ -1,14 +1,14 @@
 package io.slotkeeper.core.lease;
 
-import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardAnalyzer;
-import io.slotkeeper.core.analysis.ShardConditions;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.HeartbeatPacer;
+import io.slotkeeper.core.diagnosis.AnalysisCode;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardAnalyzer;
+import io.slotkeeper.core.diagnosis.ShardConditions;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -22,11 +22,11 @@ import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.LeaseChanged;
-import io.slotkeeper.core.record.ManagementMode;
-import io.slotkeeper.core.record.PrimaryActivated;
-import io.slotkeeper.core.record.ProposalSubject;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.LeaseChanged;
+import io.slotkeeper.core.raftlog.ManagementMode;
+import io.slotkeeper.core.raftlog.PrimaryActivated;
+import io.slotkeeper.core.raftlog.ProposalSubject;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.safety.Origin;
 import java.util.List;
 import java.util.Map;
@@ -243,7 +243,9 @@ public final class Leases {
     private static boolean isReplicaDataAwaited(ShardView view) {
         return view.primary().isUpWithState()
                 && view.anyReplica(replica -> replica.awaitsFirstHeartbeat()
-                        || (replica.isUp() && !replica.isUpWithState())
+                        || (replica.agentAlive()
+                                && !replica.isDown()
+                                && replica.reportedState().isEmpty())
                         || (replica.isUpAs(NodeRole.REPLICA)
                                 && view.data().compare(view.primary(), replica).isEmpty()));
     }

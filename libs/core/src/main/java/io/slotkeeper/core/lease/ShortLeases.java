@@ -1,14 +1,14 @@
 package io.slotkeeper.core.lease;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.ClusterModel;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.SilentNodeProbe;
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.SilentNodeProbe;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.LeaseTiming;

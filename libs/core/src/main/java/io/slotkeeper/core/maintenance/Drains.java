@@ -1,12 +1,12 @@
 package io.slotkeeper.core.maintenance;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.DrainEnded;
+import io.slotkeeper.core.raftlog.DrainEnded;
 
 /**
  * Ends the drain of a node once it has restarted and is either the primary or a replica in sync. The node is then

@@ -1,30 +1,30 @@
 package io.slotkeeper.core.maintenance;
 
-import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.analysis.Finding;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardAnalyzer;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.NodeNames;
-import io.slotkeeper.core.context.NotManaging;
+import io.slotkeeper.core.diagnosis.AnalysisCode;
+import io.slotkeeper.core.diagnosis.Finding;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardAnalyzer;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.failover.Promotions;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.RetiredNodes;
+import io.slotkeeper.core.observation.NodeNames;
+import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.DrainEnded;
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.core.record.MaintenanceEnded;
-import io.slotkeeper.core.record.MaintenancePaused;
-import io.slotkeeper.core.record.NodeDrained;
-import io.slotkeeper.core.record.ProposalSubject;
-import io.slotkeeper.core.record.ShardReassigned;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.DrainEnded;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.Maintenance;
+import io.slotkeeper.core.raftlog.MaintenanceEnded;
+import io.slotkeeper.core.raftlog.MaintenancePaused;
+import io.slotkeeper.core.raftlog.NodeDrained;
+import io.slotkeeper.core.raftlog.ProposalSubject;
+import io.slotkeeper.core.raftlog.ShardReassigned;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.repair.LostShards;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
@@ -180,7 +180,7 @@ public final class MaintenanceRequests {
     }
 
     private String noun() {
-        return context.state().map().isStandalone() ? "group" : "shard";
+        return ShardNames.noun(context.state().map());
     }
 
     private Optional<Node> find(long id, String name) {

@@ -1,10 +1,10 @@
 package io.slotkeeper.core.maintenance;
 
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.record.MaintenanceEnded;
-import io.slotkeeper.core.record.MaintenancePaused;
-import io.slotkeeper.core.record.PauseTimeUpdated;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.raftlog.MaintenanceEnded;
+import io.slotkeeper.core.raftlog.MaintenancePaused;
+import io.slotkeeper.core.raftlog.PauseTimeUpdated;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,17 +1,17 @@
 package io.slotkeeper.core.membership;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardConditions;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.SilentNodeProbe;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardConditions;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.SilentNodeProbe;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.DownNodesChanged;
+import io.slotkeeper.core.raftlog.DownNodesChanged;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -108,7 +108,8 @@ public final class DownNodes {
                             context,
                             witness,
                             replica.node(),
-                            found -> probeFailed.put(id, found == Presence.NOBODY || found == Presence.ANOTHER)));
+                            found ->
+                                    probeFailed.put(id, found == Presence.NO_REPLY || found == Presence.OTHER_SERVER)));
         }
     }
 }

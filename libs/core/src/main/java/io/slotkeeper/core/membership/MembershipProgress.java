@@ -1,9 +1,9 @@
 package io.slotkeeper.core.membership;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.protocol.ReportedNodeState;

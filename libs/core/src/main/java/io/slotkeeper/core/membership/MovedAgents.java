@@ -1,12 +1,12 @@
 package io.slotkeeper.core.membership;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.Positions;
-import io.slotkeeper.core.analysis.ProcessContinuity;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.SilentNodeProbe;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.Positions;
+import io.slotkeeper.core.diagnosis.ProcessContinuity;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.SilentNodeProbe;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -17,7 +17,7 @@ import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.NodeRegistered;
+import io.slotkeeper.core.raftlog.NodeRegistered;
 import io.slotkeeper.core.safety.DataSet;
 import java.util.HashMap;
 import java.util.Map;

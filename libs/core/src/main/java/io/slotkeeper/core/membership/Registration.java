@@ -1,9 +1,9 @@
 package io.slotkeeper.core.membership;
 
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.Effect.ReportEvent.Level;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.FailureDetector.Verdict;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.Effect.ReportEvent.Level;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -16,9 +16,9 @@ import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.ExternalAddressChanged;
-import io.slotkeeper.core.record.NodeRegistered;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.raftlog.ExternalAddressChanged;
+import io.slotkeeper.core.raftlog.NodeRegistered;
+import io.slotkeeper.core.raftlog.RecordType;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

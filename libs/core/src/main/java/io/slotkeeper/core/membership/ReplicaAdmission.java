@@ -1,13 +1,13 @@
 package io.slotkeeper.core.membership;
 
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.ViewDigest;
-import io.slotkeeper.core.record.ReplicasAdmitted;
-import io.slotkeeper.core.record.SlotMapRecord;
-import io.slotkeeper.core.record.StandbyChanged;
+import io.slotkeeper.core.raftlog.ReplicasAdmitted;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
+import io.slotkeeper.core.raftlog.StandbyChanged;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.membership;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -12,8 +12,8 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.NodeDropped;
-import io.slotkeeper.core.record.NodeRetired;
+import io.slotkeeper.core.raftlog.NodeDropped;
+import io.slotkeeper.core.raftlog.NodeRetired;
 import io.slotkeeper.core.safety.Gate;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.analysis.Checkpoint;
+import io.slotkeeper.core.diagnosis.Checkpoint;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;

@@ -9,7 +9,7 @@ import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
-import io.slotkeeper.core.record.CopyEndChanged;
+import io.slotkeeper.core.raftlog.CopyEndChanged;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayDeque;
 import java.util.Deque;

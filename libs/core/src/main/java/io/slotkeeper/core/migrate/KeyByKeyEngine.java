@@ -9,10 +9,10 @@ import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.record.AtomicMigrationStarted;
-import io.slotkeeper.core.record.BatchCopyStarted;
-import io.slotkeeper.core.record.BatchDirectionChanged;
-import io.slotkeeper.core.record.BatchHandedOver;
+import io.slotkeeper.core.raftlog.AtomicMigrationStarted;
+import io.slotkeeper.core.raftlog.BatchCopyStarted;
+import io.slotkeeper.core.raftlog.BatchDirectionChanged;
+import io.slotkeeper.core.raftlog.BatchHandedOver;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.MembershipProgress;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;

@@ -1,14 +1,14 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.context.ActiveMigrations;
+import io.slotkeeper.core.loop.ActiveMigrations;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.record.BatchDirectionChanged;
-import io.slotkeeper.core.record.BatchesClosed;
+import io.slotkeeper.core.raftlog.BatchDirectionChanged;
+import io.slotkeeper.core.raftlog.BatchesClosed;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;

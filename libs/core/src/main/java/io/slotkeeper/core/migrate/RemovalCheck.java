@@ -1,11 +1,11 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.RetiredNodes;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.PermittedCommands;

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.options;
 
-import io.slotkeeper.core.decide.FailoverSettings;
+import io.slotkeeper.core.candidate.FailoverSettings;
 import io.slotkeeper.core.detect.DetectionSettings;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.LeaseTiming;

@@ -1,13 +1,13 @@
 package io.slotkeeper.core.overview;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.FeatureGate;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.FeatureGate;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.raftlog.RecordType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

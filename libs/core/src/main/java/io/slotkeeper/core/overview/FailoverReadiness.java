@@ -1,12 +1,12 @@
 package io.slotkeeper.core.overview;
 
-import io.slotkeeper.core.analysis.Checkpoint;
-import io.slotkeeper.core.analysis.ConfirmedWrites;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.ClusterModel;
-import io.slotkeeper.core.decide.ReplicaRanking;
+import io.slotkeeper.core.candidate.ReplicaRanking;
+import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.ConfirmedWrites;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.map.ShardNames;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.NodeRole;
 import java.util.List;
 import java.util.Map;

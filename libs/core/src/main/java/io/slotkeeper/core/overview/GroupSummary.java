@@ -1,15 +1,15 @@
 package io.slotkeeper.core.overview;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.group.GroupNodes;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.GroupMembership;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.raftlog.ManagementMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,12 +1,12 @@
 package io.slotkeeper.core.overview;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.group.GroupNodes;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.GroupMembership;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.plan.NaturalOrder;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentReport;

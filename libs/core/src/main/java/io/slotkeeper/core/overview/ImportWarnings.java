@@ -1,7 +1,7 @@
 package io.slotkeeper.core.overview;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.UnfinishedImport;

@@ -1,10 +1,10 @@
 package io.slotkeeper.core.overview;
 
-import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.MembershipProgress;
 import io.slotkeeper.core.migrate.Migrations;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.operation.MoveJournal;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;

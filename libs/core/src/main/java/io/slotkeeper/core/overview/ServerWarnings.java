@@ -1,9 +1,9 @@
 package io.slotkeeper.core.overview;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.analysis.VersionSkew;
-import io.slotkeeper.core.context.ClusterModel;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.diagnosis.VersionSkew;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.plan.NaturalOrder;
 import io.slotkeeper.core.protocol.BootGuard;
 import java.util.Comparator;

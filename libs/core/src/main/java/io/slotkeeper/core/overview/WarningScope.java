@@ -2,7 +2,7 @@ package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

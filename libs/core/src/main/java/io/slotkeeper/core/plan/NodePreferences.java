@@ -1,7 +1,7 @@
 package io.slotkeeper.core.plan;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.decide.PrimaryPreference;
+import io.slotkeeper.core.candidate.PrimaryPreference;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import java.util.Comparator;

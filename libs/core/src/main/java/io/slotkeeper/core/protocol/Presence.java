@@ -8,15 +8,15 @@ import java.util.Optional;
 /** The identity of the server that responds at a node's address. Another server may have taken over that address. */
 public enum Presence {
     /** The expected node responds. */
-    ITSELF(0),
+    EXPECTED_NODE(0),
     /**
      * A server responds, but does not reveal its id: it requires a password or a certificate, or is loading its data.
      */
-    SOMEBODY(1),
+    UNIDENTIFIED(1),
     /** The server that responds is certainly not the expected node. */
-    ANOTHER(2),
+    OTHER_SERVER(2),
     /** No server responds in time. */
-    NOBODY(3);
+    NO_REPLY(3);
 
     /**
      * The name of the stat that carries this value in the reply to {@link AgentCommand.ProbeNode}. Agents of release 0.1 do not
@@ -47,7 +47,7 @@ public enum Presence {
 
     /** Classifies a server by the node id that it returned. */
     public static Presence of(NodeId expected, String reportedId) {
-        return expected.hex().equals(reportedId) ? ITSELF : ANOTHER;
+        return expected.hex().equals(reportedId) ? EXPECTED_NODE : OTHER_SERVER;
     }
 
     /**
@@ -55,6 +55,6 @@ public enum Presence {
      */
     public static Presence ofError(String answer) {
         boolean otherService = !answer.isEmpty() && RESP_TYPE_PREFIXES.indexOf(answer.charAt(0)) < 0;
-        return otherService || answer.contains("cluster support disabled") ? ANOTHER : SOMEBODY;
+        return otherService || answer.contains("cluster support disabled") ? OTHER_SERVER : UNIDENTIFIED;
     }
 }

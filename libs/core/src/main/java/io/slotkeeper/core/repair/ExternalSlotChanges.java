@@ -1,9 +1,9 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.Effect.ReportEvent.Level;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.Effect.ReportEvent.Level;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -17,10 +17,10 @@ import io.slotkeeper.core.plan.Ownership;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ViewDigest;
-import io.slotkeeper.core.record.ForeignChangeHandled;
-import io.slotkeeper.core.record.ManagementMode;
-import io.slotkeeper.core.record.ManagementModeChanged;
-import io.slotkeeper.core.record.OperationStarted;
+import io.slotkeeper.core.raftlog.ForeignChangeHandled;
+import io.slotkeeper.core.raftlog.ManagementMode;
+import io.slotkeeper.core.raftlog.ManagementModeChanged;
+import io.slotkeeper.core.raftlog.OperationStarted;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.Effect.ReportEvent.Level;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.Effect.ReportEvent.Level;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;

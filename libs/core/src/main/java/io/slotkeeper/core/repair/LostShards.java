@@ -1,10 +1,10 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.SilentNodeProbe;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.SilentNodeProbe;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.plan.Placement;
@@ -15,9 +15,9 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
-import io.slotkeeper.core.record.ShardReassigned;
-import io.slotkeeper.core.record.ShardRecovered;
-import io.slotkeeper.core.record.SlotsTaken;
+import io.slotkeeper.core.raftlog.ShardReassigned;
+import io.slotkeeper.core.raftlog.ShardRecovered;
+import io.slotkeeper.core.raftlog.SlotsTaken;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.core.slot.SlotSet;

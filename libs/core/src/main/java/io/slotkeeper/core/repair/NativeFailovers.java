@@ -1,9 +1,9 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardConditions;
-import io.slotkeeper.core.analysis.ShardView;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardConditions;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeRole;

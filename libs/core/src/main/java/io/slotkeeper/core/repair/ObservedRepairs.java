@@ -1,12 +1,12 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.Effect.ReportEvent.Level;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.Effect.ReportEvent.Level;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.EnumSet;
 import java.util.HashMap;

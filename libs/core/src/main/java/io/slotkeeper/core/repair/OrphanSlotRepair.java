@@ -1,9 +1,9 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.Effect.ReportEvent.Level;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.Effect.ReportEvent.Level;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -17,9 +17,9 @@ import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.record.ForeignChangeHandled;
-import io.slotkeeper.core.record.OperationStarted;
-import io.slotkeeper.core.record.ProposalSubject;
+import io.slotkeeper.core.raftlog.ForeignChangeHandled;
+import io.slotkeeper.core.raftlog.OperationStarted;
+import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.repair.OrphanSlotTracker.Orphan;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;

@@ -1,17 +1,17 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.ForgetBlacklist;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.ForgetBlacklist;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.record.ManagementMode;
-import io.slotkeeper.core.record.ProposalSubject;
+import io.slotkeeper.core.raftlog.ManagementMode;
+import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.replication.DataSets;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ShardConditions;
-import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.OpenSlots;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.Declared;

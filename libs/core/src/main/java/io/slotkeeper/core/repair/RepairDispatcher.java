@@ -1,13 +1,13 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.raftlog.ManagementMode;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.context.Introductions;
+import io.slotkeeper.core.observation.Introductions;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.SlotCommand;

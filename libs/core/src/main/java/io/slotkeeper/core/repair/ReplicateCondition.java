@@ -1,6 +1,6 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;

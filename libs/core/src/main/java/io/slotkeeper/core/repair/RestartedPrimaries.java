@@ -1,10 +1,10 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.LossEvents;
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.loop.LossEvents;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.lease.Leases;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.record.Maintenance;
+import io.slotkeeper.core.raftlog.Maintenance;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,16 +1,16 @@
 package io.slotkeeper.core.replication;
 
-import io.slotkeeper.core.analysis.Checkpoint;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.CommandOutcome;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.CommandOutcome;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.CheckpointTaken;
+import io.slotkeeper.core.raftlog.CheckpointTaken;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;

@@ -1,18 +1,18 @@
 package io.slotkeeper.core.replication;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.Positions;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.Positions;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.DataSetChanged;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.raftlog.DataSetChanged;
+import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.safety.Origin;
 import io.slotkeeper.core.safety.Position;

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.replication;
 
-import io.slotkeeper.core.analysis.Checkpoint;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -10,11 +10,11 @@ import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.CheckpointTaken;
-import io.slotkeeper.core.record.InSyncSetEnded;
-import io.slotkeeper.core.record.ManagementMode;
-import io.slotkeeper.core.record.ProposalSubject;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.raftlog.CheckpointTaken;
+import io.slotkeeper.core.raftlog.InSyncSetEnded;
+import io.slotkeeper.core.raftlog.ManagementMode;
+import io.slotkeeper.core.raftlog.ProposalSubject;
+import io.slotkeeper.core.raftlog.RecordType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

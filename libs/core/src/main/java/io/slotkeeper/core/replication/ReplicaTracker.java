@@ -1,11 +1,11 @@
 package io.slotkeeper.core.replication;
 
-import io.slotkeeper.core.analysis.Checkpoint;
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ReplicaProcess;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ReplicaProcess;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.operation.SlotBatch;

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.replication;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeCondition;
-import io.slotkeeper.core.record.StandbyChanged;
+import io.slotkeeper.core.raftlog.StandbyChanged;
 import java.util.List;
 import java.util.OptionalInt;
 

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.request;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.record.Maintenance;
+import io.slotkeeper.core.raftlog.Maintenance;
 import java.util.Objects;
 import java.util.Optional;
 

@@ -6,19 +6,19 @@ import java.util.Optional;
 /**
  * A request to change the management mode.
  *
- * @param wish the requested action
+ * @param action the requested action
  * @param dryRun only report what would be done
  * @param group the group to adopt or release; empty for a cluster, or if only one group qualifies
  */
-public record ManagementRequest(ManagementAction wish, boolean dryRun, Optional<String> group)
+public record ManagementRequest(ManagementAction action, boolean dryRun, Optional<String> group)
         implements Request<ManagementResult> {
     public ManagementRequest {
-        Objects.requireNonNull(wish);
+        Objects.requireNonNull(action);
         Objects.requireNonNull(group);
     }
 
     /** Creates a request that names no group. */
-    public ManagementRequest(ManagementAction wish, boolean dryRun) {
-        this(wish, dryRun, Optional.empty());
+    public ManagementRequest(ManagementAction action, boolean dryRun) {
+        this(action, dryRun, Optional.empty());
     }
 }

@@ -1,6 +1,6 @@
 package io.slotkeeper.core.request;
 
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import java.util.Objects;
 import java.util.Optional;
 

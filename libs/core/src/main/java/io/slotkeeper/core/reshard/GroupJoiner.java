@@ -1,12 +1,12 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.OperationStarted;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.OperationStarted;
 
 /**
  * Adds nodes to the active group that their agents name, as replicas; {@link GroupMembership} decides which may join.

@@ -1,11 +1,11 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.context.ClusterModel;
-import io.slotkeeper.core.context.NotManaging;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.GroupMembership;
+import io.slotkeeper.core.observation.ClusterModel;
+import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.request.RefusalCode;

@@ -1,12 +1,12 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.NotManaging;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.migrate.PlanEstimator;
 import io.slotkeeper.core.migrate.ShardMeasurement;
+import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
@@ -18,7 +18,7 @@ import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.plan.ShardWeights;
 import io.slotkeeper.core.plan.Spread;
 import io.slotkeeper.core.protocol.FeatureLevel;
-import io.slotkeeper.core.record.RecordType;
+import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;

@@ -1,15 +1,15 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.ClusterModel;
-import io.slotkeeper.core.context.NodeNames;
-import io.slotkeeper.core.context.NotManaging;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.LastCopyCheck;
+import io.slotkeeper.core.observation.ClusterModel;
+import io.slotkeeper.core.observation.NodeNames;
+import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.plan.ReplicaPlacement;
 import io.slotkeeper.core.request.OperationRequest;
@@ -105,8 +105,8 @@ final class NodePlanner {
             if (shard.isEmpty()) {
                 throw new RefusedException(
                         RefusalCode.NOT_A_REPLICA,
-                        "node '" + node.agent() + "' does not belong to a " + (node.isStandalone() ? "group" : "shard")
-                                + "; only replicas can be removed");
+                        "node '" + node.agent() + "' does not belong to a "
+                                + ShardNames.noun(context.state().map()) + "; only replicas can be removed");
             }
         }
         refuseLastCopy(nodes);

@@ -1,12 +1,12 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.Formation;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.operation.MovePlans;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;

@@ -1,7 +1,7 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.context.ClusterModel;
 import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;

@@ -1,12 +1,13 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.context.ClusterModel;
-import io.slotkeeper.core.context.NodeNames;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.membership.Formation;
 import io.slotkeeper.core.membership.GroupMembership;
+import io.slotkeeper.core.observation.ClusterModel;
+import io.slotkeeper.core.observation.NodeNames;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -103,7 +104,7 @@ final class SpareNodes {
         }
         if (isMember(node)) {
             return Optional.of(
-                    "already belongs to a " + (node.isStandalone() ? "group" : "shard") + "; choose a spare node");
+                    "already belongs to a " + ShardNames.noun(context.state().map()) + "; choose a spare node");
         }
         if (isReserved(node)) {
             return Optional.of("is reserved for an operation that has not ended; choose another node");

@@ -1,8 +1,8 @@
 package io.slotkeeper.core.reshard;
 
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.Effect.ReportEvent.Level;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.Effect.ReportEvent.Level;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -16,7 +16,7 @@ import io.slotkeeper.core.plan.FormationPlacement;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.plan.ReplicaPlacement;
-import io.slotkeeper.core.record.OperationStarted;
+import io.slotkeeper.core.raftlog.OperationStarted;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.core.slot.SlotSet;

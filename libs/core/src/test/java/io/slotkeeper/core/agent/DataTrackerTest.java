@@ -2,7 +2,7 @@ package io.slotkeeper.core.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.analysis.Views;
+import io.slotkeeper.core.diagnosis.Views;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DataReport;

@@ -2,7 +2,7 @@ package io.slotkeeper.core.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.analysis.Views;
+import io.slotkeeper.core.diagnosis.Views;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DataReport;
@@ -43,7 +43,7 @@ class PeerLeaseGranterTest {
     }
 
     @Test
-    void aPeerLeaseOfAProcessThatIsProvenHarmlessDoesNotBlockPromotion() {
+    void aPeerLeaseOfAProcessThatIsProvenStoppedDoesNotBlockPromotion() {
         requestLease("x", 10_000);
 
         assertThat(promotionRefusal("x", 10_001)).isEmpty();
@@ -122,11 +122,11 @@ class PeerLeaseGranterTest {
                 millis * 1_000_000);
     }
 
-    private Optional<String> promotionRefusal(String harmlessRun, long millis) {
-        return granter.checkPromote(promote(harmlessRun, 0), millis * 1_000_000);
+    private Optional<String> promotionRefusal(String stoppedRunId, long millis) {
+        return granter.checkPromote(promote(stoppedRunId, 0), millis * 1_000_000);
     }
 
-    private static AgentCommand.Promote promote(String harmlessRun, long minOffset) {
-        return new AgentCommand.Promote(SlotSet.all(), minOffset, harmlessRun, TIMING);
+    private static AgentCommand.Promote promote(String stoppedRunId, long minOffset) {
+        return new AgentCommand.Promote(SlotSet.all(), minOffset, stoppedRunId, TIMING);
     }
 }

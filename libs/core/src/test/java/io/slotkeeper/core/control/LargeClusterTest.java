@@ -2,14 +2,14 @@ package io.slotkeeper.core.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.context.Introductions;
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.DetectionSettings;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.fixture.LargeCluster;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.Introductions;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentCommand;

@@ -2,10 +2,10 @@ package io.slotkeeper.core.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MovePlans;
 import io.slotkeeper.core.operation.MoveSettings;
@@ -19,7 +19,7 @@ import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.MeasuringMethod;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.request.MemoryReport;
 import io.slotkeeper.core.request.OperationCodec;
 import io.slotkeeper.core.request.OperationRequest;

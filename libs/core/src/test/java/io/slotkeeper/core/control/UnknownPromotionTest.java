@@ -2,18 +2,18 @@ package io.slotkeeper.core.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.PrimaryActivated;
-import io.slotkeeper.core.record.PrimaryElected;
+import io.slotkeeper.core.raftlog.PrimaryActivated;
+import io.slotkeeper.core.raftlog.PrimaryElected;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.slotkeeper.core.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.FakeGroups;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;

@@ -2,11 +2,11 @@ package io.slotkeeper.core.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.control.ControlLoop;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
@@ -15,7 +15,7 @@ import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.ExternalAddressChanged;
+import io.slotkeeper.core.raftlog.ExternalAddressChanged;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
-import io.slotkeeper.core.record.HistoryEntry;
+import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import java.util.Optional;

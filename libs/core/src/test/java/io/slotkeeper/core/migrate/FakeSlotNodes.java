@@ -1,10 +1,10 @@
 package io.slotkeeper.core.migrate;
 
-import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.migrate.MigrationPort.Result;
+import io.slotkeeper.core.observation.OpenSlots;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.HistoryFork;
@@ -14,7 +14,7 @@ import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.HashSet;

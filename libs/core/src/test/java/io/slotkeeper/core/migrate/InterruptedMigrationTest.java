@@ -6,13 +6,13 @@ import static io.slotkeeper.proptest.Generators.booleans;
 import static io.slotkeeper.proptest.Generators.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.OpenSlots;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.OpenSlots;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
-import io.slotkeeper.core.record.ManagementMode;
-import io.slotkeeper.core.record.ManagementModeChanged;
-import io.slotkeeper.core.record.OperationChanged;
+import io.slotkeeper.core.raftlog.ManagementMode;
+import io.slotkeeper.core.raftlog.ManagementModeChanged;
+import io.slotkeeper.core.raftlog.OperationChanged;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Random;

@@ -2,9 +2,9 @@ package io.slotkeeper.core.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.LoopContext;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import org.junit.jupiter.api.Test;

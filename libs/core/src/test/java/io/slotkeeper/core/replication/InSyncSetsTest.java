@@ -3,7 +3,7 @@ package io.slotkeeper.core.replication;
 import static io.slotkeeper.core.fixture.FakeGroups.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.analysis.Checkpoint;
+import io.slotkeeper.core.diagnosis.Checkpoint;
 import io.slotkeeper.core.fixture.FakeGroups;
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Node;

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
  * QUESTION   request                             address     request ID       payload
  * ANSWER     successful reply                                request ID       payload
  * FAILURE    the request's handler failed                    request ID       error message
- * NOBODY     no handler serves the address                   request ID
+ * NO_HANDLER no handler serves the address                   request ID
  * ALIVE      keepalive
  * </pre>
  */
@@ -55,7 +55,7 @@ final class ControlFrame {
         QUESTION,
         ANSWER,
         FAILURE,
-        NOBODY,
+        NO_HANDLER,
         ALIVE
     }
 
@@ -68,7 +68,7 @@ final class ControlFrame {
     }
 
     static ControlFrame noHandler(long number) {
-        return reply(Kind.NOBODY, number, EMPTY);
+        return reply(Kind.NO_HANDLER, number, EMPTY);
     }
 
     static ControlFrame failure(long number, String text) {

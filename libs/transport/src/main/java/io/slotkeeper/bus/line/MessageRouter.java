@@ -2,6 +2,7 @@ package io.slotkeeper.bus.line;
 
 import io.slotkeeper.bus.line.ControlFrame.Kind;
 import io.slotkeeper.core.codec.MalformedEncodingException;
+import io.slotkeeper.core.membership.Registration;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -316,7 +317,7 @@ final class MessageRouter implements MessageTransport {
                 }
             }
             case QUESTION -> question(connection, frame);
-            case ANSWER, FAILURE, NOBODY -> connection.onReply(frame);
+            case ANSWER, FAILURE, NO_HANDLER -> connection.onReply(frame);
             case GREETING, ALIVE -> {
                 // These frames only show that the connection is alive.
             }

@@ -15,7 +15,7 @@ enum RemotePermissions {
                     case SERVES, SERVES_NO -> AddressNames.isServedByAgents(frame.address());
                     case MESSAGE -> AddressNames.isOpenToAgents(frame.address());
                     case QUESTION -> false;
-                    case GREETING, ANSWER, FAILURE, NOBODY, ALIVE -> true;
+                    case GREETING, ANSWER, FAILURE, NO_HANDLER, ALIVE -> true;
                 };
     }
 }

@@ -7,7 +7,7 @@ import io.slotkeeper.bench.cluster.Site;
 import io.slotkeeper.bench.cluster.SlotOwner;
 import io.slotkeeper.bench.report.Distribution;
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.core.decide.FailoverSettings;
+import io.slotkeeper.core.candidate.FailoverSettings;
 import io.slotkeeper.local.RedisProcessException;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.WriteLoad;

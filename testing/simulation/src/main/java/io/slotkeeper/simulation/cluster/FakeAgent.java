@@ -35,7 +35,7 @@ import java.util.OptionalInt;
 /** A simulated agent process, which runs the decisions of {@code core.agent} on a simulated server. It executes every command, unless a test has scheduled a different {@link Reaction}. */
 public final class FakeAgent {
     /** The agent's default {@code hang-after}. */
-    static final long HANG_AFTER_NANOS = 1_000_000_000;
+    public static final long HANG_AFTER_MILLIS = 1000;
 
     private static final long LONG_AGO_NANOS = 60_000_000_000L;
     private static final long HEARTBEAT_MILLIS = 100;

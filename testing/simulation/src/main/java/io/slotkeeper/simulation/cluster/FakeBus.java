@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.agent.NodeGuard;
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandType;

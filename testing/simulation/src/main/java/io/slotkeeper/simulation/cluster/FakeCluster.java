@@ -1,7 +1,7 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.context.ControlEvent;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -247,12 +247,12 @@ public class FakeCluster implements FaultInjection {
     Presence probe(String from, NodeId id) {
         FakeNode node = redis.node(id);
         if (node == null || node.refusesConnections || !network.connectsBothWays(from, hostOf(id))) {
-            return Presence.NOBODY;
+            return Presence.NO_REPLY;
         }
         if (node.addressTaken) {
-            return has(Flaw.STRANGER_BELIEVED) ? Presence.ITSELF : Presence.ANOTHER;
+            return has(Flaw.STRANGER_BELIEVED) ? Presence.EXPECTED_NODE : Presence.OTHER_SERVER;
         }
-        return node.answersWithin(nanos(), PROBE_TIMEOUT_NANOS) ? Presence.ITSELF : Presence.NOBODY;
+        return node.answersWithin(nanos(), PROBE_TIMEOUT_NANOS) ? Presence.EXPECTED_NODE : Presence.NO_REPLY;
     }
 
     public VirtualTime time() {

@@ -6,8 +6,8 @@ import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.HeartbeatReader;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
-import io.slotkeeper.core.record.RecordCodec;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.RecordCodec;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,10 +1,10 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.analysis.Checkpoint;
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
 import io.slotkeeper.core.control.ControlLoop;
 import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
@@ -12,9 +12,9 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.CheckpointTaken;
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.PrimaryElected;
+import io.slotkeeper.core.raftlog.CheckpointTaken;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.PrimaryElected;
 import io.slotkeeper.simulation.machine.FakeProcess;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -135,7 +135,7 @@ final class FakeExecutor {
         Presence found = probe(command);
         Map<String, Long> stats = new TreeMap<>(Map.of(Presence.STAT, found.number()));
         FakeNode probed = redis.node(command.node().id());
-        if (found == Presence.ITSELF && probed.isPrimary()) {
+        if (found == Presence.EXPECTED_NODE && probed.isPrimary()) {
             stats.putAll(
                     new ObservedWrites(probed.fenced, redis.acknowledgments().countOwnReplicas(probed)).toStats());
         }
@@ -176,7 +176,7 @@ final class FakeExecutor {
             return Result.DONE;
         }
         if (agentCommand instanceof AgentCommand.ProbeNode probeCommand) {
-            return probe(probeCommand) == Presence.ITSELF ? Result.DONE : Result.FAILED;
+            return probe(probeCommand) == Presence.EXPECTED_NODE ? Result.DONE : Result.FAILED;
         }
         if (agentCommand instanceof AgentCommand.StopScript) {
             return redis.stopScript(node()) ? Result.DONE : Result.FAILED;

@@ -41,7 +41,10 @@ final class FakeNodeConnection implements ProcessTracker.Host {
         this.cluster = cluster;
         this.agent = agent;
         this.tracker = new ProcessTracker(
-                this, cluster.heartbeatMillis() * 1_000_000, FakeAgent.HANG_AFTER_NANOS, agent.clockNanos());
+                this,
+                cluster.heartbeatMillis() * 1_000_000,
+                FakeAgent.HANG_AFTER_MILLIS * 1_000_000,
+                agent.clockNanos());
         tracker.start(agent.clockNanos());
     }
 

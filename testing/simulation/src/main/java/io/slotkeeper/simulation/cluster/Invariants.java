@@ -2,7 +2,7 @@ package io.slotkeeper.simulation.cluster;
 
 import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
@@ -10,7 +10,7 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.SlotCommand;
-import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.loss.Exemption;

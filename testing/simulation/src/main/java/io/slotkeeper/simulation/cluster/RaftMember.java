@@ -1,6 +1,6 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.simulation.machine.FakeProcess;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -162,6 +162,10 @@ final class RaftMember {
                     role == Role.LEADER || raft.time().nanos() - lastLeaderContactNanos < MIN_TIMEOUT_MICROS * 1000;
             if (!hasLeader && term > storage.term() && storage.isNotNewerThan(lastTerm, length)) {
                 send(candidate, () -> candidate.onVote(this, term, true));
+            } else if (term <= storage.term()) {
+                // Without this, a member with the longest log but an old term could never be elected.
+                long known = storage.term();
+                send(candidate, () -> candidate.onTermSeen(known));
             }
             return;
         }

@@ -1,6 +1,6 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.simulation.machine.FakeProcess;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,12 +4,12 @@ import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.Election;
-import io.slotkeeper.core.record.ElectionAborted;
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.PrimaryElected;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.Election;
+import io.slotkeeper.core.raftlog.ElectionAborted;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.PrimaryElected;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.simulation.loss.ReportedLossCheck.SilentLoss;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Write;

@@ -1,13 +1,13 @@
 package io.slotkeeper.simulation.loss;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.DecisionRecorded;
-import io.slotkeeper.core.record.Election;
-import io.slotkeeper.core.record.ElectionAborted;
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.PrimaryActivated;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.DecisionRecorded;
+import io.slotkeeper.core.raftlog.Election;
+import io.slotkeeper.core.raftlog.ElectionAborted;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.PrimaryActivated;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

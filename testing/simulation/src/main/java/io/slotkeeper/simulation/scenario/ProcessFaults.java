@@ -1,7 +1,7 @@
 package io.slotkeeper.simulation.scenario;
 
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.Maintenance;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.Maintenance;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;

@@ -1,6 +1,6 @@
 package io.slotkeeper.simulation.scenario;
 
-import io.slotkeeper.core.decide.FailoverSettings;
+import io.slotkeeper.core.candidate.FailoverSettings;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -10,13 +10,13 @@ import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentIdentity;
-import io.slotkeeper.core.record.ClusterInitialized;
-import io.slotkeeper.core.record.GroupChanged;
-import io.slotkeeper.core.record.ManagementModeChanged;
-import io.slotkeeper.core.record.NodeRegistered;
-import io.slotkeeper.core.record.ShardFormed;
-import io.slotkeeper.core.record.ShardsPlanned;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ClusterInitialized;
+import io.slotkeeper.core.raftlog.GroupChanged;
+import io.slotkeeper.core.raftlog.ManagementModeChanged;
+import io.slotkeeper.core.raftlog.NodeRegistered;
+import io.slotkeeper.core.raftlog.ShardFormed;
+import io.slotkeeper.core.raftlog.ShardsPlanned;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotRange;

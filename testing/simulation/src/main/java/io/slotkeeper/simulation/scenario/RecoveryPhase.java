@@ -2,18 +2,18 @@ package io.slotkeeper.simulation.scenario;
 
 import static io.slotkeeper.simulation.machine.InvariantViolation.require;
 
-import io.slotkeeper.core.analysis.AnalysisCode;
-import io.slotkeeper.core.context.ForgetBlacklist;
-import io.slotkeeper.core.decide.SkipReason;
+import io.slotkeeper.core.candidate.SkipReason;
 import io.slotkeeper.core.detect.DetectionSettings;
+import io.slotkeeper.core.diagnosis.AnalysisCode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.ForgetBlacklist;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.OperationRequest.Action;
@@ -25,7 +25,9 @@ import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.loss.Exemption;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Write;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -70,6 +72,9 @@ final class RecoveryPhase {
 
     private final FakeCluster cluster;
     private final FakeRaft raft;
+    /** The operator does not repeat a failed command at once. Each failed failover would lengthen the backoff. */
+    private final Map<String, Long> nextDecisionNanos = new HashMap<>();
+
     private long leaderSinceNanos = Long.MAX_VALUE;
 
     RecoveryPhase(FakeCluster cluster) {
@@ -261,8 +266,12 @@ final class RecoveryPhase {
         boolean chosen = true;
         for (Shard shard : cluster.map().shards()) {
             if (status.contains("`slotkeeper failover " + shard.id() + " --to ")
-                    && !isStatusOutdated(shard)
                     && !Write.isForeign(node(shard).data)) {
+                chosen = false;
+                if (cluster.nanos() < nextDecisionNanos.getOrDefault(shard.id(), 0L)) {
+                    continue;
+                }
+                nextDecisionNanos.put(shard.id(), cluster.nanos() + DECISION_MILLIS * 1_000_000);
                 boolean either = status.contains("`slotkeeper failover " + shard.id() + "`");
                 boolean primary = !either || cluster.dataInvariants().checker().isPrimaryMostComplete(shard);
                 if (primary) {
@@ -273,16 +282,9 @@ final class RecoveryPhase {
                         shard.id(),
                         primary ? Optional.of(shard.primary().agent()) : Optional.empty(),
                         DECISION_MILLIS));
-                chosen = false;
             }
         }
         return chosen;
-    }
-
-    /** The leader ignores a new agent for a second. Each failover that fails meanwhile would lengthen the backoff. */
-    private boolean isStatusOutdated(Shard shard) {
-        return shard.isStandalone()
-                && cluster.nanos() - node(shard).standalone().listeningSinceNanos < DECISION_MILLIS * 1_000_000;
     }
 
     /**
@@ -343,7 +345,8 @@ final class RecoveryPhase {
                         + cluster.map().shards().stream()
                                 .filter(s -> !isWritable(s))
                                 .map(new ShardDescriptions(cluster)::describe)
-                                .toList());
+                                .toList()
+                        + (raft.hasLeader() ? "; status: " + status().text() : "; there is no leader"));
     }
 
     private FakeNode node(Shard shard) {

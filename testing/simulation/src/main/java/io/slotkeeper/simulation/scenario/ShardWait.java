@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.scenario;
 
-import io.slotkeeper.core.analysis.Checkpoint;
+import io.slotkeeper.core.diagnosis.Checkpoint;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.record.ClusterState;
+import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.EnumMap;

@@ -1,7 +1,7 @@
 package io.slotkeeper.simulation.scenario;
 
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.Maintenance;
+import io.slotkeeper.core.raftlog.Maintenance;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.FakeCoordinator;

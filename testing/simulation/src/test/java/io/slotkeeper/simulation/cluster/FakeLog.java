@@ -1,9 +1,9 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.record.ApplyOutcome;
-import io.slotkeeper.core.record.ClusterState;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

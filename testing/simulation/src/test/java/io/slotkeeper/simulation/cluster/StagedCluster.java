@@ -1,8 +1,8 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
-import io.slotkeeper.core.decide.FailoverSettings;
+import io.slotkeeper.core.candidate.FailoverSettings;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.options.ControlOptions;

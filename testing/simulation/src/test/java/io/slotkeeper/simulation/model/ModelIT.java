@@ -22,6 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the models in {@code testing/model}, and that they decide as the {@link Gate} does. */
 class ModelIT {
 
+    /** In the order of the constants in {@code gate.pml}. */
+    private static final List<Facts.OldPrimary> OLD_PRIMARY = List.of(
+            Facts.OldPrimary.MAY_WRITE,
+            Facts.OldPrimary.EXITED,
+            Facts.OldPrimary.FENCED,
+            Facts.OldPrimary.PAUSED,
+            Facts.OldPrimary.LEASE_EXPIRED);
+
     private Spin spin;
 
     @BeforeEach
@@ -80,13 +88,7 @@ class ModelIT {
         return switch (rule) {
             case "promote" ->
                 new Facts.Promotion(
-                        Facts.OldPrimary.values()[v[0]],
-                        v[1] == 1,
-                        v[2] == 1,
-                        v[3] == 1,
-                        origin(v[4]),
-                        v[5] == 1,
-                        v[6] == 1);
+                        OLD_PRIMARY.get(v[0]), v[1] == 1, v[2] == 1, v[3] == 1, origin(v[4]), v[5] == 1, v[6] == 1);
             case "unfence" -> new Facts.Unfence(v[0] == 1, v[1] == 1, v[2] == 1, v[3] == 1);
             case "sync" -> {
                 Optional<Relation> relation = Optional.of(v[5] == 1 ? Relation.AHEAD : Relation.BEHIND)

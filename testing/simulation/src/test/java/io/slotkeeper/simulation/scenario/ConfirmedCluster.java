@@ -3,7 +3,7 @@ package io.slotkeeper.simulation.scenario;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.ShardStatus;
 import io.slotkeeper.core.protocol.FeatureLevel;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;

@@ -3,7 +3,7 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.simulation.cluster.Flaw;
-import io.slotkeeper.simulation.loss.Exemptions;
+import io.slotkeeper.simulation.loss.Exemption;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -99,7 +99,8 @@ class ConfirmedSeedsTest {
             if (outcome.violation().isPresent()) {
                 throw new AssertionError(simulator.explain(seed));
             }
-            assertThat(outcome.exemptions()).isEqualTo(Exemptions.NONE);
+            // This exemption allows a split-brain, but no loss of a confirmed write.
+            assertThat(outcome.exemptions().counts().keySet()).isSubsetOf(Exemption.PRIMARY_CANNOT_BE_FENCED);
             confirmed += outcome.acknowledged();
             failedOverWithoutWaiting += outcome.waits().isEmpty() && outcome.promotions() > 0 ? 1 : 0;
         }

@@ -2,19 +2,19 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.SlotCommand;
-import io.slotkeeper.core.record.ClusterInitialized;
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.NodeRegistered;
-import io.slotkeeper.core.record.PrimaryElected;
-import io.slotkeeper.core.record.ShardFormed;
-import io.slotkeeper.core.record.ShardsPlanned;
-import io.slotkeeper.core.record.SlotMapRecord;
+import io.slotkeeper.core.raftlog.ClusterInitialized;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.NodeRegistered;
+import io.slotkeeper.core.raftlog.PrimaryElected;
+import io.slotkeeper.core.raftlog.ShardFormed;
+import io.slotkeeper.core.raftlog.ShardsPlanned;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;
@@ -254,7 +254,7 @@ class ControlRulesTest {
         StagedCluster cluster = StagedCluster.formed(1, 2);
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.hang(cluster.primaryOf("s1"), true);
-        cluster.run(200);
+        cluster.run(FakeAgent.HANG_AFTER_MILLIS + 200);
         cluster.makeStalePrimary(replica, 100, 5);
         cluster.run(1500);
 

@@ -11,7 +11,7 @@ import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLocalConfig;
-import io.slotkeeper.core.record.HistoryEntry;
+import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.ManagementAction;

@@ -39,7 +39,8 @@ class DownNodesScenarioTest {
     @Test
     void aHungReplicaIsDownUntilItAnswers() {
         cluster.stopProcess(replica);
-        assertThat(cluster.runUntil(() -> isDown(replica), 1000)).isTrue();
+        assertThat(cluster.runUntil(() -> isDown(replica), FakeAgent.HANG_AFTER_MILLIS + 1000))
+                .isTrue();
 
         cluster.hang(replica, false);
         assertThat(cluster.runUntil(() -> !isDown(replica), 1000)).isTrue();

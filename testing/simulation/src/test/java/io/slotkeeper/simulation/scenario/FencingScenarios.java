@@ -9,10 +9,10 @@ import static io.slotkeeper.simulation.scenario.FlawFixture.replica;
 import static io.slotkeeper.simulation.scenario.FlawFixture.settle;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.ControlEvent;
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;

@@ -7,7 +7,7 @@ import static io.slotkeeper.simulation.scenario.FlawFixture.replica;
 import static io.slotkeeper.simulation.scenario.FlawFixture.settle;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeSentinelClient;

@@ -3,7 +3,7 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.ContactLoss;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

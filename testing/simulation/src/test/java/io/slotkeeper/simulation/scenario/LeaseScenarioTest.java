@@ -3,11 +3,11 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Flaw;
@@ -117,8 +117,8 @@ class LeaseScenarioTest {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.stopProcess(old);
-
-        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, 50)).isTrue();
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, FakeAgent.HANG_AFTER_MILLIS + 150))
+                .isTrue();
         assertThat(old.node().isUp()).isFalse();
     }
 

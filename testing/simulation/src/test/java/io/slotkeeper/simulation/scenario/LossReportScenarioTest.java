@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.DecisionRecorded;
-import io.slotkeeper.core.record.ElectionKind;
-import io.slotkeeper.core.record.HistoryEntry;
+import io.slotkeeper.core.raftlog.DecisionRecorded;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;

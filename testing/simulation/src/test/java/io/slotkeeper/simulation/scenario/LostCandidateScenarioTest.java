@@ -3,12 +3,12 @@ package io.slotkeeper.simulation.scenario;
 import static io.slotkeeper.simulation.scenario.FoundBySeedsScenarioTest.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.ElectionAborted;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionAborted;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;

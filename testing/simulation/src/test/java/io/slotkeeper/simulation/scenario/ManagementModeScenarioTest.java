@@ -2,16 +2,16 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.NodeConfig;
-import io.slotkeeper.core.record.HistoryEntry;
-import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.raftlog.HistoryEntry;
+import io.slotkeeper.core.raftlog.Maintenance;
+import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.ManagementResult;

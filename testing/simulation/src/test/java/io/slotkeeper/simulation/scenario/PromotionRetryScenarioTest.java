@@ -2,12 +2,12 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.record.HistoryEntry;
-import io.slotkeeper.core.record.PrimaryElected;
+import io.slotkeeper.core.raftlog.HistoryEntry;
+import io.slotkeeper.core.raftlog.PrimaryElected;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCoordinator;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.CommandType;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.proptest.Property;
 import io.slotkeeper.simulation.cluster.FakeAgent;

@@ -16,7 +16,7 @@ import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.SlotCommand;
-import io.slotkeeper.core.record.HistoryEntry;
+import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.slot.SlotRange;

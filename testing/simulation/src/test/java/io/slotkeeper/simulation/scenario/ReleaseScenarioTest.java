@@ -3,8 +3,8 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.NodeProblem;
-import io.slotkeeper.core.record.Maintenance;
-import io.slotkeeper.core.record.ManagementMode;
+import io.slotkeeper.core.raftlog.Maintenance;
+import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.ManagementResult;

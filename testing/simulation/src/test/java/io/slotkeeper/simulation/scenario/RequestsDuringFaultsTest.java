@@ -6,7 +6,7 @@ import static io.slotkeeper.simulation.scenario.ShardFaults.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.OperationKind;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.ManagementRequest;

@@ -6,7 +6,7 @@ import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.OperationKind;
-import io.slotkeeper.core.record.HistoryEntry;
+import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;

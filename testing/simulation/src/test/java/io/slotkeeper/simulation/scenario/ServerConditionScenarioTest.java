@@ -8,7 +8,7 @@ import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.UnfinishedImport;
 import io.slotkeeper.core.protocol.WriteObstacle;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.Result;

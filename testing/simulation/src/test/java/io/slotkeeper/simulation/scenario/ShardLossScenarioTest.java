@@ -15,7 +15,7 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.record.Maintenance;
+import io.slotkeeper.core.raftlog.Maintenance;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.OperationRequest;

@@ -7,7 +7,7 @@ import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.operation.OperationKind;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.Result;

@@ -4,7 +4,7 @@ import static io.slotkeeper.simulation.scenario.OperationHelpers.refused;
 import static io.slotkeeper.simulation.scenario.OperationHelpers.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.context.Effect;
+import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.RefusalCode;
@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * An agent that has just started reports a slow node as up before it has read the node's state. The leader must not
+ * An agent that has just started sends heartbeats about a slow node before it has read the node's state. The leader must not
  * take such a heartbeat as proof that the node is empty, or that it still has its data.
  */
 class UnknownNodeStateScenarioTest {

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.driver.cluster;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.driver.ShardDriver;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -11,7 +11,7 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.record.Election;
+import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Permit;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.slotkeeper.core.driver.cluster;
 
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.OpenSlots;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.observation.OpenSlots;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
 import io.slotkeeper.core.protocol.ReportedNodeState;

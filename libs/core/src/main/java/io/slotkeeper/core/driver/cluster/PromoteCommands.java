@@ -1,12 +1,12 @@
 package io.slotkeeper.core.driver.cluster;
 
-import io.slotkeeper.core.analysis.ObservedNode;
-import io.slotkeeper.core.analysis.ShardView;
-import io.slotkeeper.core.context.LoopContext;
-import io.slotkeeper.core.context.OpenSlots;
-import io.slotkeeper.core.context.SlotClaim;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.OpenSlots;
+import io.slotkeeper.core.observation.SlotClaim;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.FormerPrimary;
@@ -14,8 +14,8 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.record.Election;
-import io.slotkeeper.core.record.ElectionKind;
+import io.slotkeeper.core.raftlog.Election;
+import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.slotkeeper.core.driver.cluster;
 
-import static io.slotkeeper.core.analysis.Views.down;
-import static io.slotkeeper.core.analysis.Views.following;
-import static io.slotkeeper.core.analysis.Views.observed;
-import static io.slotkeeper.core.analysis.Views.shard;
-import static io.slotkeeper.core.analysis.Views.silent;
-import static io.slotkeeper.core.analysis.Views.up;
+import static io.slotkeeper.core.diagnosis.Views.down;
+import static io.slotkeeper.core.diagnosis.Views.following;
+import static io.slotkeeper.core.diagnosis.Views.observed;
+import static io.slotkeeper.core.diagnosis.Views.shard;
+import static io.slotkeeper.core.diagnosis.Views.silent;
+import static io.slotkeeper.core.diagnosis.Views.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.analysis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.ProcessState;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,0 @@
-package io.slotkeeper.core.analysis;
-
-/**
- * A row of the analysis table that matches a shard.
- *
- * @param code the row
- * @param text the diagnosis for this shard, as the operator reads it
- */
-public record Finding(AnalysisCode code, String text) {}

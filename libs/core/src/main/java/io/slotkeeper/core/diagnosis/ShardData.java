@@ -1,0 +1,197 @@
+package io.slotkeeper.core.diagnosis;
+
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Gate;
+import io.slotkeeper.core.safety.KeyCountRules;
+import io.slotkeeper.core.safety.Origin;
+import io.slotkeeper.core.safety.Position;
+import io.slotkeeper.core.safety.Relation;
+import io.slotkeeper.core.safety.ReplicationHistory;
+import io.slotkeeper.core.safety.StreamOffset;
+import io.slotkeeper.core.safety.Verdict;
+import io.slotkeeper.core.safety.WaitReason;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Compares the data of a shard's nodes, and asks the {@link Gate} what may be overwritten. Pure. */
+public record ShardData(ShardView view) {
+
+    public Origin originOf(ObservedNode node) {
+        return DataOrigins.of(view, node);
+    }
+
+    /** Returns whether the node is up with data that is not the shard's. */
+    public boolean isForeign(ObservedNode node) {
+        return originOf(node).isForeign() && node.isUp();
+    }
+
+    /**
+     * Returns how the data of one node relates to that of another; empty while a report is awaited. Both must have a reported
+     * state.
+     */
+    public Optional<Relation> compare(ObservedNode one, ObservedNode other) {
+        boolean authoritative = one.id().equals(view.primary().id()) && isPrimaryAuthoritative();
+        boolean awaited = one.isDataExpected() || other.isDataExpected() || (!authoritative && isOutdated(other));
+        Position mine = awaited ? Positions.withoutMarker(view, one) : Positions.of(view, one);
+        Position theirs = awaited ? Positions.withoutMarker(view, other) : Positions.of(view, other);
+        Relation relation = (authoritative ? Positions.asAuthoritative(view, mine) : mine).compareTo(theirs);
+        if (awaited) {
+            return Optional.of(relation).filter(known -> authoritative ? known.includesOther() : !known.isConflict());
+        }
+        boolean marked = history(one).isPresent()
+                && history(other).isPresent()
+                && (mine.history().last().isPresent() || theirs.history().last().isPresent());
+        if (marked || !relation.isConflict() || (relation == Relation.DIVERGED && !authoritative)) {
+            return Optional.of(relation);
+        }
+        return Optional.of(
+                authoritative
+                        ? KeyCountRules.ofAuthoritative(server(one), server(other))
+                        : KeyCountRules.ofRestarted(server(one), server(other)));
+    }
+
+    /** Returns whether the primary's data counts as the shard's: it was elected or verified, and is not foreign. */
+    private boolean isPrimaryAuthoritative() {
+        return view.primary()
+                        .reportedState()
+                        .filter(state -> state.role() == NodeRole.PRIMARY)
+                        .filter(state -> !state.isUnverified() || isRecordedProcess(state))
+                        .isPresent()
+                && !originOf(view.primary()).isForeign();
+    }
+
+    private boolean isRecordedProcess(ReportedNodeState state) {
+        return view.committed()
+                .dataSet()
+                .filter(known -> known.primaryRunId().equals(state.runId()))
+                .isPresent();
+    }
+
+    /** A link that is reported as up may lead to a process that has exited, so the replica may have more than it reports. */
+    private static boolean isOutdated(ObservedNode replica) {
+        ReportedNodeState state = replica.reportedState().orElseThrow();
+        return (state.synced() && state.linkUp())
+                || replica.data().filter(data -> data.isOutdated(state)).isPresent();
+    }
+
+    private static Optional<ReplicationHistory> history(ObservedNode node) {
+        return node.data().flatMap(DataReport::history);
+    }
+
+    private static KeyCountRules.Server server(ObservedNode node) {
+        ReportedNodeState state = node.reportedState().orElseThrow();
+        Optional<DataReport> data = node.data();
+        return new KeyCountRules.Server(
+                state.keys(),
+                state.offset() - data.map(DataReport::startOffset).orElse(0L),
+                state.fenced(),
+                data.map(DataReport::uptimeSeconds).orElse(0L),
+                state.synced() && data.isPresent()
+                        ? OptionalLong.of(data.get().linkDownSeconds())
+                        : OptionalLong.empty());
+    }
+
+    /** Returns whether the node has data of the shard that the primary lacks, and the primary has none that the node lacks. */
+    public boolean hasMoreThanPrimary(ObservedNode node) {
+        Relation relation = compare(view.primary(), node).orElse(Relation.UNKNOWN);
+        return relation == Relation.BEHIND
+                ? !originOf(node).isForeign()
+                : relation == Relation.FOREIGN
+                        && originOf(node) == Origin.OWN
+                        && originOf(view.primary()) != Origin.OWN;
+    }
+
+    /** Returns how many of the shard's replicas have no writes that this replica lacks. */
+    public long countIncluded(ObservedNode replica) {
+        Position position = Positions.of(view, replica);
+        return view.replicas().stream()
+                .filter(other -> other.reportedState().isPresent())
+                .filter(other -> position.compareTo(Positions.of(view, other)).includesOther())
+                .count();
+    }
+
+    /** Decides whether the node's keys may be deleted now. */
+    public Verdict<Facts.Overwrite> wipe(ObservedNode node) {
+        return Gate.decide(overwrite(node, false));
+    }
+
+    /**
+     * Decides whether the node may be told to replicate from the primary. That deletes nothing by itself, so the decision is
+     * deferred if the primary blocks full syncs. A primary that is down blocks them when it starts.
+     */
+    public Verdict<Facts.Overwrite> attach(ObservedNode node) {
+        return Gate.decide(
+                overwrite(node, view.blocksFullSyncs() || view.primary().isPresumedDead()));
+    }
+
+    /** Decides whether the primary may serve full syncs. */
+    public Verdict<Facts.FullSync> fullSync() {
+        boolean hasData = view.shard().state() != ShardState.FORMING
+                && !view.shard().slots().isEmpty();
+        List<Facts.Overwrite> replicas = view.replicas().stream()
+                .filter(replica -> hasData && couldSync(replica))
+                .map(replica -> overwrite(replica, false))
+                .toList();
+        return Gate.decide(new Facts.FullSync(originOf(view.primary()), !view.hasPrimaryRestarted(), replicas, false));
+    }
+
+    /** Returns why the primary must not give this node a full sync, if so. */
+    public Optional<WaitReason> fullSyncObstacle(ObservedNode replica) {
+        return couldSync(replica) ? wipe(replica).waitReason() : Optional.empty();
+    }
+
+    /** A foreign node is never attached. Only gossip could still make it a replica, if it claims slots in a cluster. */
+    private boolean couldSync(ObservedNode node) {
+        return !node.isReplacedAtAddress()
+                && (originOf(node) != Origin.FOREIGN
+                        || view.isAttached(node)
+                        || (!view.shard().isStandalone() && ShardConditions.claims(view, node)));
+    }
+
+    private Facts.Overwrite overwrite(ObservedNode node, boolean deferred) {
+        boolean empty =
+                node.isUpWithState() && node.reportedState().orElseThrow().keys() == 0;
+        // A shard gives up its data together with its last slot.
+        boolean givenUp = view.shard().slots().isEmpty() && node.isUpAs(NodeRole.REPLICA);
+        return new Facts.Overwrite(empty, originOf(node), relationOfPrimary(node), deferred, givenUp);
+    }
+
+    /**
+     * What an absent node has beyond an elected primary is the tail of a reported failover, unless its last report says
+     * otherwise. No such record covers a restarted or empty primary, which therefore waits for the node.
+     */
+    private Optional<Relation> relationOfPrimary(ObservedNode node) {
+        Optional<ReportedNodeState> primary = view.primary().reportedState();
+        if (primary.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!node.isUpWithState() && (!isPrimaryAuthoritative() || primary.get().keys() == 0)) {
+            return Optional.empty();
+        }
+        if (node.reportedState().isPresent()) {
+            return compare(view.primary(), node);
+        }
+        return node.awaitsFirstHeartbeat() ? Optional.empty() : Optional.of(Relation.AHEAD);
+    }
+
+    /** Describes what the node holds, as a clause, so that the operator can choose between two nodes. */
+    public String describe(ObservedNode node) {
+        if (node.reportedState().isEmpty()) {
+            return "the data of " + node.name() + " is unknown";
+        }
+        ReportedNodeState state = node.reportedState().get();
+        Position position = Positions.of(view, node);
+        String identity = position.history().points().stream()
+                .findFirst()
+                .map(first -> "of data set " + first.idPrefix())
+                .orElse("without a history marker");
+        StreamOffset end = position.ends().get(position.ends().size() - 1);
+        return node.name() + " holds " + state.keys() + (state.keys() == 1 ? " key " : " keys ") + identity
+                + ", up to offset " + end.offset() + " of replication ID " + end.stream();
+    }
+}

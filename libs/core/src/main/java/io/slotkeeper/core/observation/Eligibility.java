@@ -1,0 +1,75 @@
+package io.slotkeeper.core.observation;
+
+import io.slotkeeper.core.candidate.Exclusion;
+import io.slotkeeper.core.diagnosis.ConfirmedWrites;
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ShardConditions;
+import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.safety.Origin;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Determines which nodes may be promoted, apart from their health. */
+public record Eligibility(ClusterState state) {
+    /** Returns the nodes that must not be promoted because they are drained for a restart or have just joined. */
+    public Map<NodeId, Exclusion> notPromotable() {
+        Map<NodeId, Exclusion> excluded = new HashMap<>();
+        state.maintenance().drained().keySet().forEach(node -> excluded.put(node, Exclusion.DRAINED));
+        state.maintenance().membership().joining().forEach(node -> excluded.put(node, Exclusion.JOINING));
+        return excluded;
+    }
+
+    /**
+     * Like {@link #notPromotable()}, but also excludes diverged and foreign replicas. A joining replica may replace a primary whose
+     * own agent reports its failure. That primary gets no lease with which to admit the replica, and the election does
+     * not rely on the expiry of a lease.
+     */
+    public Map<NodeId, Exclusion> notPromotable(ShardView view) {
+        Map<NodeId, Exclusion> excluded = notPromotable();
+        if (excluded.containsValue(Exclusion.JOINING) && isFailureReported(view)) {
+            excluded.values().removeIf(Exclusion.JOINING::equals);
+        }
+        for (ObservedNode replica : view.replicas()) {
+            Origin origin = view.data().originOf(replica);
+            if (origin.isForeign() || origin == Origin.UNREAD) {
+                excluded.putIfAbsent(replica.id(), origin.isForeign() ? Exclusion.FOREIGN_DATA : Exclusion.DATA_UNREAD);
+            } else if (replica.hasDiverged()) {
+                excluded.putIfAbsent(replica.id(), Exclusion.DIVERGED);
+            }
+        }
+        return excluded;
+    }
+
+    private static boolean isFailureReported(ShardView view) {
+        return view.primary().agentAlive()
+                && (!view.primary().isUpAs(NodeRole.PRIMARY) || ShardConditions.primaryLacksData(view));
+    }
+
+    /** Returns whether a node has priority 0, according to the log or to a report that the log does not reflect yet. */
+    public boolean isStandby(ObservedNode node) {
+        return node.priority() == 0
+                || state.maintenance().replicaRoles().standbys().contains(node.id());
+    }
+
+    /** Returns whether a primary can get a peer lease without this replica, and may therefore outlast its promotion. */
+    public boolean isOutsidePeerLease(NodeId replica) {
+        return state.maintenance().replicaRoles().standbys().contains(replica)
+                || state.maintenance().membership().joining().contains(replica);
+    }
+
+    /** Like {@link #notPromotable(ShardView)}, but also excludes the shard's standbys and the replicas that may lack confirmed writes. */
+    public Map<NodeId, Exclusion> notPromotableAutomatically(ShardView view) {
+        Map<NodeId, Exclusion> excluded = notPromotable(view);
+        for (ObservedNode replica : view.replicas()) {
+            if (isStandby(replica)) {
+                excluded.putIfAbsent(replica.id(), Exclusion.STANDBY);
+            } else if (ConfirmedWrites.doubt(view, replica).isPresent()) {
+                excluded.putIfAbsent(replica.id(), Exclusion.MAY_LACK_CONFIRMED_WRITES);
+            }
+        }
+        return excluded;
+    }
+}

@@ -1,0 +1,39 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.operation.MoveJournal;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import java.util.function.Predicate;
+
+/**
+ * Starts the rollback of a batch, or cancels that rollback so that the slots move to the target after all. The source
+ * takes the slots back if no key has moved, if keys were only copied, or if slots were moved outside Slotkeeper.
+ *
+ * @param operation the id of the operation
+ * @param batch the batch number
+ * @param rollBack true to roll the batch back, false to continue its migration
+ */
+public record BatchDirectionChanged(long operation, int batch, boolean rollBack) implements SlotMapRecord {
+
+    @Override
+    public String subject() {
+        return ProposalSubject.batch(operation, batch);
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        Predicate<SlotBatch.State> expected =
+                rollBack ? SlotBatch.State::canRollBack : SlotBatch.State.TAKING_BACK::equals;
+        Operation current = state.operations().find(operation, batch, expected).orElse(null);
+        if (current == null) {
+            return ApplyOutcome.rejected(
+                    state,
+                    RejectReason.STALE_OPERATION,
+                    "operation " + operation + " has no batch " + batch + " that can change direction");
+        }
+        MoveJournal journal = current.journal();
+        MoveJournal next = rollBack ? journal.rollBack(batch) : journal.cancelRollback(batch);
+        return ApplyOutcome.unpublished(state.withOperations(state.operations().replace(current.withJournal(next))));
+    }
+}

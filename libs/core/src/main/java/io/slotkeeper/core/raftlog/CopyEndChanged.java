@@ -1,0 +1,34 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.operation.CopyEnd;
+import io.slotkeeper.core.operation.Operations;
+import io.slotkeeper.core.protocol.ReplicationPosition;
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+
+/**
+ * Updates the {@link CopyEnd} of a batch after its cutover. Either the target has lost keys, or the target has a new
+ * primary, which has the same position under a new replication id.
+ *
+ * @param operation the id of the operation
+ * @param batch the batch number
+ * @param position the new position; {@link ReplicationPosition#NOWHERE} if keys were lost
+ */
+public record CopyEndChanged(long operation, int batch, ReplicationPosition position) implements SlotMapRecord {
+
+    @Override
+    public String subject() {
+        return ProposalSubject.batch(operation, batch);
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        Operations operations = state.operations();
+        return operations
+                .copyEnd(operation, batch)
+                .map(end -> ApplyOutcome.unpublished(state.withOperations(operations.with(end.withPosition(position)))))
+                .orElseGet(() -> ApplyOutcome.rejected(
+                        state,
+                        RejectReason.STALE_OPERATION,
+                        "operation " + operation + " has no batch " + batch + " that has been cut over"));
+    }
+}

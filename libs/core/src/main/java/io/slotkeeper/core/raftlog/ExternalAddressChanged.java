@@ -1,0 +1,50 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.map.Address;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.SlotMapDelta;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Changes the external address of a node, which clients outside the cluster's network use. The address belongs to the
+ * agent, so it is kept when the agent's node gets a new id.
+ *
+ * @param agent the stable name of the agent
+ * @param address the external address; absent if the node no longer has one
+ * @param atMillis wall-clock time, in milliseconds since 1970
+ */
+public record ExternalAddressChanged(String agent, Optional<Address> address, long atMillis) implements SlotMapRecord {
+    private static final String CODE = "OUTSIDE_ADDRESS_CHANGED";
+
+    @Override
+    public String subject() {
+        return "outside " + agent;
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        SortedMap<String, Address> outside = new TreeMap<>(state.map().externalAddresses());
+        outside.remove(agent);
+        address.ifPresent(known -> outside.put(agent, known));
+        if (outside.equals(state.map().externalAddresses())) {
+            return ApplyOutcome.unpublished(state);
+        }
+        String text = "External clients reach the node of agent " + agent
+                + address.map(known -> " at " + known + ".").orElse(" at its own address.");
+        ClusterState updated = state.withExternalAddresses(outside);
+        List<Shard> shards = state.map().shards().stream()
+                .filter(shard -> shard.nodes().map(Node::agent).anyMatch(agent::equals))
+                .toList();
+        if (shards.isEmpty()) {
+            return ApplyOutcome.unpublished(updated.withHistory(atMillis, "", type(), CODE, text, Map.of()));
+        }
+        SlotMapDelta delta = updated.deltaOf(CODE, shards);
+        return ApplyOutcome.changed(
+                updated.withMap(delta).withHistory(atMillis, shards.get(0).id(), type(), CODE, text, Map.of()), delta);
+    }
+}

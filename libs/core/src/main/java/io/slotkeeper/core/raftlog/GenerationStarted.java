@@ -1,0 +1,28 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+
+/**
+ * Starts a new coordinator generation. A coordinator group commits this record when it takes over nodes whose agents
+ * may have followed another group. Its commands then supersede those of all earlier groups; see
+ * {@link io.slotkeeper.core.protocol.FencingToken}.
+ *
+ * @param generation the new generation, which is greater than any that the agents have seen
+ */
+public record GenerationStarted(long generation) implements SlotMapRecord {
+
+    @Override
+    public String subject() {
+        return type().name();
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        return generation > state.generation()
+                ? ApplyOutcome.unpublished(state.withGeneration(generation))
+                : ApplyOutcome.rejected(
+                        state,
+                        RejectReason.STALE_EPOCH,
+                        "coordinator generation " + state.generation() + " has already started");
+    }
+}

@@ -1,0 +1,20 @@
+package io.slotkeeper.core.raftlog;
+
+/**
+ * A no-op record. The leader commits it to check that it can still commit, and to keep the commit path warm: the first
+ * commits of a newly started or idle JVM are many times slower than later ones.
+ *
+ * @param term the Raft term of the leader
+ */
+public record LeaderNoOp(long term) implements SlotMapRecord {
+
+    @Override
+    public String subject() {
+        return type().name();
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        return ApplyOutcome.unpublished(state);
+    }
+}

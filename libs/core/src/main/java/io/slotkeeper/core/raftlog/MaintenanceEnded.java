@@ -1,0 +1,32 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.map.ShardNames;
+import java.util.Map;
+
+/**
+ * Ends a maintenance pause.
+ *
+ * @param shard the shard id, or {@link Maintenance#CLUSTER} for all shards
+ * @param code {@code RESUMED} if the operator ended the pause, or {@code PAUSE_OVER} if it expired
+ * @param atMillis wall-clock time, in milliseconds since 1970
+ */
+public record MaintenanceEnded(String shard, String code, long atMillis) implements SlotMapRecord {
+
+    @Override
+    public String subject() {
+        return "pause " + shard;
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        if (!state.maintenance().pauses().containsKey(shard)) {
+            return ApplyOutcome.unpublished(state);
+        }
+        String noun = ShardNames.noun(state.map());
+        String text = "The maintenance pause of "
+                + (shard.equals(Maintenance.CLUSTER) ? "all " + noun + "s" : noun + " " + shard) + " is over.";
+        return ApplyOutcome.unpublished(
+                state.withMaintenance(state.maintenance().withoutPause(shard))
+                        .withHistory(atMillis, shard, type(), code, text, Map.of()));
+    }
+}

@@ -1,0 +1,37 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.map.ShardNames;
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import java.util.Map;
+
+/**
+ * Pauses automatic failovers and repairs for one shard or for all shards. Replaces an existing pause.
+ *
+ * @param shard the shard id, or {@link Maintenance#CLUSTER} for all shards
+ * @param forMillis the duration, measured on the leaders' clocks
+ * @param reason the reason that the operator gave; may be empty
+ * @param atMillis wall-clock time, in milliseconds since 1970
+ */
+public record MaintenancePaused(String shard, long forMillis, String reason, long atMillis) implements SlotMapRecord {
+    /** The reason code of the history event, and of every decision not to act because of a pause. */
+    public static final String CODE = "MAINTENANCE_PAUSE";
+
+    @Override
+    public String subject() {
+        return "pause " + shard;
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        if (!shard.equals(Maintenance.CLUSTER) && state.map().shard(shard).isEmpty()) {
+            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
+        }
+        String noun = ShardNames.noun(state.map());
+        String text = "Automatic failovers and repairs of "
+                + (shard.equals(Maintenance.CLUSTER) ? "all " + noun + "s" : noun + " " + shard) + " are paused for "
+                + forMillis / 1000 + " s" + (reason.isEmpty() ? "." : ": " + reason + ".");
+        return ApplyOutcome.unpublished(
+                state.withMaintenance(state.maintenance().withPause(shard, new Maintenance.Pause(forMillis, reason)))
+                        .withHistory(atMillis, shard, type(), CODE, text, Map.of("forMillis", forMillis)));
+    }
+}

@@ -1,0 +1,28 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import java.util.List;
+
+/**
+ * Marks a node as removed. A removed node gets a new ID if its files could not be emptied, and must not pass for an unused spare.
+ *
+ * @param node the new ID
+ */
+public record NodeRetired(NodeId node) implements SlotMapRecord {
+
+    @Override
+    public String subject() {
+        return "retired " + node;
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        if (state.map().shardOf(node).isPresent()) {
+            return ApplyOutcome.rejected(state, RejectReason.WRONG_STATE, "node " + node + " is in a shard");
+        }
+        Maintenance maintenance = state.maintenance();
+        return ApplyOutcome.unpublished(state.withMaintenance(
+                maintenance.withMembership(maintenance.membership().retire(List.of(node)))));
+    }
+}

@@ -1,0 +1,45 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationPlan;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import java.util.Map;
+
+/**
+ * Replaces the plan for the rest of an operation, because the slots or shards involved have changed since it was
+ * planned.
+ *
+ * @param id the id of the operation, which must be queued, or running without an open batch
+ * @param plan the new plan
+ * @param atMillis wall-clock time, in milliseconds since 1970
+ */
+public record OperationReplanned(long id, OperationPlan plan, long atMillis) implements SlotMapRecord {
+
+    @Override
+    public String subject() {
+        return "operation " + id;
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        Operation operation = state.operations()
+                .find(id)
+                .filter(o -> o.state() == OperationState.QUEUED || o.state() == OperationState.RUNNING)
+                .filter(o -> o.journal().batches().isEmpty())
+                .orElse(null);
+        if (operation == null) {
+            return ApplyOutcome.rejected(
+                    state, RejectReason.STALE_OPERATION, "operation " + id + " has ended, or is moving slots");
+        }
+        Operation next = operation.withPlan(plan, operation.journal().replanned(plan, state.map()));
+        return ApplyOutcome.unpublished(state.withOperations(state.operations().replace(next))
+                .withHistory(
+                        atMillis,
+                        plan.shard(),
+                        type(),
+                        type().name(),
+                        "Operation " + id + " was replanned because slots or shards have changed: " + plan.text(),
+                        Map.of("operation", id, "slots", (long) plan.slots().size())));
+    }
+}

@@ -1,0 +1,91 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.map.SlotMove;
+import io.slotkeeper.core.operation.MoveJournal;
+import io.slotkeeper.core.operation.MoveSettings;
+import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationPlan;
+import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Creates an operation. The operation runs at once, or is queued behind the operation in progress.
+ *
+ * @param id the id of the new operation, which must be the next unused id
+ * @param plan what the operation will do
+ * @param settings the throttle and the big-key policy
+ * @param atMillis wall-clock time, in milliseconds since 1970
+ */
+public record OperationStarted(long id, OperationPlan plan, MoveSettings settings, long atMillis)
+        implements SlotMapRecord {
+
+    @Override
+    public String subject() {
+        return type().name();
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        if (id != state.operations().nextId()) {
+            return ApplyOutcome.rejected(
+                    state,
+                    RejectReason.STALE_OPERATION,
+                    "another operation was started at the same time; the next id is "
+                            + state.operations().nextId());
+        }
+        if (state.maintenance().management().mode() != ManagementMode.IN_CHARGE) {
+            return ApplyOutcome.rejected(
+                    state,
+                    RejectReason.WRONG_STATE,
+                    "Slotkeeper does not move slots while its management mode is "
+                            + state.maintenance().management().mode().label());
+        }
+        Optional<String> unknown = plan.moves().stream()
+                .map(SlotMove::to)
+                .filter(shard -> state.map().shard(shard).isEmpty() && !isAdded(shard))
+                .findFirst();
+        if (unknown.isPresent()) {
+            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + unknown.get());
+        }
+        Optional<String> obstacle = MembershipChange.obstacle(state, plan);
+        if (obstacle.isPresent()) {
+            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_NODE, obstacle.get());
+        }
+        if (MembershipChange.mustWaitForElection(state, plan)) {
+            return ApplyOutcome.rejected(
+                    state, RejectReason.WRONG_STATE, "an affected shard is changing its primary; try again");
+        }
+        Operation operation =
+                new Operation(id, plan, settings, initialStatus(state), MoveJournal.of(plan, state.map()), atMillis, 0);
+        ClusterState updated = state.withOperations(state.operations().plus(operation))
+                .withHistory(
+                        atMillis,
+                        plan.shard(),
+                        type(),
+                        operation.status().code(),
+                        "Operation " + id + ": " + plan.text() + " "
+                                + operation.status().text(),
+                        Map.of("operation", id, "slots", (long) plan.slots().size()));
+        return operation.state() == OperationState.RUNNING
+                ? MembershipChange.begin(updated, plan)
+                : ApplyOutcome.unpublished(updated);
+    }
+
+    private boolean isAdded(String shard) {
+        return plan.added().filter(s -> s.id().equals(shard)).isPresent();
+    }
+
+    private static OperationStatus initialStatus(ClusterState state) {
+        return state.operations()
+                .current()
+                .or(() -> state.operations().nextQueued())
+                .map(before -> new OperationStatus(
+                        OperationState.QUEUED,
+                        "OPERATION_QUEUED",
+                        "It is queued behind operation " + before.id() + "."))
+                .orElse(new OperationStatus(OperationState.RUNNING, "OPERATION_STARTED", ""));
+    }
+}

@@ -1,0 +1,104 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.codec.BinaryInput;
+import io.slotkeeper.core.codec.FieldCodec;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The record types and their tags in the encoding. A tag is never reused.
+ *
+ * <p>During an upgrade, coordinators of two releases share the log, and a coordinator that cannot read a record cannot
+ * continue. Each type therefore has a {@link FeatureLevel}, and the leader proposes the type only after the cluster has
+ * reached that level.
+ */
+public enum RecordType {
+    CLUSTER_INITIALIZED(1, ClusterInitialized.class),
+    NODE_REGISTERED(2, NodeRegistered.class),
+    SHARDS_PLANNED(3, ShardsPlanned.class),
+    SHARD_FORMED(4, ShardFormed.class),
+    PRIMARY_ELECTED(5, PrimaryElected.class),
+    PRIMARY_ACTIVATED(6, PrimaryActivated.class),
+    ELECTION_ABORTED(7, ElectionAborted.class),
+    DECISION_NOTED(8, DecisionRecorded.class),
+    PUBLISH_TIMED(9, PublishTimed.class),
+    LEADER_PRESENT(10, LeaderNoOp.class),
+    SIZE_CHANGED(11, SizeChanged.class, FeatureLevel.V0_2),
+    OPERATION_STARTED(30, OperationStarted.class),
+    OPERATION_CHANGED(31, OperationChanged.class),
+    OPERATION_TUNED(32, OperationThrottled.class),
+    WINDOWS_OPENED(33, BatchesOpened.class),
+    WINDOW_HANDED_OVER(34, BatchHandedOver.class),
+    WINDOW_TURNED(35, BatchDirectionChanged.class),
+    WINDOWS_CLOSED(36, BatchesClosed.class),
+    SLOTS_SKIPPED(37, SlotsSkipped.class),
+    SHARD_REMOVED(38, ShardRemoved.class),
+    WINDOW_COPYING(39, BatchCopyStarted.class),
+    OPERATION_REPLANNED(40, OperationReplanned.class),
+    WINDOW_ENTRUSTED(41, AtomicMigrationStarted.class),
+    WINDOW_SWITCHED(42, BatchCutOver.class, FeatureLevel.V0_2),
+    COPY_END_CHANGED(43, CopyEndChanged.class, FeatureLevel.V0_2),
+    REPLICAS_REQUIRED(20, ReplicasRequired.class),
+    LEASE_CHANGED(29, LeaseChanged.class, FeatureLevel.V0_2),
+    MAINTENANCE_PAUSED(21, MaintenancePaused.class),
+    PAUSE_COUNTED(22, PauseTimeUpdated.class),
+    MAINTENANCE_ENDED(23, MaintenanceEnded.class),
+    NODE_DRAINED(24, NodeDrained.class),
+    DRAIN_ENDED(25, DrainEnded.class),
+    SHARD_REASSIGNED(26, ShardReassigned.class),
+    SLOTS_TAKEN(27, SlotsTaken.class),
+    SHARD_RECOVERED(28, ShardRecovered.class),
+    CUSTODY_CHANGED(45, ManagementModeChanged.class),
+    ERA_BEGUN(49, GenerationStarted.class, FeatureLevel.V0_2),
+    REPLICAS_ADMITTED(46, ReplicasAdmitted.class),
+    NODE_DROPPED(47, NodeDropped.class),
+    FOREIGN_CHANGE_ANSWERED(48, ForeignChangeHandled.class),
+    OUTSIDE_ADDRESS_CHANGED(60, ExternalAddressChanged.class, FeatureLevel.V0_2),
+    DECLARATION_CHANGED(61, DeclarationChanged.class, FeatureLevel.V0_2),
+    DOWN_NODES_CHANGED(62, DownNodesChanged.class, FeatureLevel.V0_3),
+    SENTINEL_TARGET_CHANGED(63, SentinelTargetChanged.class, FeatureLevel.V0_3),
+    GROUP_CHANGED(64, GroupChanged.class, FeatureLevel.V0_3),
+    CHECKPOINT_TAKEN(65, CheckpointTaken.class, FeatureLevel.V0_3),
+    IN_SYNC_SET_ENDED(66, InSyncSetEnded.class, FeatureLevel.V0_3),
+    STANDBY_CHANGED(67, StandbyChanged.class, FeatureLevel.V0_3),
+    FEATURE_LEVEL_RAISED(68, FeatureLevelRaised.class, FeatureLevel.V0_4),
+    NODE_RETIRED(69, NodeRetired.class, FeatureLevel.V0_4),
+    DATA_SET_CHANGED(70, DataSetChanged.class, FeatureLevel.V0_4);
+
+    private static final Map<Class<?>, RecordType> BY_CLASS =
+            Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));
+
+    private final int tag;
+    private final Class<? extends Record> record;
+    private final int level;
+
+    <T extends Record & SlotMapRecord> RecordType(int tag, Class<T> record) {
+        this(tag, record, FeatureLevel.V0_1);
+    }
+
+    <T extends Record & SlotMapRecord> RecordType(int tag, Class<T> record, int level) {
+        this.tag = tag;
+        this.record = record;
+        this.level = level;
+    }
+
+    static RecordType of(SlotMapRecord record) {
+        return BY_CLASS.get(record.getClass());
+    }
+
+    /** Returns the {@link FeatureLevel} that the cluster must reach before this type may be proposed. */
+    public int level() {
+        return level;
+    }
+
+    int tag() {
+        return tag;
+    }
+
+    SlotMapRecord read(BinaryInput in) {
+        return (SlotMapRecord) FieldCodec.read(in, record);
+    }
+}

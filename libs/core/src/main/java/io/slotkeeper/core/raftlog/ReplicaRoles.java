@@ -1,0 +1,52 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What the leader has committed about the replicas' part in a failover. Immutable.
+ *
+ * @param checkpoints the checkpoint of each shard that has an {@link InSyncSet}
+ * @param standbys the nodes with priority 0. They are not peers of their primary's lease
+ */
+public record ReplicaRoles(SortedMap<String, Checkpoint> checkpoints, List<NodeId> standbys) {
+    static final ReplicaRoles NONE = new ReplicaRoles(new TreeMap<>(), List.of());
+
+    public ReplicaRoles {
+        checkpoints = Collections.unmodifiableSortedMap(new TreeMap<>(checkpoints));
+        standbys = standbys.stream().distinct().sorted().toList();
+    }
+
+    /** Returns the replicas that are not standbys. Only they grant peer leases and join the in-sync set. */
+    public List<Node> promotable(Shard shard) {
+        return standbys.isEmpty()
+                ? shard.replicas()
+                : shard.replicas().stream()
+                        .filter(node -> !standbys.contains(node.id()))
+                        .toList();
+    }
+
+    ReplicaRoles withCheckpoint(String shard, Checkpoint checkpoint) {
+        return new ReplicaRoles(SortedMaps.with(checkpoints, shard, checkpoint), standbys);
+    }
+
+    ReplicaRoles withoutCheckpoint(String shard) {
+        return new ReplicaRoles(SortedMaps.without(checkpoints, shard), standbys);
+    }
+
+    ReplicaRoles withStandby(NodeId node, boolean standby) {
+        List<NodeId> next = new ArrayList<>(standbys);
+        next.remove(node);
+        if (standby) {
+            next.add(node);
+        }
+        return new ReplicaRoles(checkpoints, next);
+    }
+}

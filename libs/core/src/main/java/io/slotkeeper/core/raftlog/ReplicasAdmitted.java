@@ -1,0 +1,27 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.map.NodeId;
+import java.util.List;
+
+/**
+ * Makes new replicas eligible for promotion, once the lease of their primary lists them as peers.
+ *
+ * @param shard the shard id
+ * @param nodes the replicas
+ */
+public record ReplicasAdmitted(String shard, List<NodeId> nodes) implements SlotMapRecord {
+    public ReplicasAdmitted {
+        nodes = List.copyOf(nodes);
+    }
+
+    @Override
+    public String subject() {
+        return "admit " + shard;
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        return ApplyOutcome.unpublished(state.withMaintenance(state.maintenance()
+                .withMembership(state.maintenance().membership().admit(nodes))));
+    }
+}

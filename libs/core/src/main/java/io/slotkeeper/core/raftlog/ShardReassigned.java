@@ -1,0 +1,83 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import io.slotkeeper.core.slot.SlotSet;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Assigns the slots of a lost shard to other shards, without their keys. The shard keeps its nodes, and stays lost
+ * until one of them comes back.
+ *
+ * @param shard the lost shard
+ * @param epoch the shard epoch that the decision was based on
+ * @param targets the slots that each shard receives; together they are all slots of the lost shard
+ * @param atMillis wall-clock time, in milliseconds since 1970
+ */
+public record ShardReassigned(String shard, long epoch, SortedMap<String, SlotSet> targets, long atMillis)
+        implements SlotMapRecord {
+    public ShardReassigned {
+        targets = Collections.unmodifiableSortedMap(new TreeMap<>(targets));
+    }
+
+    @Override
+    public String subject() {
+        return ProposalSubject.shard(shard);
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        Shard lost = state.map().shard(shard).orElse(null);
+        if (lost == null || !targets.keySet().stream().allMatch(id -> isActive(state, id))) {
+            return ApplyOutcome.rejected(
+                    state,
+                    RejectReason.UNKNOWN_SHARD,
+                    "shard " + shard + " no longer exists, or one of " + targets.keySet() + " is not active");
+        }
+        SlotSet given = targets.values().stream().reduce(SlotSet.empty(), SlotSet::union);
+        if (lost.epoch() != epoch || !given.equals(lost.slots())) {
+            return ApplyOutcome.rejected(
+                    state, RejectReason.STALE_EPOCH, "shard " + shard + " has changed since the decision");
+        }
+        if (lost.state() != ShardState.ACTIVE || targets.containsKey(shard)) {
+            return ApplyOutcome.rejected(
+                    state,
+                    RejectReason.WRONG_STATE,
+                    "shard " + shard + " is " + lost.state().label());
+        }
+        return applyTo(state, lost);
+    }
+
+    private static boolean isActive(ClusterState state, String id) {
+        return state.map().shard(id).filter(s -> s.state() == ShardState.ACTIVE).isPresent();
+    }
+
+    private ApplyOutcome applyTo(ClusterState state, Shard lost) {
+        List<Shard> changed = new ArrayList<>();
+        changed.add(lost.withSlots(SlotSet.empty()).withState(ShardState.LOST));
+        Maintenance maintenance = state.maintenance();
+        for (Map.Entry<String, SlotSet> target : targets.entrySet()) {
+            Shard before = state.map().shard(target.getKey()).orElseThrow();
+            changed.add(before.withSlots(before.slots().union(target.getValue())));
+            maintenance = maintenance.withUnclaimedSlots(
+                    target.getKey(), maintenance.unclaimedSlots(target.getKey()).union(target.getValue()));
+        }
+        maintenance = maintenance.withUnclaimedSlots(shard, SlotSet.empty()).withNoReplicasRequired(shard);
+        var delta = state.deltaOf("SHARD_LOST", changed);
+        String text =
+                "All nodes of shard " + shard + " are down. Its " + lost.slots().size() + " slots were reassigned to "
+                        + String.join(", ", targets.keySet()) + " without their keys.";
+        return ApplyOutcome.changed(
+                state.withMap(delta)
+                        .withMaintenance(maintenance)
+                        .withHistory(atMillis, shard, type(), "SHARD_LOST", text, Map.of("slots", (long)
+                                lost.slots().size())),
+                delta);
+    }
+}

@@ -1,0 +1,57 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.map.SlotMapDelta;
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Removes a shard that has no slots. Its nodes are retired, or become spares again if the shard was never formed.
+ *
+ * @param shard the shard id
+ * @param code the stable reason code
+ * @param atMillis wall-clock time, in milliseconds since 1970
+ */
+public record ShardRemoved(String shard, String code, long atMillis) implements SlotMapRecord {
+
+    @Override
+    public String subject() {
+        return ProposalSubject.shard(shard);
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        Shard removed = state.map().shard(shard).orElse(null);
+        if (removed == null) {
+            return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_SHARD, "there is no shard " + shard);
+        }
+        boolean migrating = state.operations()
+                .batches()
+                .anyMatch(w -> w.move().from().equals(shard) || w.move().to().equals(shard));
+        if (!removed.slots().isEmpty() || migrating || state.election(shard).isPresent()) {
+            return ApplyOutcome.rejected(
+                    state, RejectReason.WRONG_STATE, "shard " + shard + " has slots, or is changing its primary");
+        }
+        SlotMapDelta delta = new SlotMapDelta(state.map().version() + 1, code, List.of(), List.of(shard));
+        boolean wasFormed = removed.state() != ShardState.FORMING;
+        String text = "Shard " + shard + " was removed from the cluster; its nodes are "
+                + (wasFormed ? "reused only if a command names them." : "spares again.");
+        List<NodeId> nodes = removed.nodes().map(Node::id).toList();
+        Membership before = state.maintenance().membership();
+        Maintenance maintenance = state.maintenance()
+                .withoutShard(shard)
+                .withMembership(wasFormed ? before.retire(nodes) : before.returnToSpares(nodes));
+        for (Node node : removed.nodes().toList()) {
+            maintenance = maintenance.withoutDrained(node.id());
+        }
+        return ApplyOutcome.changed(
+                state.withMaintenance(maintenance)
+                        .withMap(delta)
+                        .withHistory(atMillis, shard, type(), code, text, Map.of()),
+                delta);
+    }
+}

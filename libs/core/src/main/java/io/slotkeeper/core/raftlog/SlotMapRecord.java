@@ -1,0 +1,74 @@
+package io.slotkeeper.core.raftlog;
+
+/**
+ * An entry of the Raft log. Each record type defines how it changes the state. Applying a record is deterministic, and
+ * a record whose preconditions no longer hold is rejected without any effect.
+ *
+ * <p>{@link RecordCodec} encodes the records. A released record type is never changed; add a new type instead.
+ */
+public sealed interface SlotMapRecord
+        permits ClusterInitialized,
+                NodeRegistered,
+                SizeChanged,
+                ShardsPlanned,
+                ShardFormed,
+                GroupChanged,
+                CheckpointTaken,
+                InSyncSetEnded,
+                StandbyChanged,
+                PrimaryElected,
+                PrimaryActivated,
+                ElectionAborted,
+                DecisionRecorded,
+                PublishTimed,
+                OperationStarted,
+                OperationChanged,
+                OperationReplanned,
+                OperationThrottled,
+                BatchesOpened,
+                BatchCopyStarted,
+                AtomicMigrationStarted,
+                BatchHandedOver,
+                BatchCutOver,
+                CopyEndChanged,
+                BatchDirectionChanged,
+                BatchesClosed,
+                SlotsSkipped,
+                ShardRemoved,
+                ReplicasRequired,
+                LeaseChanged,
+                MaintenancePaused,
+                PauseTimeUpdated,
+                MaintenanceEnded,
+                NodeDrained,
+                DrainEnded,
+                ShardReassigned,
+                SlotsTaken,
+                ShardRecovered,
+                LeaderNoOp,
+                ManagementModeChanged,
+                GenerationStarted,
+                FeatureLevelRaised,
+                NodeRetired,
+                DataSetChanged,
+                ReplicasAdmitted,
+                NodeDropped,
+                ForeignChangeHandled,
+                ExternalAddressChanged,
+                DeclarationChanged,
+                DownNodesChanged,
+                SentinelTargetChanged {
+    default RecordType type() {
+        return RecordType.of(this);
+    }
+
+    /**
+     * Returns a key for the part of the state that this record changes. While a proposal is in flight, the leader
+     * proposes no other record with the same subject, because that record would be based on stale state. The subject is
+     * not stored.
+     */
+    String subject();
+
+    /** Applies this record to the previous state. This is a pure function. */
+    ApplyOutcome applyTo(ClusterState state);
+}

@@ -1,0 +1,22 @@
+package io.slotkeeper.core.raftlog;
+
+import static io.slotkeeper.core.fixture.Samples.id;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slotkeeper.core.fixture.Samples;
+import org.junit.jupiter.api.Test;
+
+class SentinelTargetChangedTest {
+    @Test
+    void removesAReplicaButNotAPrimary() {
+        ClusterState state = Samples.after(
+                Samples.formed(),
+                new SentinelTargetChanged(id(1), true),
+                new SentinelTargetChanged(id(2), true),
+                new SentinelTargetChanged(id(1), false),
+                new SentinelTargetChanged(id(2), false));
+
+        assertThat(state.maintenance().sentinelTargets()).containsExactly(id(1));
+        assertThat(state.map()).isEqualTo(Samples.formed().map());
+    }
+}
