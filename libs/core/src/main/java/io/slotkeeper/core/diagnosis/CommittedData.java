@@ -1,5 +1,6 @@
 package io.slotkeeper.core.diagnosis;
 
+import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.safety.DataSet;
 import java.util.Collection;
 import java.util.List;
@@ -17,4 +18,10 @@ public record CommittedData(
         Optional<DataSet> dataSet, Collection<DataSet> allDataSets, long election, long newestElection) {
 
     static final CommittedData NONE = new CommittedData(Optional.empty(), List.of(), 0, 0);
+
+    /** Returns whether this is the process that the Raft log last recorded as the shard's primary. */
+    public boolean isRecordedProcess(ReportedNodeState state) {
+        return dataSet.filter(known -> known.primaryRunId().equals(state.runId()))
+                .isPresent();
+    }
 }

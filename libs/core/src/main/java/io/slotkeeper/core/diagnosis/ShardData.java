@@ -60,16 +60,10 @@ public record ShardData(ShardView view) {
         return view.primary()
                         .reportedState()
                         .filter(state -> state.role() == NodeRole.PRIMARY)
-                        .filter(state -> !state.isUnverified() || isRecordedProcess(state))
+                        .filter(state ->
+                                !state.isUnverified() || view.committed().isRecordedProcess(state))
                         .isPresent()
                 && !originOf(view.primary()).isForeign();
-    }
-
-    private boolean isRecordedProcess(ReportedNodeState state) {
-        return view.committed()
-                .dataSet()
-                .filter(known -> known.primaryRunId().equals(state.runId()))
-                .isPresent();
     }
 
     /** A link that is reported as up may lead to a process that has exited, so the replica may have more than it reports. */

@@ -106,7 +106,8 @@ public record DataSets(LoopContext context) {
                 .filter(old ->
                         old.data().filter(data -> !data.noWritesSinceStart()).isPresent())
                 .flatMap(ObservedNode::reportedState)
-                .filter(ReportedNodeState::isUnverified)
+                // The recorded process is unverified only if it has been a replica, perhaps of an unrelated server.
+                .filter(state -> state.isUnverified() && !view.committed().isRecordedProcess(state))
                 .map(ReportedNodeState::replicationId);
         view.committed()
                 .dataSet()

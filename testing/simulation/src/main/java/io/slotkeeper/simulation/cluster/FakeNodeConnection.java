@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * An agent's connection to its simulated server, and its view of the server's host. The product's {@link ProcessTracker}
@@ -23,7 +24,7 @@ final class FakeNodeConnection implements ProcessTracker.Host {
     private static final long POLL_MICROS = 5000;
 
     /** A request to the server. {@code onReply} receives whether it was executed. */
-    private record Request(Runnable effect, Consumer<Boolean> onReply) {}
+    private record Request(int connection, Runnable effect, Consumer<Boolean> onReply) {}
 
     private final FakeCluster cluster;
     private final FakeAgent agent;
@@ -34,6 +35,7 @@ final class FakeNodeConnection implements ProcessTracker.Host {
     /** The process at the other end of the connection. */
     private String runId = "";
 
+    private int connections;
     private int resumes;
     private long stoppedSinceNanos;
 
@@ -93,6 +95,7 @@ final class FakeNodeConnection implements ProcessTracker.Host {
             return false;
         }
         tracker.onConnected();
+        connections++;
         runId = agent.node().runId;
         viewFresh = false;
         return true;
@@ -115,7 +118,7 @@ final class FakeNodeConnection implements ProcessTracker.Host {
 
     /** Sends a request. A server that is silent executes its pending requests in order when it resumes. */
     void send(Runnable effect, Consumer<Boolean> onReply) {
-        pending.addLast(new Request(effect, onReply));
+        pending.addLast(new Request(connections, effect, onReply));
         if (pending.size() == 1) {
             deliver();
         }
@@ -129,10 +132,12 @@ final class FakeNodeConnection implements ProcessTracker.Host {
         }
         List<Request> requests = List.copyOf(pending);
         pending.clear();
-        if (open) {
-            requests.forEach(request -> request.effect.run());
+        Predicate<Request> arrives = request -> open && request.connection == connections;
+        requests.stream().filter(arrives).forEach(request -> request.effect.run());
+        for (Request request : requests) {
+            boolean executed = arrives.test(request);
+            agent.process().run(() -> request.onReply.accept(executed));
         }
-        requests.forEach(request -> agent.process().run(() -> request.onReply.accept(open)));
     }
 
     NodeState state(NodeProblem problem) {
