@@ -13,10 +13,8 @@ import org.junit.jupiter.api.Test;
 class GroupRequestCodecTest {
     @Test
     void aRequestWithoutAGroupHasExactlyTheReleasedFields() {
-        assertThat(RequestCodec.MANAGEMENT
-                        .write(new ManagementRequest(ManagementAction.ADOPT, true))
-                        .encode())
-                .isEqualTo("{\"wish\":\"ADOPT\",\"dryRun\":true}");
+        assertThat(RequestCodec.MANAGEMENT.write(new ManagementRequest(ManagementAction.ADOPT, true)))
+                .isEqualTo(new JsonObject("{\"wish\":\"ADOPT\",\"dryRun\":true}"));
     }
 
     @Test

@@ -20,7 +20,7 @@ public final class PendingReplicas {
     private PendingReplicas() {}
 
     /** Returns the reason to postpone the promotion of the best available replica, if there is one. */
-    static Optional<SkipReason> reasonToWait(ShardView view, ObservedNode candidate) {
+    public static Optional<SkipReason> reasonToWait(ShardView view, ObservedNode candidate) {
         for (ObservedNode other : view.replicas()) {
             if (!other.id().equals(candidate.id()) && isAwaited(view, candidate, other)) {
                 return Optional.of(SkipReason.REPLICA_AWAITED);

@@ -4,6 +4,7 @@ import io.slotkeeper.core.candidate.Decision;
 import io.slotkeeper.core.candidate.Exclusion;
 import io.slotkeeper.core.candidate.FailoverPlanner;
 import io.slotkeeper.core.candidate.LossEstimate;
+import io.slotkeeper.core.candidate.PendingReplicas;
 import io.slotkeeper.core.candidate.SkipReason;
 import io.slotkeeper.core.diagnosis.AnalysisCode;
 import io.slotkeeper.core.diagnosis.Checkpoint;
@@ -164,6 +165,9 @@ final class RoleChanges {
         ObservedNode candidate = chooseByData(view);
         if (view.data().isForeign(candidate)) {
             askOperator(view, "no node that is up has its data", " --to NODE --force");
+        } else if (hasOnlyLoadedData(view, candidate)
+                && PendingReplicas.reasonToWait(view, candidate).isPresent()) {
+            askOperator(view, SkipReason.REPLICA_AWAITED, "a replica that has not reported may have newer data", "");
         } else if (!drivers.of(view.shard()).canTakeOver(candidate)) {
             askOperator(view, candidate.name() + " cannot be promoted because it is a replica of no node", "");
         } else if (!candidate.equals(view.primary()) && context.eligibility().isStandby(candidate)) {
@@ -207,13 +211,27 @@ final class RoleChanges {
         }
     }
 
+    /** A demoted primary that has kept running has all of the shard's writes. */
+    private static boolean hasOnlyLoadedData(ShardView view, ObservedNode candidate) {
+        return !candidate.equals(view.primary())
+                || (view.isPrimaryUnverified()
+                        && candidate
+                                .reportedState()
+                                .filter(view.committed()::isRecordedProcess)
+                                .isEmpty());
+    }
+
     private void askOperator(ShardView view, String obstacle, String flags) {
+        askOperator(view, SkipReason.NO_ELIGIBLE_REPLICA, obstacle, flags);
+    }
+
+    private void askOperator(ShardView view, SkipReason reason, String obstacle, String flags) {
         String shard = view.shard().id();
         String problem = "Shard " + shard + " has no primary, and " + obstacle + ".";
         String remedy = " `slotkeeper failover " + shard + flags
                 + "` promotes another node; writes that the promoted node has not received are lost.";
         Finding finding = new Finding(AnalysisCode.WRONG_PRIMARY, problem);
-        events.onDecision(shard, new Decision.Skip(finding, SkipReason.NO_ELIGIBLE_REPLICA, problem + remedy));
+        events.onDecision(shard, new Decision.Skip(finding, reason, problem + remedy));
     }
 
     private void reinstate(ShardView view, ObservedNode candidate) {

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Maintains each shard's in-sync set and {@link Checkpoint} under {@code write-safety confirmed}. Every set with members comes from a {@link CheckpointRound}, so a replica is a member only once it has caught up, and clients wait for fewer replicas only after the
@@ -114,7 +115,7 @@ public final class InSyncSets {
     private boolean recordAddedReplicas(Shard shard) {
         Optional<Checkpoint> committed =
                 context.state().checkpoint(shard.id()).filter(checkpoint -> !checkpoint.isPending());
-        List<NodeId> added = shard.replicas().stream()
+        List<NodeId> added = Stream.concat(shard.replicas().stream(), replicasOfEmptiedSources(shard))
                 .map(Node::id)
                 .filter(node -> committed
                         .filter(checkpoint -> checkpoint.processOf(node).isEmpty())
@@ -128,6 +129,19 @@ public final class InSyncSets {
                     context.now().epochMillis()));
         }
         return !added.isEmpty();
+    }
+
+    /** Redis attaches the replicas of a shard that gives away its last slot to the primary that receives it. */
+    private Stream<Node> replicasOfEmptiedSources(Shard target) {
+        return context.state()
+                .operations()
+                .batches()
+                .filter(batch -> batch.move().to().equals(target.id()))
+                .map(batch -> batch.move().from())
+                .distinct()
+                .flatMap(source -> context.state().map().shard(source).stream())
+                .filter(source -> source.slots().isEmpty())
+                .flatMap(source -> source.replicas().stream());
     }
 
     private void reconcile(String shard) {

@@ -77,22 +77,25 @@ final class ReplicaTracker {
         behindNanos.values().removeIf(nanos -> now.millisSince(nanos) > STEADY_MILLIS);
     }
 
-    /** Returns how many more replicas the primary has than the shard's own that may be connected. */
+    /**
+     * Returns how many of the primary's replicas are not the shard's. A silent replica may or may not be among those that are
+     * connected, so it can neither reveal a foreign replica nor explain away a known one.
+     */
     private static int surplusReplicas(ShardView view) {
         int connected = view.primary()
                 .condition()
                 .map(NodeCondition::connectedReplicas)
                 .orElse(OptionalInt.empty())
                 .orElse(0);
-        return (int) Math.max(
-                0,
-                connected
-                        - view.replicas().stream()
-                                .filter(replica -> !replica.isDown()
-                                        && (!replica.isUpWithState()
-                                                || replica.follows(
-                                                        view.primary().id())))
-                                .count());
+        long attached = view.replicas().stream()
+                .filter(replica -> replica.isUpWithState()
+                        && replica.follows(view.primary().id()))
+                .count();
+        long silent = view.replicas().stream()
+                .filter(replica -> !replica.isDown() && !replica.isUpWithState())
+                .count();
+        int known = view.checkpoint().map(Checkpoint::foreignReplicas).orElse(0);
+        return (int) Math.max(0, Math.min(connected - attached, Math.max(connected - attached - silent, known)));
     }
 
     /** A replica that is briefly busy stays connected; its offset shows when it falls behind. */

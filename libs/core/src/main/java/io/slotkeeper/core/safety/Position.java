@@ -89,8 +89,13 @@ public record Position(
                 && streams().noneMatch(mine -> other.streams().anyMatch(mine::equals));
     }
 
+    /** No election separates this data from data that ends in the stream of its last marker: one primary wrote both. */
     private boolean supersedes(Position other) {
-        return !other.empty && other.tail != Tail.UNRECORDED && history.supersedes(other.history);
+        boolean samePrimary = history.last()
+                .filter(marker ->
+                        other.ends.stream().anyMatch(end -> end.stream().equals(marker.idPrefix())))
+                .isPresent();
+        return !other.empty && other.tail != Tail.UNRECORDED && !samePrimary && history.supersedes(other.history);
     }
 
     private Contained contains(Position other) {

@@ -19,6 +19,8 @@ class PositionTest {
         "an AOF that may be truncated,         A:5:1|X:0|UNKNOWN,         A:5:1|A:9|RECORDED,   BEHIND",
         "an AOF with a later marker,           A:8:1|X:0|UNKNOWN,         A:5:1|A:7|RECORDED,   AHEAD",
         "two AOFs with the same marker,        A:5:1|X:0|UNKNOWN,         A:5:1|Y:0|UNKNOWN,    SAME",
+        "an old RDB of a primary that survived an election, A:5:1 outlived=2|A:7|UNKNOWN, A:5:1|A:9|RECORDED, BEHIND",
+        "an AOF of a primary that survived an election, A:5:1 outlived=2|X:0|UNKNOWN, A:5:1|A:9|RECORDED, BEHIND",
         "an old file,                          A:5:1|X:0|UNKNOWN,         A:8:1|A:9|NONE,       BEHIND",
         "an old file that has taken writes,    A:5:1|X:3|UNRECORDED,      A:8:1|A:9|NONE,       DIVERGED",
         "a complete file that has taken writes, A:8:1|X:3|UNRECORDED,     A:8:1|A:9|NONE,       AHEAD",

@@ -119,7 +119,9 @@ final class FakeExecutor {
             case MOVE_KEYS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveStats(0, 0, 0, 0).toMap();
             case COUNT_KEYS -> Map.of(SlotCommand.CountKeys.KEYS, 0L, SlotCommand.CountKeys.ATOMIC, 1L);
             case REPORT ->
-                agent.reportsReplication() && node().hung ? Map.of(AgentCommand.Report.OUTDATED, 1L) : Map.of();
+                agent.reportsReplication() && agent.connection().isSilent()
+                        ? Map.of(AgentCommand.Report.OUTDATED, 1L)
+                        : Map.of();
             case DISCLOSE -> node().localConfigStats;
             case LOOK -> probeStats((AgentCommand.ProbeNode) command);
             case SETTLE_SLOTS -> {
@@ -181,6 +183,7 @@ final class FakeExecutor {
         if (agentCommand instanceof AgentCommand.StopScript) {
             return redis.stopScript(node()) ? Result.DONE : Result.FAILED;
         }
+        agent.connection().flush();
         if (!agent.connection().isOpen()) {
             // A real agent reaches a new process only over a new connection, on which it probes first.
             agent.probe();

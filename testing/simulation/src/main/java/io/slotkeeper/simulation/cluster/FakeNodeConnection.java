@@ -124,6 +124,13 @@ final class FakeNodeConnection implements ProcessTracker.Host {
         }
     }
 
+    /** Lets a server that has resumed execute its pending requests, which precede any later command. */
+    void flush() {
+        if (!pending.isEmpty() && !isSilent()) {
+            deliver();
+        }
+    }
+
     private void deliver() {
         boolean open = isOpen();
         if (open && isSilent()) {

@@ -144,6 +144,7 @@ final class ConfirmedRun {
             return false;
         }
         waitingSinceNanos.clear();
+        cluster.map().shards().stream().filter(shard -> shard.slots().isEmpty()).forEach(this::keepPrimaryIfAsked);
         return cluster.allActive()
                 && cluster.map().shards().stream()
                         .allMatch(shard -> shard.slots().isEmpty() || confirms(shard, sinceNanos))
@@ -163,6 +164,17 @@ final class ConfirmedRun {
                             new InvariantViolation("a shard waits without a reason: " + describe(shard) + status)));
             force(shard, again ? suggestedNode(shard, status) : Optional.empty());
         }
+    }
+
+    /** A shard without slots has no writes to lose, but a former primary with keys rejoins only on request. */
+    private void keepPrimaryIfAsked(Shard shard) {
+        suggestedNode(shard, status().text())
+                .filter(shard.primary().agent()::equals)
+                .ifPresent(primary -> cluster.request(new PromotionRequest(
+                        ElectionKind.FAILOVER,
+                        shard.id(),
+                        Optional.of(primary),
+                        PromotionRequest.DEFAULT_TIMEOUT_MILLIS)));
     }
 
     /** After a forced failover, the status may still ask to name the node whose data is kept. */

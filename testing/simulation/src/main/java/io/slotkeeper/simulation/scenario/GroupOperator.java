@@ -21,6 +21,20 @@ record GroupOperator(FakeCluster cluster) {
         cluster.map().shards().stream()
                 .filter(group -> group.state() == ShardState.OBSERVED)
                 .forEach(this::adopt);
+        cluster.redis().nodes().stream()
+                .filter(this::wasLeftOut)
+                .forEach(node ->
+                        restoreRole(node, cluster.primaryOf(node.group()).node()));
+    }
+
+    /** A server that returns after its group was adopted without it joins only once it replicates from the primary. */
+    private boolean wasLeftOut(FakeNode node) {
+        Shard group = cluster.shard(node.group());
+        return node.up
+                && group.state() == ShardState.ACTIVE
+                && group.node(node.id).isEmpty()
+                && cluster.consensus().state().history().stream()
+                        .anyMatch(entry -> entry.code().equals("GROUP_CONFLICT"));
     }
 
     private void adopt(Shard group) {

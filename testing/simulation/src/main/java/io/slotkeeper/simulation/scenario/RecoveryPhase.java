@@ -117,7 +117,8 @@ final class RecoveryPhase {
             } else if (shard.nodes().noneMatch(node -> isUsable(shard, node))
                     || hasOutdatedReplicas(shard)
                     || awaitsData(shard)
-                    || awaitsReplica(shard)) {
+                    || awaitsReplica(shard)
+                    || (!node(shard).up && isInHistory(shard, AnalysisCode.FOREIGN_DATA.name()))) {
                 start(shard);
             }
         }
@@ -172,11 +173,13 @@ final class RecoveryPhase {
      */
     private boolean awaitsReplica(Shard shard) {
         FakeNode primary = node(shard);
-        return primary.up
-                && primary.syncHeld
-                && cluster.consensus().state().history().stream()
-                        .anyMatch(entry -> entry.shard().equals(shard.id())
-                                && entry.code().equals(SkipReason.REPLICA_AWAITED.name()));
+        return primary.up && primary.syncHeld && isInHistory(shard, SkipReason.REPLICA_AWAITED.name());
+    }
+
+    private boolean isInHistory(Shard shard, String code) {
+        return cluster.consensus().state().history().stream()
+                .anyMatch(entry ->
+                        entry.shard().equals(shard.id()) && entry.code().equals(code));
     }
 
     void undrainAll() {

@@ -7,7 +7,9 @@ import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -126,5 +128,19 @@ class ConfirmedWritesScenarioTest {
 
         shard.crash("a1");
         shard.awaitPrimary("a3");
+    }
+
+    @Test
+    void aSilentReplicaDoesNotExplainAwayAForeignOne() {
+        ConfirmedCluster shard =
+                new ConfirmedCluster(true, 2, new ConfirmedSetup("", 0, 200, true, true, false), Set.of());
+
+        shard.agent("a3").stop();
+        shard.cluster.redis().crash(shard.agent("a3").node());
+        shard.run(10_000);
+
+        assertThat(shard.cluster.consensus().state().checkpoint(shard.shard))
+                .hasValueSatisfying(
+                        checkpoint -> assertThat(checkpoint.foreignReplicas()).isOne());
     }
 }

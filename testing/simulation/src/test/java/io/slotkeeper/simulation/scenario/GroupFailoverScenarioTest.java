@@ -205,4 +205,21 @@ class GroupFailoverScenarioTest {
         cluster.dataInvariants().checkEnd();
         assertThat(cluster.dataInvariants().checker().lost()).isZero();
     }
+
+    @Test
+    void aPrimaryThatRestartsEmptyAsAReplicaWaitsForASilentReplica() {
+        first.node().standalone().configuredPrimary = Optional.of(second.node());
+        cluster.hang(second, true);
+        cluster.hang(third, true);
+        cluster.restartUnnoticed(first, true);
+        cluster.run(20_000);
+        boolean servedEmpty = cluster.acceptsWrites(first);
+
+        cluster.hang(second, false);
+        cluster.hang(third, false);
+        cluster.run(10_000);
+
+        assertThat(servedEmpty).isFalse();
+        assertThat(cluster.agents()).extracting(agent -> agent.node().keys()).containsOnly(100L);
+    }
 }
