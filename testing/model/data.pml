@@ -2,7 +2,7 @@
  * The data of one shard with a primary and two replicas: the in-sync set, the choice of a candidate, and the full syncs of a
  * restarted primary. Data is the number of writes that a node has. The invariants:
  *
- * 1. In confirmed mode, a promoted replica has every confirmed write.
+ * 1. In confirmed mode, a promoted replica has every confirmed write. So has a restarted primary that continues.
  * 2. A restarted primary overwrites no replica that has more writes.
  *
  * Everything that a leader needs is in the Raft log or in reports, so a change of the leader only drops a checkpoint round.
@@ -15,6 +15,8 @@
 #define A9  9
 #define A16 16
 #define A17 17
+#define A18 18
+#define A19 19
 #ifndef WITHOUT
 #define WITHOUT 0
 #endif
@@ -30,11 +32,20 @@ typedef Replica {
     bit restarted;        /* It is not the process that the checkpoint lists. */
     bit restartedInRound;
     bit absent;           /* Its agent has reported it as exited since before the checkpoint. */
-    bit absentInRound
+    bit absentInRound;
+    bit member;
+    bit bar;              /* The primary keeps it from connecting. */
+    bit barred;           /* The checkpoint says so. */
+    bit barredInRound
 };
 Replica replica[2];
 
-bit confirmedMode;
+/* Each variant of confirmed mode adds one kind of proof. A complete node restarts with all its data. */
+mtype = { DEFAULT_MODE, BARS, PRIMARY_COMPLETE, REPLICAS_COMPLETE };
+mtype variant;
+#define confirmedMode (variant != DEFAULT_MODE)
+#define KEEPS_DATA(complete) (variant == complete && HOLDS(A19))
+
 byte data;      /* the primary's */
 byte confirmed; /* the last write that a client counts as confirmed */
 byte faults;
@@ -59,10 +70,19 @@ byte roundOffset;
 #define MIN(a, b) (a < b -> a : b)
 
 /* ConfirmedWrites: a replica that is silent or has restarted may have acknowledged anything. */
-#define MAY_BE_AHEAD(other, r) (!replica[other].absent \
+#define MAY_BE_AHEAD(other, r) (!replica[other].absent && !replica[other].barred \
     && (replica[other].down || replica[other].restarted || replica[other].data > replica[r].data))
 #define HAS_CONFIRMED(r) (replica[r].data >= checkpoint \
     && (replica[r].restarted + MAY_BE_AHEAD(1 - r, r)) < minAcks)
+
+/* SavedWrites: all replicas that may have confirmed writes are present, and the candidate has the most data. */
+#define PRESENT(r) (!replica[r].down || replica[r].absent)
+#define INTACT(r) (!replica[r].down && (!replica[r].restarted || variant == REPLICAS_COMPLETE))
+#define UNCERTAIN(r) (!INTACT(r) && !replica[r].absent)
+#define HAS_CHECKPOINT(r) (INTACT(r) && (replica[r].member || replica[r].data >= checkpoint))
+#define ON_REPLICAS ((HAS_CHECKPOINT(0) || HAS_CHECKPOINT(1)) && (UNCERTAIN(0) + UNCERTAIN(1)) < minAcks)
+#define CONTAINS(held, r) (replica[r].down || held >= replica[r].data)
+#define IS_LONGEST(held) (primary == RESTARTED && PRESENT(0) && PRESENT(1) && held >= data && CONTAINS(held, 0) && CONTAINS(held, 1))
 
 /* Without A9, a file can have a newer marker than its data. */
 #define MAY_SYNC_TO(r) MAY_OVERWRITE(!replica[r].down && replica[r].data == 0, 0, !replica[r].down, \
@@ -75,29 +95,55 @@ inline note(r) {
 
 inline list(r) {
     replica[r].restarted = replica[r].restartedInRound;
-    replica[r].absent = replica[r].absentInRound
+    replica[r].absent = replica[r].absentInRound;
+    replica[r].member = IS_MEMBER(r);
+    replica[r].barred = replica[r].barred || replica[r].barredInRound;
+    replica[r].barredInRound = 0
+}
+
+inline dropRound() {
+    roundMembers = 0;
+    replica[0].barredInRound = 0;
+    replica[1].barredInRound = 0
 }
 
 inline beginRound(members) {
     d_step { roundMembers = members; note(0); note(1); roundOffset = data }
 }
 
+inline lose(held, complete) {
+    if
+    :: !KEEPS_DATA(complete) -> held = 0
+    :: !KEEPS_DATA(complete) && held > 0 -> held--
+    :: skip
+    fi
+}
+
 inline replicaStep(r) {
     if
-    :: d_step { primary == SERVING && !replica[r].down && replica[r].data < data ->
+    :: d_step { variant == BARS && primary == SERVING && roundMembers == 0 && !replica[r].barred ->
+            replica[r].bar = 1;
+            roundMembers = 2 - r;
+            note(0); note(1);
+            roundOffset = data;
+            replica[r].barredInRound = 1 }
+    :: d_step { replica[r].barred -> replica[r].barred = 0; dropRound() }
+    :: d_step { replica[r].bar && !replica[r].barred && !replica[r].barredInRound -> replica[r].bar = 0 }
+    :: d_step { primary == SERVING && !replica[r].down && replica[r].data < data && (!replica[r].bar || !HOLDS(A18)) ->
             replica[r].data++;
             replica[r].acknowledged = replica[r].data }
     :: d_step { !replica[r].down && faults < FAULTS -> faults++; replica[r].down = 1 }
     :: replica[r].down ->
-        if :: replica[r].data = 0 :: replica[r].data > 0 -> replica[r].data-- :: skip fi;
+        lose(replica[r].data, REPLICAS_COMPLETE);
+        /* The first process after an absence holds all that the replica has acknowledged since. */
         d_step {
             replica[r].down = 0;
-            replica[r].restarted = 1;
-            replica[r].restartedInRound = 1;
+            replica[r].restarted = !replica[r].absent;
+            replica[r].restartedInRound = !replica[r].absentInRound;
             replica[r].absent = 0;
             replica[r].absentInRound = 0 }
     :: d_step { confirmedMode && primary != SERVING && !replica[r].down &&
-                MAY_PROMOTE(EXITED, 0, 1, 1, 0, HAS_CONFIRMED(r), 0) ->
+                MAY_PROMOTE(EXITED, 0, 1, 1, 0, (HAS_CONFIRMED(r) || (ON_REPLICAS && IS_LONGEST(replica[r].data))), 0) ->
             assert(replica[r].data >= confirmed) }
     :: d_step { (primary == VERIFIED || (primary == RESTARTED && !HOLDS(A8))) && !replica[r].down ->
             assert(replica[r].data <= data);
@@ -118,7 +164,7 @@ inline step() {
             clientAcks = MIN(clientAcks, acks);
             list(0); list(1);
             roundMembers = 0 }
-    :: d_step { roundMembers != 0 -> roundMembers = 0 }
+    :: d_step { roundMembers != 0 -> dropRound() }
     /* minAcks rises with a round that has begun after every older map has expired. */
     :: d_step { primary == SERVING && roundMembers == 0 && minAcks < acks && (clientAcks == acks || !HOLDS(A17)) &&
                 !replica[0].down && !replica[1].down && replica[0].data == data && replica[1].data == data ->
@@ -130,8 +176,9 @@ inline step() {
             replica[1].absent = 0 }
     :: d_step { primary == SERVING -> primary = DOWN }
     :: primary == DOWN ->
-        if :: data = 0 :: data > 0 -> data-- :: skip fi;
+        lose(data, PRIMARY_COMPLETE);
         primary = RESTARTED
+    :: d_step { confirmedMode && (variant == PRIMARY_COMPLETE || ON_REPLICAS) && IS_LONGEST(data) -> assert(data >= confirmed) }
     :: d_step { primary == RESTARTED && MAY_FULL_SYNC(0, !confirmedMode, MAY_SYNC_TO(0) && MAY_SYNC_TO(1)) ->
             primary = VERIFIED }
     :: replicaStep(0)
@@ -140,7 +187,15 @@ inline step() {
 }
 
 init {
-    if :: confirmedMode = 0 :: confirmedMode = 1 fi;
+    replica[0].member = 1;
+    replica[1].member = 1;
+    /* The search for a counterexample skips the variants that cannot have one. */
+    if
+    :: HOLDS(A16) && HOLDS(A17) && HOLDS(A18) && HOLDS(A19) -> variant = DEFAULT_MODE
+    :: HOLDS(A16) && HOLDS(A17) && HOLDS(A19) -> variant = BARS
+    :: HOLDS(A18) -> variant = PRIMARY_COMPLETE
+    :: HOLDS(A18) -> variant = REPLICAS_COMPLETE
+    fi;
 end:
     do
     :: atomic { step() }

@@ -92,7 +92,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 watch -> new ClusterDriver(vertx, options, settings, watch),
                 watch -> new StandaloneDriver(vertx, options, settings, watch));
         node = driver.node();
-        data = new ReplicationHistoryWatch(vertx, options, report -> heartbeats.onData(report));
+        data = new ReplicationHistoryWatch(vertx, options, node, report -> heartbeats.onData(report));
         acks = new ReplicaAckRequester(new SideConnection(vertx, options), settings);
         firstAck = new InitialSyncAck(new SideConnection(vertx, options));
         guard = new LeaseGuard(vertx, options.endpoints(), driver, settings, data.dataTracker());

@@ -9,6 +9,7 @@ import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.PeriodicTimer;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.detect.HeartbeatPacer;
+import io.slotkeeper.core.detect.SoleProcess;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.ContactLoss;
@@ -46,6 +47,7 @@ final class HeartbeatSender {
     private final HeartbeatPacer schedule;
     private final LeaseGuard guard;
     private Optional<PeriodicTimer> ticker = Optional.empty();
+    private final SoleProcess soleProcess = new SoleProcess();
     private boolean stopped;
     private int sentApplyErrors;
     private Optional<DataReport> data = Optional.empty();
@@ -153,6 +155,7 @@ final class HeartbeatSender {
         sentApplyErrors = node.applyErrors();
         AgentReport report = reporter.report();
         schedule.onReportSent(report);
+        soleProcess.onReport(report);
         sender.send(new Heartbeat(
                 FeatureLevel.LATEST,
                 report,
@@ -177,7 +180,9 @@ final class HeartbeatSender {
         Optional<NodeCondition> current = node.replicationFacts()
                 .map(facts -> base.get()
                         .withReplication(options.priority().orElse(facts.priority()), facts.acknowledgingReplicas())
-                        .withStream(facts.responsiveReplicas(), facts.applyErrors()))
+                        .withStream(facts.responsiveReplicas(), facts.applyErrors())
+                        .withSyncRequested(facts.syncRequested()))
+                .map(soleProcess::addTo)
                 .map(this::withKnownNodes)
                 .or(() -> condition);
         return loss == ContactLoss.NONE

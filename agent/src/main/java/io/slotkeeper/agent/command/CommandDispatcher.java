@@ -11,6 +11,7 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
@@ -44,7 +45,9 @@ final class CommandDispatcher implements NodeDriver.Registry {
             CommandType.RELEASE,
             CommandType.RETIRE,
             CommandType.DISCLAIM,
-            CommandType.FORGET);
+            CommandType.FORGET,
+            CommandType.BAR_REPLICAS,
+            CommandType.LIFT_BAR);
 
     private final Handlers handlers = new Handlers();
 
@@ -67,6 +70,9 @@ final class CommandDispatcher implements NodeDriver.Registry {
         PromoteHandler promote = new PromoteHandler(vertx, node, driver.promotion(), nodeGuard);
         on(CommandType.PROMOTE, AgentCommand.Promote.class, promote);
         on(CommandType.STOP_SCRIPT, AgentCommand.StopScript.class, new StopScriptHandler(node));
+        ReplicaBarHandler bar = new ReplicaBarHandler(vertx, node, new SideConnection(vertx, options));
+        on(CommandType.BAR_REPLICAS, AgentCommand.BarReplicas.class, bar::bar);
+        on(CommandType.LIFT_BAR, AgentCommand.LiftBar.class, bar::lift);
         on(CommandType.PAUSE_WRITES, AgentCommand.PauseWrites.class, pause::pause);
         on(CommandType.RESUME_WRITES, AgentCommand.ResumeWrites.class, pause::resume);
         on(CommandType.FENCE, AgentCommand.Fence.class, fence::fence);

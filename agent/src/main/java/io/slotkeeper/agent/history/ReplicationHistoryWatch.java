@@ -5,6 +5,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.node.StaleReplica;
@@ -41,11 +42,13 @@ public final class ReplicationHistoryWatch {
             NodeRequests.INFO_SERVER,
             NodeRequests.INFO_REPLICATION,
             NodeRequests.of("INFO", "persistence"),
-            NodeRequests.of("FUNCTION", "LIST", "LIBRARYNAME", HistoryMarker.LIBRARY, "WITHCODE"));
+            NodeRequests.of("FUNCTION", "LIST", "LIBRARYNAME", HistoryMarker.LIBRARY, "WITHCODE"),
+            FileWatch.SETTINGS);
 
     private final String agent;
     private final NodeCommands node;
     private final ReplicationLinkDiagnosis linkDiagnosis;
+    private final FileWatch files;
     private final Consumer<DataReport> listener;
     private final DataTracker dataTracker = new DataTracker();
     private boolean checking;
@@ -63,7 +66,9 @@ public final class ReplicationHistoryWatch {
      * @param listener receives a report at least once per second, and whenever the process or the replication history
      *     changes
      */
-    public ReplicationHistoryWatch(Vertx vertx, AgentOptions options, Consumer<DataReport> listener) {
+    public ReplicationHistoryWatch(
+            Vertx vertx, AgentOptions options, NodeWatch watched, Consumer<DataReport> listener) {
+        this.files = new FileWatch(watched);
         this.agent = options.name();
         this.node = new SideConnection(vertx, options);
         this.linkDiagnosis = new ReplicationLinkDiagnosis(vertx, options);
@@ -111,18 +116,29 @@ public final class ReplicationHistoryWatch {
                 return Future.succeededFuture();
             }
             InfoReply persistence = InfoReply.parse(replies.get(2).text());
-            long changes = persistence.number("rdb_changes_since_last_save", 0);
-            // A save resets the count of changes.
-            dataTracker.onChangeCount(changes + (persistence.number("rdb_last_save_time", 0) << 30));
             Optional<ReplicationHistory> history = parseHistory(replies.get(3));
-            publish(report(server, replication, history), replication);
+            DataReport read = report(server, replication, history);
             diagnoseLink(replication, server.number("uptime_in_seconds", 0));
-            boolean due = history.isPresent()
-                    && (changes != changesAtLastMarker || dataTracker.isUnmarked())
-                    && dataTracker.mayWriteMarker(nodeState)
-                    && replication.isPrimary();
-            return due ? writeMarker(server, replication, changes) : Future.succeededFuture();
+            return files.read(
+                            server,
+                            persistence,
+                            replies.get(4).fields(),
+                            history.filter(any -> DataTracker.isAtRest(nodeState, read)))
+                    .compose(known -> onRead(nodeState, read.withFiles(known), replication, persistence));
         });
+    }
+
+    private Future<Void> onRead(
+            ReportedNodeState nodeState, DataReport report, InfoReply replication, InfoReply persistence) {
+        long changes = persistence.number("rdb_changes_since_last_save", 0);
+        // A save resets the count of changes.
+        dataTracker.onChangeCount(changes + (persistence.number("rdb_last_save_time", 0) << 30));
+        publish(report, replication);
+        boolean due = report.history().isPresent()
+                && (changes != changesAtLastMarker || dataTracker.isUnmarked())
+                && dataTracker.mayWriteMarker(nodeState)
+                && replication.isPrimary();
+        return due ? writeMarker(report, replication, changes) : Future.succeededFuture();
     }
 
     private Future<List<NodeReply>> query() {
@@ -169,7 +185,7 @@ public final class ReplicationHistoryWatch {
         listener.accept(dataTracker.onDataRead(report, replication.offset()));
     }
 
-    private Future<Void> writeMarker(InfoReply server, InfoReply replication, long changes) {
+    private Future<Void> writeMarker(DataReport report, InfoReply replication, long changes) {
         ReplicationHistory next = dataTracker.nextHistory(replication.text("master_replid"), replication.offset());
         List<String> words = HistoryMarker.command(next);
         return node.run(List.of(NodeRequests.of(words.get(0), words.subList(1, words.size()))))
@@ -182,7 +198,7 @@ public final class ReplicationHistoryWatch {
                                 replies.get(0).error());
                     } else {
                         changesAtLastMarker = changes + 1;
-                        publish(report(server, replication, Optional.of(next)), replication);
+                        publish(report.withHistory(next), replication);
                     }
                     return null;
                 });

@@ -3,8 +3,11 @@ package io.slotkeeper.agent.node;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.ServerRelease;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -184,7 +187,7 @@ public final class InfoReply {
      * Returns the number of connected replicas that can answer {@code WAIT}, now or after their full sync. Backups,
      * imports and slot migrations cannot: they announce no port, and never acknowledge an offset above 0.
      */
-    int acknowledgingReplicas() {
+    public int acknowledgingReplicas() {
         return (int) IntStream.iterate(0, i -> has("slave" + i), i -> i + 1)
                 .mapToObj(i -> text("slave" + i))
                 .filter(replica -> !replica.contains("type=rdb-channel"))
@@ -194,9 +197,22 @@ public final class InfoReply {
 
     /** Returns the number of online replicas whose acknowledgments arrive. A link that drops packets stays online for a minute. */
     public int responsiveReplicas() {
-        return (int) online().map(LAG::matcher)
-                .filter(lag -> lag.find() && Long.parseLong(lag.group(1)) <= RESPONSIVE_LAG_SECONDS)
-                .count();
+        return (int) online().filter(InfoReply::isResponsive).count();
+    }
+
+    /** Returns the addresses from which only such replicas are online as have stopped acknowledging. */
+    public Set<String> silentReplicaHosts() {
+        Map<Boolean, Set<String>> byResponse = online().collect(Collectors.partitioningBy(
+                InfoReply::isResponsive,
+                Collectors.mapping(replica -> replica.replaceFirst("^ip=([^,]*),.*", "$1"), Collectors.toSet())));
+        return byResponse.get(false).stream()
+                .filter(host -> !byResponse.get(true).contains(host))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isResponsive(String replica) {
+        Matcher lag = LAG.matcher(replica);
+        return lag.find() && Long.parseLong(lag.group(1)) <= RESPONSIVE_LAG_SECONDS;
     }
 
     /** Returns whether a replica, or a tool that acts as one, is waiting for an RDB. */

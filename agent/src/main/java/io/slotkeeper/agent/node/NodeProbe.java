@@ -186,12 +186,17 @@ public final class NodeProbe {
      */
     private boolean hasInheritedGuard() {
         SyncGuard guard = SyncGuard.of(config.syncDelaySeconds());
-        return start.hasBootSettings() && (guard == SyncGuard.ELECTED || guard == SyncGuard.FENCED);
+        return start.hasBootSettings()
+                && (guard == SyncGuard.ELECTED || guard == SyncGuard.FENCED || guard == SyncGuard.BARRED);
     }
 
     ReplicationFacts replicationFacts() {
         return new ReplicationFacts(
-                priority, replication.acknowledgingReplicas(), replication.responsiveReplicas(), applyErrors());
+                priority,
+                replication.acknowledgingReplicas(),
+                replication.responsiveReplicas(),
+                applyErrors(),
+                replication.hasWaitingReplica());
     }
 
     int applyErrors() {

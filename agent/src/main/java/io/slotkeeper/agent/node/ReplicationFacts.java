@@ -11,8 +11,10 @@ import java.util.Map;
  * @param acknowledgingReplicas the number of connected replicas that can answer {@code WAIT}
  * @param responsiveReplicas the number of replicas that are in fact sending acknowledgments
  * @param applyErrors see {@link ApplyErrors}
+ * @param syncRequested whether a replica or a backup is waiting for an RDB
  */
-public record ReplicationFacts(int priority, int acknowledgingReplicas, int responsiveReplicas, int applyErrors) {
+public record ReplicationFacts(
+        int priority, int acknowledgingReplicas, int responsiveReplicas, int applyErrors, boolean syncRequested) {
     /** Returns the priority among a server's settings, or the default if they lack it. */
     static int priorityIn(Map<String, String> settings) {
         String value = settings.getOrDefault("replica-priority", "");

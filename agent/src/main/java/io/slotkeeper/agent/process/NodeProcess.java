@@ -45,6 +45,7 @@ public final class NodeProcess {
     private Optional<ExitAlarm> alarm = Optional.empty();
     private boolean closed;
     private Optional<IdentifiedProcess> found = Optional.empty();
+    private Future<?> lookup = Future.succeededFuture();
     private boolean sampling;
 
     /** A process that has been identified as the node's. */
@@ -85,7 +86,7 @@ public final class NodeProcess {
             return;
         }
         found = Optional.empty();
-        vertx.executeBlocking(() -> find(node), false)
+        lookup = vertx.executeBlocking(() -> find(node), false)
                 .onSuccess(process -> {
                     found = process;
                     process.filter(seen -> !closed).ifPresent(this::setAlarm);
@@ -225,9 +226,9 @@ public final class NodeProcess {
         T inspect(ProcessFiles files) throws IOException;
     }
 
-    /** Runs the inspection on a worker thread. Fails if the agent cannot see the process with the given run ID. */
+    /** Runs the inspection on a worker thread, once the process has been looked up. Fails if the agent cannot see the process with the given run ID. */
     public <T> Future<T> inspect(String runId, Inspection<T> inspection) {
-        return processOf(runId).compose(process -> {
+        return lookup.transform(done -> processOf(runId)).compose(process -> {
             long pid = process.handle.pid();
             return vertx.executeBlocking(
                     () -> inspection.inspect(new ProcessFiles(pid, PROC.resolve(Long.toString(pid)))), false);

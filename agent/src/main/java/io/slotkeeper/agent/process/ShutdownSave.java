@@ -1,11 +1,7 @@
 package io.slotkeeper.agent.process;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -34,10 +30,7 @@ public final class ShutdownSave {
         if (!Files.exists(process.resolve(directory).resolve("temp-" + process.pid() + ".rdb"))) {
             return false;
         }
-        Path log = logFile.isEmpty()
-                ? process.standardOutput()
-                : process.resolve(Path.of(directory).resolve(logFile).toString());
-        return Files.isRegularFile(log) && announcesShutdown(tail(log), process.pid());
+        return announcesShutdown(ServerLog.tail(process, directory, logFile, TAIL_BYTES), process.pid());
     }
 
     /**
@@ -52,13 +45,5 @@ public final class ShutdownSave {
                 .reduce((earlier, later) -> later)
                 .filter(last -> MESSAGES.stream().anyMatch(last::contains))
                 .isPresent();
-    }
-
-    private static String tail(Path file) throws IOException {
-        try (SeekableByteChannel channel = Files.newByteChannel(file)) {
-            ByteBuffer bytes = ByteBuffer.allocate(TAIL_BYTES);
-            channel.position(Math.max(0, channel.size() - TAIL_BYTES)).read(bytes);
-            return StandardCharsets.ISO_8859_1.decode(bytes.flip()).toString();
-        }
     }
 }

@@ -126,11 +126,13 @@ public record CoordinatorSettings(
      * @param lease how long a primary may accept writes without a lease renewal
      * @param promotePartitioned whether to fail over a primary that a replica's agent can still reach
      * @param writeSafety how acknowledged writes are protected
+     * @param uncleanRecovery whether a shard continues with the newest data when no node provably has all confirmed writes
      */
-    public record FencingSettings(Duration lease, boolean promotePartitioned, WriteSafety writeSafety) {
+    public record FencingSettings(
+            Duration lease, boolean promotePartitioned, WriteSafety writeSafety, boolean uncleanRecovery) {
         /** Returns the flags' defaults, with the given write safety. */
         public static FencingSettings defaults(WriteSafety writeSafety) {
-            return new FencingSettings(Duration.ofSeconds(1), false, writeSafety);
+            return new FencingSettings(Duration.ofSeconds(1), false, writeSafety, false);
         }
     }
 }

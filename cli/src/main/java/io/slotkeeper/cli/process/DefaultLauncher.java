@@ -67,7 +67,8 @@ public final class DefaultLauncher implements ProcessLauncher {
                                 cluster.shardLoss().after().toMillis()),
                         cluster.drift().foreignChange(),
                         cluster.drift().spares(),
-                        cluster.grouping()))
+                        cluster.grouping(),
+                        cluster.fencing().uncleanRecovery()))
                 .withMigration(cluster.migration())
                 .withLeases(LeaseTiming.ofLease(cluster.fencing().lease().toMillis()));
         return new CoordinatorOptions(

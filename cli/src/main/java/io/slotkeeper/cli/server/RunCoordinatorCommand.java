@@ -179,6 +179,17 @@ public final class RunCoordinatorCommand extends ServerCommand {
                     + " if a replica still reaches it. Default: ${DEFAULT-VALUE}.")
     boolean promotePartitioned;
 
+    @Option(
+            names = "--unclean-recovery",
+            paramLabel = "true|false",
+            arity = "1",
+            defaultValue = "false",
+            description =
+                    "With confirmed writes: continues with the newest data when all nodes of a shard are back after a"
+                            + " restart, and none provably has all confirmed writes. The history records the possible loss."
+                            + " Default: ${DEFAULT-VALUE}.")
+    boolean uncleanRecovery;
+
     @Mixin
     DrillOptions drills;
 
@@ -314,7 +325,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
                         grouping,
                         adopt,
                         failoverMinInterval,
-                        new CoordinatorSettings.FencingSettings(lease, promotePartitioned, writeSafety.value()),
+                        new CoordinatorSettings.FencingSettings(
+                                lease, promotePartitioned, writeSafety.value(), uncleanRecovery),
                         new CoordinatorSettings.ShardLossSettings(shardLost == ShardLost.REASSIGN, reassignAfter),
                         new CoordinatorSettings.DriftSettings(foreignChange, spares),
                         migration.options(),

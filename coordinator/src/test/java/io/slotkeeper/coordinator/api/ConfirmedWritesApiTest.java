@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.Safeguards;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.raftlog.CheckpointTaken;
@@ -114,8 +115,8 @@ class ConfirmedWritesApiTest {
     }
 
     private void takeCheckpoint() {
-        api.operations.apply(
-                new CheckpointTaken("s1", 1, new Checkpoint("run", "history", 0, 1, List.of(member), List.of(), 0), 0));
+        api.operations.apply(new CheckpointTaken(
+                "s1", 1, new Checkpoint("run", "history", 0, 1, List.of(member), List.of(), 0, Safeguards.NONE), 0));
     }
 
     private void assertProtected(JsonNode json, int acks) {

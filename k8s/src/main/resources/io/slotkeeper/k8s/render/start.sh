@@ -34,7 +34,7 @@ rm -f "$RUN_DIR/left"
 {
   cat "$CONF_DIR/redis.conf"
   if ! grep -qi "^$VSET " "$CONF_DIR/redis.conf" && supports_vset; then printf '%s yes\n' "$VSET"; fi
-  printf 'dir %s\n' "$(quoted "$DATA_DIR")"
+  printf 'dir %s\npidfile %s\n' "$(quoted "$DATA_DIR")" "$(quoted "$DATA_DIR/redis.pid")"
   # The second is for kubectl port-forward and exec. Where pods share one, as in the tests, LOCAL_ADDRESS is empty.
   printf 'bind %s %s\ncluster-announce-ip %s\n' "$POD_IP" "${LOCAL_ADDRESS-127.0.0.1}" "$POD_IP"
   if [ -n "${TLS_DIR:-}" ]; then
@@ -52,6 +52,11 @@ rm -f "$RUN_DIR/left"
     printf 'user default on %s ~* &* +@all\nmasterauth %s\n' "$accepted" "$(quoted "$password")"
   fi
 } >"$RUN_DIR/redis.conf"
+
+# The server removes its PID file only in an orderly exit. The agent reads the list of starts since the last crash, to know
+# whether the AOF is complete.
+if [ -e "$DATA_DIR/redis.pid" ]; then rm -f "$DATA_DIR/orderly-starts"; fi
+cat /proc/sys/kernel/random/uuid >>"$DATA_DIR/orderly-starts"
 
 # The pod template enables the guard, because older pods also run the current script when their container restarts.
 set --

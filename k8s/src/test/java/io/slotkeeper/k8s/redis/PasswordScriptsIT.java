@@ -118,6 +118,26 @@ class PasswordScriptsIT {
         assertThat(redisCli("CONFIG", "GET", "repl-diskless-sync-delay")).contains("999999999");
     }
 
+    @Test
+    void theListOfOrderlyStartsBeginsAnewAfterACrash() throws Exception {
+        secret("one", "");
+        Process stopped = run("start.sh");
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
+        stopped.destroy();
+        stopped.waitFor();
+        Process killed = run("start.sh");
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
+        List<String> afterStop = Files.readAllLines(pod.resolve("data/orderly-starts"));
+        killed.destroyForcibly().waitFor();
+        run("start.sh");
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(this::isReady);
+
+        assertThat(afterStop).hasSize(2).doesNotHaveDuplicates();
+        assertThat(Files.readAllLines(pod.resolve("data/orderly-starts")))
+                .hasSize(1)
+                .doesNotContainAnyElementsOf(afterStop);
+    }
+
     @ParameterizedTest
     @CsvSource({"'', yes", "vset-force-single-threaded-execution no, no"})
     void vectorSetsAreSingleThreadedUnlessTheSpecSaysOtherwise(String line, String expected) throws Exception {

@@ -52,6 +52,9 @@ public final class DataTracker {
 
     private long changeCount = -1;
 
+    /** Whether a process has started with an earlier marker than its predecessor had, and the node has not been in use since. */
+    private boolean filesReplaced;
+
     /** Whether the current process has been in sync with a primary. */
     private boolean hasSynced;
 
@@ -171,8 +174,13 @@ public final class DataTracker {
         lastWrite.onOffset(report.replicationId(), offset);
         if (newest.filter(before -> !before.runId().equals(report.runId())).isPresent()) {
             previousHistory = newest.flatMap(DataReport::history).orElse(ReplicationHistory.NONE);
+            filesReplaced |= report.history()
+                    .filter(loaded -> !loaded.covers(previousHistory))
+                    .isPresent();
         }
-        newest = Optional.of(report.with(mayHoldMoreThan(report.history()), untouched));
+        filesReplaced &= untouched;
+        newest = Optional.of((filesReplaced ? report.withFiles(report.files().withoutProof()) : report)
+                .with(mayHoldMoreThan(report.history()), untouched));
         offsetAtLastRead = lastState.map(ReportedNodeState::offset).orElse(0L);
         return newest.get();
     }
@@ -281,6 +289,16 @@ public final class DataTracker {
     /** Returns whether a probe has found the current process in sync with a primary. */
     public boolean hasSynced() {
         return hasSynced;
+    }
+
+    /**
+     * Returns whether the end of the node's AOF is worth reading: the node receives no writes, and may be compared with
+     * another. A replica whose link has only just gone down does not qualify, because a failover may need the CPU.
+     */
+    public static boolean isAtRest(ReportedNodeState nodeState, DataReport report) {
+        return nodeState.role() == NodeRole.PRIMARY
+                ? nodeState.isUnverified()
+                : !nodeState.linkUp() && (!nodeState.synced() || report.linkDownSeconds() > 0);
     }
 
     /** Returns the latest data report. */

@@ -15,10 +15,14 @@ public final class HistoryMarker {
 
     /** Returns the Redis command that writes the marker, as a list of arguments. */
     public static List<String> command(ReplicationHistory history) {
-        String code = "#!lua name=" + LIBRARY + "\n"
+        return List.of("FUNCTION", "LOAD", "REPLACE", code(history));
+    }
+
+    /** Returns the code of the library, which is the last argument of that command. */
+    public static String code(ReplicationHistory history) {
+        return "#!lua name=" + LIBRARY + "\n"
                 + "-- Slotkeeper notes here how new this data is, so that old data never replaces newer.\n"
                 + "redis.register_function('slotkeeper_lineage', function() return '" + history.text() + "' end)";
-        return List.of("FUNCTION", "LOAD", "REPLACE", code);
     }
 
     /** Returns the number of bytes by which that command advances the replication offset. */

@@ -3,6 +3,7 @@ package io.slotkeeper.core.agent;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SyncGuard;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -85,7 +86,7 @@ public final class PauseKeeper {
                 && node.isViewFresh()
                 && node.state()
                         .nodeState()
-                        .filter(state -> !state.fullSyncBlocked())
+                        .filter(state -> !state.fullSyncBlocked() && state.syncGuard() != SyncGuard.BARRED)
                         .isPresent();
         return new Attempt(commandGeneration, clock.nanos(), millis, grace, blocksFullSyncs);
     }

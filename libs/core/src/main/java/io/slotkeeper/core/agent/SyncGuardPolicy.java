@@ -14,7 +14,8 @@ import java.util.Optional;
  * cluster node       FENCED             its fence is lifted                        OPEN
  * cluster replica    awaits the leader  it is in sync, and a tool wants an RDB     OPEN
  * group member       ON_DEMAND          it is or was a replica without a command   UNVERIFIED
- * group primary      FENCED, ON_DEMAND  it has a lease, and a sync is requested    OPEN
+ * any node          BARRED              it is or was a replica                       UNVERIFIED
+ *   group primary     FENCED, ON_DEMAND  it has a lease, and a sync is requested    OPEN
  * group primary      FENCED, OPEN       it has a lease, and no sync is requested   ON_DEMAND
  * group replica      any other          it is in sync, and a tool wants an RDB     OPEN
  * group replica      OPEN               no tool wants an RDB                       FENCED
@@ -41,7 +42,7 @@ public final class SyncGuardPolicy {
     public SyncGuard next(View view) {
         ReportedNodeState node = view.node;
         serving = serving.filter(before -> before.runId().equals(node.runId()));
-        if (node.syncGuard() == SyncGuard.ON_DEMAND && wasDemoted(view)) {
+        if ((node.syncGuard() == SyncGuard.ON_DEMAND || node.syncGuard() == SyncGuard.BARRED) && wasDemoted(view)) {
             return SyncGuard.UNVERIFIED;
         }
         if (node.role() == NodeRole.REPLICA) {
@@ -51,7 +52,9 @@ public final class SyncGuardPolicy {
         if (!node.fenced()) {
             serving = Optional.of(node);
         }
-        return node.syncGuard().awaitsLeader() ? node.syncGuard() : ofPrimary(view);
+        return node.syncGuard().awaitsLeader() || node.syncGuard() == SyncGuard.BARRED
+                ? node.syncGuard()
+                : ofPrimary(view);
     }
 
     /** A primary can be a replica between two probes. Only a promotion gives it a new stream that continues another. */

@@ -2,10 +2,12 @@ package io.slotkeeper.core.candidate;
 
 import io.slotkeeper.core.diagnosis.Action;
 import io.slotkeeper.core.diagnosis.AnalysisCode;
+import io.slotkeeper.core.diagnosis.ConfirmedWrites;
 import io.slotkeeper.core.diagnosis.DataLossAdvice;
 import io.slotkeeper.core.diagnosis.DataMessages;
 import io.slotkeeper.core.diagnosis.Finding;
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.SavedWrites;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.map.ShardState;
 import java.util.List;
@@ -59,8 +61,7 @@ public record FailoverPlanner(FailoverSettings settings) {
                 settings.maxLagBytes(),
                 context.primariesByZone(),
                 context.excluded(),
-                finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY
-                        && view.checkpoint().isEmpty(),
+                finding.code() == AnalysisCode.PRIMARY_RESTARTED_EMPTY && !hasRunningCandidate(view),
                 settings.preferredZone());
         List<ObservedNode> eligible = ranking.eligible();
         Optional<SkipReason> guard = guard(view, finding, context)
@@ -73,6 +74,13 @@ public record FailoverPlanner(FailoverSettings settings) {
         ObservedNode best = eligible.get(0);
         boolean fenceFirst = finding.code().action() == Action.FENCE_AND_PROMOTE;
         return new Decision.Promote(finding, best, fenceFirst, LossEstimate.bytes(view, best));
+    }
+
+    /** Such a replica has all confirmed writes, even if it has no keys. */
+    private static boolean hasRunningCandidate(ShardView view) {
+        return view.checkpoint().isPresent()
+                && view.anyReplica(replica -> ConfirmedWrites.doubtWithoutFiles(view, replica, other -> true)
+                        .isEmpty());
     }
 
     /** A candidate that provably has all confirmed writes need not wait for other replicas. */
@@ -172,13 +180,17 @@ public record FailoverPlanner(FailoverSettings settings) {
         };
     }
 
-    /** Returns the operator's options while a shard waits for the sake of its confirmed writes. */
+    /** Returns what a shard waits for, for the sake of its confirmed writes, and what a forced failover would give up. */
     public static String forceAdvice(ShardView view) {
-        return (view.anyReplica(replica -> !replica.agentAlive() || replica.isBlocked())
-                        ? "The failover continues by itself if a silent replica returns without a restart. "
-                        : "")
-                + "`slotkeeper failover " + view.shard().id()
-                + " --force` continues with the best data that is available now, and may lose confirmed writes.";
+        String awaited =
+                SavedWrites.awaited(view).stream().map(ObservedNode::name).collect(Collectors.joining(" and "));
+        String force = "`slotkeeper failover " + view.shard().id()
+                + " --force` continues with the newest data that is present, and gives up ";
+        return awaited.isEmpty()
+                ? "No node that may have more is missing, so waiting brings nothing back. " + force
+                        + "the confirmed writes, if any, that reached no disk. With `unclean-recovery`, that is automatic."
+                : "The shard waits for " + awaited + ". " + force
+                        + "the confirmed writes, if any, that are only there.";
     }
 
     private static Optional<String> standbyAdvice(ReplicaRanking ranking) {

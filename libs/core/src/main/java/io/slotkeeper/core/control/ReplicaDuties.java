@@ -26,6 +26,7 @@ final class ReplicaDuties {
     }
 
     void onApplied(SlotMapRecord record) {
+        inSyncSets.onApplied(record);
         admission.onApplied(record);
     }
 

@@ -6,7 +6,7 @@ package io.slotkeeper.core.detect;
  */
 public final class ObservationSpan {
     /** A longer time between two reports means that the agent was stalled. */
-    private static final long MAX_GAP_NANOS = (HeartbeatPacer.MAX_INTERVAL_MILLIS + 200) * 1_000_000;
+    static final long MAX_GAP_NANOS = (HeartbeatPacer.MAX_INTERVAL_MILLIS + 200) * 1_000_000;
 
     private boolean begun;
     private long sinceNanos;

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param members the in-sync set, sorted
  * @param replicas what was known of each replica before the checkpoint, sorted by node. Removed replicas stay for a few seconds
  * @param foreignReplicas the number of other servers that replicate from the primary, and therefore answer {@code WAIT}
+ * @param safeguards further facts; none until all coordinators can read them
  */
 public record Checkpoint(
         String primaryRunId,
@@ -30,7 +31,8 @@ public record Checkpoint(
         int minAcks,
         List<NodeId> members,
         List<ReplicaProcess> replicas,
-        int foreignReplicas) {
+        int foreignReplicas,
+        Safeguards safeguards) {
     public Checkpoint {
         members = members.stream().sorted().toList();
         replicas = replicas.stream()
@@ -40,11 +42,20 @@ public record Checkpoint(
 
     /** Returns the state right after a promotion, in which nothing can be proved about any replica. */
     public static Checkpoint pending(int minAcks) {
-        return new Checkpoint("", "", 0, minAcks, List.of(), List.of(), 0);
+        return new Checkpoint("", "", 0, minAcks, List.of(), List.of(), 0, Safeguards.NONE);
     }
 
     public Checkpoint withOffset(long primaryOffset) {
-        return new Checkpoint(primaryRunId, replicationId, primaryOffset, minAcks, members, replicas, foreignReplicas);
+        return new Checkpoint(
+                primaryRunId, replicationId, primaryOffset, minAcks, members, replicas, foreignReplicas, safeguards);
+    }
+
+    public Checkpoint with(Safeguards others) {
+        return new Checkpoint(primaryRunId, replicationId, offset, minAcks, members, replicas, foreignReplicas, others);
+    }
+
+    public Checkpoint withBarred(List<NodeId> barred) {
+        return with(safeguards.withBarred(barred));
     }
 
     /**
@@ -53,14 +64,21 @@ public record Checkpoint(
      */
     public Checkpoint withoutMembers(int foreign) {
         return new Checkpoint(
-                primaryRunId, replicationId, offset, 1, List.of(), replicas, Math.max(foreignReplicas, foreign));
+                primaryRunId,
+                replicationId,
+                offset,
+                1,
+                List.of(),
+                replicas,
+                Math.max(foreignReplicas, foreign),
+                safeguards);
     }
 
     /** Returns this checkpoint with the given replicas listed, so that they still count after their removal. */
     public Checkpoint withAdded(List<NodeId> added) {
         List<ReplicaProcess> all = new ArrayList<>(replicas);
         added.forEach(node -> all.add(ReplicaProcess.unknown(node)));
-        return new Checkpoint(primaryRunId, replicationId, offset, minAcks, members, all, foreignReplicas);
+        return new Checkpoint(primaryRunId, replicationId, offset, minAcks, members, all, foreignReplicas, safeguards);
     }
 
     /** Returns whether this is about the primary's current process and replication stream. */
@@ -70,6 +88,20 @@ public record Checkpoint(
 
     public boolean isPending() {
         return primaryRunId.isEmpty();
+    }
+
+    /** Returns whether the primary was promoted or has restarted, and no round has found its in-sync set yet. */
+    public boolean isProvisional() {
+        return isPending() || safeguards.predecessor().isPresent();
+    }
+
+    /** Returns whether the ID, or the prefix that a marker stores, names the primary's stream or the one that it has just continued. */
+    boolean hasStream(String id) {
+        return replicationId.startsWith(id)
+                || safeguards
+                        .predecessor()
+                        .filter(former -> former.replicationId().startsWith(id))
+                        .isPresent();
     }
 
     public Optional<ReplicaProcess> processOf(NodeId node) {

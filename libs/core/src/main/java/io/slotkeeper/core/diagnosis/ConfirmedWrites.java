@@ -1,12 +1,15 @@
 package io.slotkeeper.core.diagnosis;
 
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SyncGuard;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Proves that a node has all confirmed writes of its shard. Pure.
@@ -16,11 +19,14 @@ import java.util.function.Predicate;
  *
  * <pre>
  * the other replica                                                  may be ahead
- * has been down or frozen since before the checkpoint                no
- * runs the same process, and has never connected to this primary     no
- * runs the same process, and has the same or a lower offset          no
- * is silent, has restarted, runs a full sync, or is foreign          yes
+ * has been down or frozen since before the checkpoint          no
+ *   is barred from connecting                                    no
+ *   has run one process since, which has never connected         no
+ *   has run one process since, with the same or a lower offset   no
+ *   is silent, has restarted, runs a full sync, or is foreign    yes
  * </pre>
+ *
+ * <p>After a restart of the primary, the nodes' files may be proof instead; see {@link SavedWrites}.
  */
 public final class ConfirmedWrites {
     /** What a replica reports after it has discarded its data for a full sync. No command is one byte long. */
@@ -29,7 +35,7 @@ public final class ConfirmedWrites {
     private final ShardView view;
     private final Checkpoint checkpoint;
 
-    private ConfirmedWrites(ShardView view, Checkpoint checkpoint) {
+    ConfirmedWrites(ShardView view, Checkpoint checkpoint) {
         this.view = view;
         this.checkpoint = checkpoint;
     }
@@ -45,6 +51,13 @@ public final class ConfirmedWrites {
      * @param isFinal whether a replica's report was made after the last write that any client can confirm
      */
     public static Optional<String> doubt(ShardView view, ObservedNode candidate, Predicate<ObservedNode> isFinal) {
+        return doubtWithoutFiles(view, candidate, isFinal)
+                .filter(doubt -> !SavedWrites.isBestReplica(view, candidate, isFinal));
+    }
+
+    /** Like {@link #doubt(ShardView, ObservedNode, Predicate)}, but only running processes count as proof. */
+    public static Optional<String> doubtWithoutFiles(
+            ShardView view, ObservedNode candidate, Predicate<ObservedNode> isFinal) {
         return view.checkpoint()
                 .flatMap(checkpoint -> new ConfirmedWrites(view, checkpoint).findDoubt(candidate, isFinal));
     }
@@ -57,7 +70,7 @@ public final class ConfirmedWrites {
             return Optional.of("it has failed to apply commands of its primary");
         }
         long position = positionOf(candidate);
-        if (position < checkpoint.offset()) {
+        if (!hasReachedCheckpoint(candidate)) {
             return Optional.of(
                     checkpoint.members().contains(candidate.id())
                             ? "it has restarted or resynced since it was last known to be in sync"
@@ -66,17 +79,37 @@ public final class ConfirmedWrites {
         List<String> ahead = new ArrayList<>();
         for (ObservedNode other : view.replicas()) {
             boolean reliable = other.id().equals(candidate.id()) || isFinal.test(other);
-            if (!reliable || !isNotAhead(other, position)) {
+            if (!isBarred(other) && !(reliable && isNotAhead(other, position))) {
                 ahead.add(other.name());
             }
         }
-        checkpoint.replicas().stream()
-                .filter(former -> view.replica(former.node()).isEmpty())
-                .forEach(former -> ahead.add("a removed replica"));
-        ahead.addAll(Collections.nCopies(checkpoint.foreignReplicas(), "a foreign replica"));
+        ahead.addAll(outsiders());
         return ahead.size() < checkpoint.minAcks()
                 ? Optional.empty()
                 : Optional.of(String.join(" and ", ahead) + " may have acknowledged writes that it lacks");
+    }
+
+    /** Returns a name for each server that may have acknowledged writes, and is not in the shard. */
+    List<String> outsiders() {
+        return Stream.concat(
+                        checkpoint.replicas().stream()
+                                .filter(former -> view.replica(former.node()).isEmpty() && !isBarred(former.node()))
+                                .map(former -> "a removed replica"),
+                        Collections.nCopies(checkpoint.foreignReplicas(), "a foreign replica").stream())
+                .toList();
+    }
+
+    /** Returns whether the replica's process has all writes that were confirmed before the checkpoint. */
+    boolean hasReachedCheckpoint(ObservedNode replica) {
+        long position = positionOf(replica);
+        return position >= checkpoint.offset()
+                || (position >= 0
+                        && checkpoint
+                                .safeguards()
+                                .predecessor()
+                                .filter(former -> former.holders().contains(replica.id()))
+                                .isPresent()
+                        && processBefore(replica).isProcessOf(replica));
     }
 
     /** A demoted primary has all writes until it syncs from another node. */
@@ -92,25 +125,51 @@ public final class ConfirmedWrites {
     }
 
     private boolean isNotAhead(ObservedNode other, long position) {
-        Optional<ReplicaProcess> before = checkpoint.processOf(other.id());
-        if (before.filter(process -> process.isAbsentSince(other)).isPresent()) {
-            return true;
-        }
-        if (!other.isUpAs(NodeRole.REPLICA) || !isSameProcess(other)) {
-            return false;
-        }
-        String replicationId = other.reportedState().orElseThrow().replicationId();
-        boolean neverConnected = replicationId.equals(before.orElseThrow().replicationId())
-                && !replicationId.equals(checkpoint.replicationId());
-        long otherPosition = positionOf(other);
-        return neverConnected || (otherPosition >= 0 && otherPosition <= position);
+        return hasAcknowledgedNothing(other) || (holdsAllItAcknowledged(other) && positionOf(other) <= position);
     }
 
-    private boolean isSameProcess(ObservedNode replica) {
-        return checkpoint
-                .processOf(replica.id())
-                .filter(process -> process.isProcessOf(replica))
-                .isPresent();
+    /** Returns whether the replica has acknowledged no write since the checkpoint. */
+    boolean hasAcknowledgedNothing(ObservedNode replica) {
+        ReplicaProcess before = processBefore(replica);
+        if (isBarred(replica) || before.isAbsentSince(replica)) {
+            return true;
+        }
+        if (!replica.isUpWithState() || !before.isContinuedBy(replica)) {
+            return false;
+        }
+        ReportedNodeState state = replica.reportedState().orElseThrow();
+        String stream = state.replicationId();
+        return !stream.equals(checkpoint.replicationId())
+                && (stream.equals(before.replicationId())
+                        || checkpoint.hasStream(stream)
+                        || replica.data()
+                                .filter(data -> data.isAbout(state) && data.noWritesSinceStart())
+                                .isPresent());
+    }
+
+    /** Returns whether the replica's running process has every write that the replica has acknowledged since the checkpoint. */
+    boolean holdsAllItAcknowledged(ObservedNode replica) {
+        return replica.isUpAs(NodeRole.REPLICA)
+                && processBefore(replica).isContinuedBy(replica)
+                && positionOf(replica) >= 0;
+    }
+
+    boolean isBarred(ObservedNode replica) {
+        return isBarred(replica.id());
+    }
+
+    /** The bar is void if the primary's process was seen without it. */
+    private boolean isBarred(NodeId replica) {
+        return checkpoint.safeguards().barred().contains(replica)
+                && view.primary()
+                        .reportedState()
+                        .filter(state -> state.runId().equals(checkpoint.primaryRunId())
+                                && state.syncGuard() != SyncGuard.BARRED)
+                        .isEmpty();
+    }
+
+    private ReplicaProcess processBefore(ObservedNode replica) {
+        return checkpoint.processOf(replica.id()).orElseGet(() -> ReplicaProcess.unknown(replica.id()));
     }
 
     /**
@@ -122,7 +181,7 @@ public final class ConfirmedWrites {
         if (state == null || !state.synced() || state.offset() == NO_OFFSET || checkpoint.isPending()) {
             return -1;
         }
-        if (state.replicationId().equals(checkpoint.replicationId())) {
+        if (checkpoint.hasStream(state.replicationId())) {
             return state.offset();
         }
         return view.primary()

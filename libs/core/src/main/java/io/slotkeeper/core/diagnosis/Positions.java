@@ -4,6 +4,7 @@ import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
+import io.slotkeeper.core.safety.AofEnd;
 import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.safety.Position;
 import io.slotkeeper.core.safety.ReplicationHistory;
@@ -63,12 +64,17 @@ public final class Positions {
         List<StreamOffset> ends = written || fork.isEmpty() ? List.of(head) : List.of(head, fork.get());
         boolean recorded = history.includes(new StreamOffset(head.stream(), 0))
                 || dataSet.map(known -> known.hasStream(head.stream())).orElse(state.synced());
-        return new Position(
-                state.keys() == 0,
-                history,
-                reached,
-                ends,
-                written && !recorded ? Position.Tail.UNRECORDED : tail(state, data));
+        Position.Tail tail = written && !recorded ? Position.Tail.UNRECORDED : tail(state, data);
+        return new Position(state.keys() == 0, history, reached, ends, tail, aofEnd(tail, data));
+    }
+
+    /** Unrecorded writes lengthen an AOF too, but are not the shard's. */
+    private static Optional<AofEnd> aofEnd(Position.Tail tail, Optional<DataReport> data) {
+        return switch (tail) {
+            case NONE -> Optional.of(AofEnd.AT_MARKER);
+            case UNRECORDED -> Optional.empty();
+            case UNKNOWN, RECORDED -> data.flatMap(report -> report.files().aofEnd());
+        };
     }
 
     /** Returns the end of the stream that the node's current stream continues. */
@@ -130,6 +136,12 @@ public final class Positions {
                 .dataSet()
                 .filter(known -> !reported.empty() && (known.isRelatedTo(reported) || !state.fullSyncBlocked()))
                 .ifPresent(known -> known.streams().forEach(stream -> reached.add(StreamOffset.endOf(stream))));
-        return new Position(reported.empty(), history, reached, reported.ends().subList(0, 1), Position.Tail.RECORDED);
+        return new Position(
+                reported.empty(),
+                history,
+                reached,
+                reported.ends().subList(0, 1),
+                Position.Tail.RECORDED,
+                Optional.empty());
     }
 }

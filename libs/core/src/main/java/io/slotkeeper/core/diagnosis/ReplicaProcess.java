@@ -41,6 +41,15 @@ public record ReplicaProcess(NodeId node, String runId, String replicationId, St
         return !runId.isEmpty() && runId.equals(replica.runId());
     }
 
+    /** Returns whether no process but the replica's current one can have acknowledged writes since this report. */
+    public boolean isContinuedBy(ObservedNode replica) {
+        return isProcessOf(replica)
+                || replica.condition()
+                        .filter(facts -> facts.instance().equals(agentInstance)
+                                && facts.isSoleProcessSince(replica.runId(), agentNanos))
+                        .isPresent();
+    }
+
     /** Returns whether the same agent reports that the replica has been down or frozen ever since. */
     public boolean isAbsentSince(ObservedNode replica) {
         return isAbsent(replica)

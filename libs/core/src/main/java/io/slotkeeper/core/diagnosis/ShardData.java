@@ -60,10 +60,22 @@ public record ShardData(ShardView view) {
         return view.primary()
                         .reportedState()
                         .filter(state -> state.role() == NodeRole.PRIMARY)
-                        .filter(state ->
-                                !state.isUnverified() || view.committed().isRecordedProcess(state))
+                        .filter(state -> !state.isUnverified()
+                                || view.committed().isRecordedProcess(state)
+                                || hasAllConfirmedWrites(state))
                         .isPresent()
                 && !originOf(view.primary()).isForeign();
+    }
+
+    private boolean hasAllConfirmedWrites(ReportedNodeState primary) {
+        return view.checkpoint()
+                .filter(checkpoint -> checkpoint.primaryRunId().equals(primary.runId()))
+                .isPresent();
+    }
+
+    /** Returns whether the node is up, and its data report shows all that it holds. */
+    public boolean isSettled(ObservedNode node) {
+        return node.isUpWithState() && !node.isDataExpected() && !isOutdated(node);
     }
 
     /** A link that is reported as up may lead to a process that has exited, so the replica may have more than it reports. */

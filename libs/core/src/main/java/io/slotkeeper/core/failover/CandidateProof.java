@@ -5,14 +5,9 @@ import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.InSyncSet;
-import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.raftlog.Election;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Checks for a {@link FailoverRun}, just before the promotion, that the candidate has all confirmed writes. While all replicas
@@ -25,15 +20,13 @@ import java.util.Set;
  * </ul>
  */
 final class CandidateProof {
-    private static final long REPORT_TIMEOUT_MILLIS = 1500;
 
     private final LoopContext context;
     private final Election election;
     private final Shard shard;
-    private final Runnable onReply;
+    private final FinalReports reports;
     private final long beganNanos;
-    private final Set<NodeId> pending = new HashSet<>();
-    private final Set<NodeId> reported = new HashSet<>();
+
     private boolean requested;
     private boolean proven;
 
@@ -41,7 +34,7 @@ final class CandidateProof {
         this.context = context;
         this.election = election;
         this.shard = shard;
-        this.onReply = onReply;
+        this.reports = new FinalReports(context, onReply);
         this.beganNanos = context.now().nanos();
     }
 
@@ -62,34 +55,19 @@ final class CandidateProof {
                 || context.now().millisSince(beganNanos) >= InSyncSet.EXPIRY_MILLIS;
         if (!requested && quiet) {
             requested = true;
-            view.replicas().stream().filter(ObservedNode::agentAlive).forEach(this::requestReport);
+            reports.request(view);
         }
-    }
-
-    private void requestReport(ObservedNode replica) {
-        pending.add(replica.id());
-        context.send(
-                replica.node(), "", 0, new AgentCommand.Report(), Long.MAX_VALUE, REPORT_TIMEOUT_MILLIS, outcome -> {
-                    pending.remove(replica.id());
-                    if (outcome.currentState().isPresent()
-                            || outcome.report()
-                                    .filter(report -> report.process() != ProcessState.UP)
-                                    .isPresent()) {
-                        reported.add(replica.id());
-                    }
-                    onReply.run();
-                });
     }
 
     /** Returns why the proof has failed, once all reports are in. */
     Optional<String> failure() {
-        return requested && pending.isEmpty() ? doubt() : Optional.empty();
+        return requested && !reports.isPending() ? doubt() : Optional.empty();
     }
 
     private Optional<String> doubt() {
         ShardView view = context.view(shard);
         ObservedNode candidate = view.replica(election.candidate()).orElse(view.primary());
 
-        return ConfirmedWrites.doubt(view, candidate, replica -> reported.contains(replica.id()));
+        return ConfirmedWrites.doubt(view, candidate, reports::isFinal);
     }
 }

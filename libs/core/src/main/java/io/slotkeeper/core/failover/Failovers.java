@@ -53,6 +53,7 @@ public final class Failovers {
 
     private final FailoverBackoff backoff;
     private final BlockedReplicas blockedReplicas;
+    private final RestartRecovery restartRecovery;
 
     public Failovers(LoopContext context, Promotions promotions, Leases leases) {
         this.context = context;
@@ -68,6 +69,7 @@ public final class Failovers {
         this.backoff = new FailoverBackoff(context);
         this.roleChanges = new RoleChanges(context, promotions, events, backoff);
         this.blockedReplicas = new BlockedReplicas(context);
+        this.restartRecovery = new RestartRecovery(context);
     }
 
     public void reconcile(Shard shard) {
@@ -88,6 +90,10 @@ public final class Failovers {
             return;
         }
         Decision decision = decide(view, findings);
+        if (restartRecovery.reconcile(
+                view, decision instanceof Decision.Skip skip && skip.reason() == SkipReason.CONFIRMED_WRITES_AT_RISK)) {
+            return;
+        }
         if (decision instanceof Decision.Promote promote) {
             if (!backoff.isBackingOff(shard) && promotions.mayElect(shard.id())) {
                 promote(view, promote);

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.diagnosis.ShardConditions;
+import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.ShardState;
@@ -83,18 +84,32 @@ final class RestartOverride {
     void onApplied(SlotMapRecord record) {
         if (record instanceof InSyncSetEnded ended && waiting.containsKey(ended)) {
             Requester requester = waiting.remove(ended);
-            if (context.state()
+            Optional<ShardView> postponed = context.state()
                     .map()
                     .shard(ended.shard())
                     .map(context::view)
-                    .filter(ShardConditions::fullSyncPostponed)
-                    .isPresent()) {
+                    .filter(ShardConditions::fullSyncPostponed);
+            if (postponed.isPresent()) {
                 // The comparison would wait for an absent replica, which the operator has already given up.
-                ordinaryHandler.accept(requester.request, requester.answer);
+                ordinaryHandler.accept(withNewestData(requester.request, postponed.get()), requester.answer);
             } else {
                 servingWaits.add(requester.request, requester.beganNanos, ended.text(), requester.answer);
             }
         }
+    }
+
+    /** A request that names no node promotes the best replica, so it must name the primary if that has the newest data. */
+    private static PromotionRequest withNewestData(PromotionRequest request, ShardView view) {
+        return ShardConditions.primaryLacksData(view)
+                ? request
+                : new PromotionRequest(
+                        request.kind(),
+                        request.shard(),
+                        Optional.of(view.primary().node().agent()),
+                        request.timeoutMillis(),
+                        false,
+                        Optional.empty(),
+                        true);
     }
 
     void onProposalFailed(SlotMapRecord record, String reason) {

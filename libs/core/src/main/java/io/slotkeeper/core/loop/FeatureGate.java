@@ -45,7 +45,12 @@ public final class FeatureGate {
     }
 
     boolean isReadable(RecordType type) {
-        return type.level() <= announced || type.level() <= model.state().provenLevel();
+        return supports(type.level());
+    }
+
+    /** Returns whether all coordinators can read the formats of that level. */
+    public boolean supports(int level) {
+        return level <= announced || level <= model.state().provenLevel();
     }
 
     /** Records that a record of this type is needed, but was not proposed. */

@@ -59,7 +59,7 @@ final class ConfirmedMoves {
         return port.state()
                 .checkpoint(shard.id())
                 .filter(checkpoint ->
-                        !checkpoint.isPending() && checkpoint.primaryRunId().equals(port.runId(shard.primary())));
+                        !checkpoint.isProvisional() && checkpoint.primaryRunId().equals(port.runId(shard.primary())));
     }
 
     /** Describes the wait for a {@linkplain #currentCheckpoint current checkpoint}. */

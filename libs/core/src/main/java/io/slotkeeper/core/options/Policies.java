@@ -10,39 +10,51 @@ import io.slotkeeper.core.plan.Grouping;
  * @param foreignChange how to handle slots and managed configuration that were changed outside Slotkeeper
  * @param spares how to use nodes that are in no shard
  * @param grouping how the nodes of a new cluster are grouped into shards
+ * @param uncleanRecovery whether a shard continues with the newest data when all nodes are back, and none provably has all confirmed writes
  */
 public record Policies(
         WriteSafety writeSafety,
         ShardLoss shardLoss,
         ForeignChangePolicy foreignChange,
         SparePolicy spares,
-        Grouping grouping) {
+        Grouping grouping,
+        boolean uncleanRecovery) {
     /** The default policies. */
     public static final Policies DEFAULTS = new Policies(
-            WriteSafety.LEASE, ShardLoss.waiting(), ForeignChangePolicy.REVERT, SparePolicy.WAIT, Grouping.SPREAD);
+            WriteSafety.LEASE,
+            ShardLoss.waiting(),
+            ForeignChangePolicy.REVERT,
+            SparePolicy.WAIT,
+            Grouping.SPREAD,
+            false);
 
     /** Returns a copy with another write safety mode. */
     public Policies with(WriteSafety other) {
-        return new Policies(other, shardLoss, foreignChange, spares, grouping);
+        return new Policies(other, shardLoss, foreignChange, spares, grouping, uncleanRecovery);
     }
 
     /** Returns a copy with another policy for lost shards. */
     public Policies with(ShardLoss other) {
-        return new Policies(writeSafety, other, foreignChange, spares, grouping);
+        return new Policies(writeSafety, other, foreignChange, spares, grouping, uncleanRecovery);
     }
 
     /** Returns a copy with another policy for changes made outside Slotkeeper. */
     public Policies with(ForeignChangePolicy other) {
-        return new Policies(writeSafety, shardLoss, other, spares, grouping);
+        return new Policies(writeSafety, shardLoss, other, spares, grouping, uncleanRecovery);
     }
 
     /** Returns a copy with another policy for spare nodes. */
     public Policies with(SparePolicy other) {
-        return new Policies(writeSafety, shardLoss, foreignChange, other, grouping);
+        return new Policies(writeSafety, shardLoss, foreignChange, other, grouping, uncleanRecovery);
     }
 
     /** Returns a copy with another grouping. */
     public Policies with(Grouping other) {
-        return new Policies(writeSafety, shardLoss, foreignChange, spares, other);
+        return new Policies(writeSafety, shardLoss, foreignChange, spares, other, uncleanRecovery);
+    }
+
+    /** Returns a copy with unclean recovery turned on or off. */
+    public Policies withUncleanRecovery(boolean on) {
+        return new Policies(writeSafety, shardLoss, foreignChange, spares, grouping, on);
     }
 }

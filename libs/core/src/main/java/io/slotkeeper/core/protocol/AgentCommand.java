@@ -42,6 +42,8 @@ public sealed interface AgentCommand
                 AgentCommand.CheckUser,
                 AgentCommand.StopScript,
                 AgentCommand.DisconnectClients,
+                AgentCommand.BarReplicas,
+                AgentCommand.LiftBar,
                 SlotCommand {
     default CommandType type() {
         return CommandType.of(this);
@@ -402,4 +404,17 @@ public sealed interface AgentCommand
      * warning and replies DONE. Sent only to agents of {@link FeatureLevel#V0_3} or later.
      */
     record DisconnectClients() implements AgentCommand {}
+
+    /**
+     * Keeps every replica that is not connected to this primary now from connecting, until {@link LiftBar}. The agent blocks full
+     * syncs ({@link SyncGuard#BARRED}), closes the links that have gone silent, and trims the backlog beyond any offset that such
+     * a replica can have. Sent only to agents of {@link FeatureLevel#V0_4} or later.
+     */
+    record BarReplicas() implements AgentCommand {
+        /** The stat that has the number of replicas that remain connected. */
+        public static final String CONNECTED = "connected";
+    }
+
+    /** Ends {@link BarReplicas}. Does nothing on a node whose guard is in another state. */
+    record LiftBar() implements AgentCommand {}
 }

@@ -51,7 +51,9 @@ public enum CommandType {
     DISOWN_SLOTS(SlotCommand.DisownSlots.class),
     STOP_SCRIPT(AgentCommand.StopScript.class),
     CHECK_USER(AgentCommand.CheckUser.class),
-    DISCONNECT_CLIENTS(AgentCommand.DisconnectClients.class);
+    DISCONNECT_CLIENTS(AgentCommand.DisconnectClients.class),
+    BAR_REPLICAS(AgentCommand.BarReplicas.class),
+    LIFT_BAR(AgentCommand.LiftBar.class);
 
     private static final Map<Class<?>, CommandType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.command, Function.identity()));

@@ -27,6 +27,7 @@ import java.util.TreeMap;
  * @param writesAfterCheckpoint for a replica: it may have received writes after the last marker of its replication history
  * @param noWritesSinceStart it has neither accepted writes nor synced since it started
  * @param previousReplicationId the stream that ended at {@code startOffset}; empty if there is none, and from agents of release 0.3
+ * @param files what the agent knows about the files
  */
 public record DataReport(
         String agent,
@@ -39,7 +40,8 @@ public record DataReport(
         String linkDownReason,
         boolean writesAfterCheckpoint,
         boolean noWritesSinceStart,
-        String previousReplicationId) {
+        String previousReplicationId,
+        FileReport files) {
     private static final int FORMAT = 1;
 
     public DataReport {
@@ -71,7 +73,8 @@ public record DataReport(
                 linkDownReason,
                 false,
                 false,
-                "");
+                "",
+                FileReport.UNKNOWN);
     }
 
     /** Returns a copy that includes the agent's own observations. */
@@ -87,23 +90,31 @@ public record DataReport(
                 linkDownReason,
                 hasWritesAfterCheckpoint,
                 hasNoWritesSinceStart,
-                previousReplicationId);
+                previousReplicationId,
+                files);
     }
 
     /** Returns a copy whose data has survived that election; see {@link ReplicationHistory#survivedElection}. */
     public DataReport withSurvivedElection(long election) {
+        return history.map(known -> withHistory(known.withSurvivedElection(election)))
+                .orElse(this);
+    }
+
+    /** Returns a copy with another history marker. */
+    public DataReport withHistory(ReplicationHistory marker) {
         return new DataReport(
                 agent,
                 runId,
                 replicationId,
-                history.map(known -> known.withSurvivedElection(election)),
+                Optional.of(marker),
                 uptimeSeconds,
                 linkDownSeconds,
                 startOffset,
                 linkDownReason,
                 writesAfterCheckpoint,
                 noWritesSinceStart,
-                previousReplicationId);
+                previousReplicationId,
+                files);
     }
 
     /** Returns a copy that names the stream which ended at {@link #startOffset}. */
@@ -119,7 +130,25 @@ public record DataReport(
                 linkDownReason,
                 writesAfterCheckpoint,
                 noWritesSinceStart,
-                previous);
+                previous,
+                files);
+    }
+
+    /** Returns a copy with facts about the node's files. */
+    public DataReport withFiles(FileReport known) {
+        return new DataReport(
+                agent,
+                runId,
+                replicationId,
+                history,
+                uptimeSeconds,
+                linkDownSeconds,
+                startOffset,
+                linkDownReason,
+                writesAfterCheckpoint,
+                noWritesSinceStart,
+                previousReplicationId,
+                known);
     }
 
     /** Returns whether this report describes the same process and replication id as the given node state. */
@@ -169,6 +198,7 @@ public record DataReport(
         if (!previousReplicationId.isEmpty()) {
             fields.put("previous", previousReplicationId);
         }
+        files.writeTo(fields);
         BinaryOutput out = new BinaryOutput();
         out.putByte(FORMAT);
         return out.putTexts(fields).toByteArray();
@@ -196,7 +226,8 @@ public record DataReport(
                 fields.getOrDefault("linkTrouble", ""),
                 fields.containsKey("beyondNote"),
                 fields.containsKey("untouched"),
-                fields.getOrDefault("previous", ""));
+                fields.getOrDefault("previous", ""),
+                FileReport.readFrom(fields));
     }
 
     private static long number(Map<String, String> fields, String name, long defaultValue) {

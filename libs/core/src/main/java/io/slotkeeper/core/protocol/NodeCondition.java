@@ -39,6 +39,8 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String RESPONSIVE_REPLICAS = "responsive-replicas";
     private static final String APPLY_ERRORS = "apply-errors";
     private static final String CONTACT_LOSS = "contact-loss";
+    private static final String SYNC_REQUESTED = "sync-requested";
+    private static final String SOLE_PROCESS = "sole-process:";
     private static final String SETTING = "setting:";
     private static final String KNOWN_NODES = "known-nodes";
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
@@ -195,6 +197,30 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     /** Returns the error count of {@link #withStream}; 0 if the agent does not report it. */
     public int applyErrors() {
         return count(APPLY_ERRORS).orElse(0);
+    }
+
+    /** Returns a copy that states whether a replica or a backup is waiting for a full sync from the node. */
+    public NodeCondition withSyncRequested(boolean requested) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(SYNC_REQUESTED, Boolean.toString(requested));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    public boolean isSyncRequested() {
+        return Boolean.parseBoolean(facts.get(SYNC_REQUESTED));
+    }
+
+    /** Returns a copy that states since when, on the agent's clock, no other process has run as the node. */
+    public NodeCondition withSoleProcess(String runId, long sinceNanos) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(SOLE_PROCESS + runId, Long.toString(sinceNanos));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns whether no other process has run as the node since that time on the agent's clock. */
+    public boolean isSoleProcessSince(String runId, long nanos) {
+        String since = facts.get(SOLE_PROCESS + runId);
+        return since != null && nanos - Long.parseLong(since) >= 0;
     }
 
     /** Returns a copy with the settings that decide whether a replica can apply its primary's commands. */

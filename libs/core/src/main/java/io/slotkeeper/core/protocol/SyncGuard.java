@@ -1,5 +1,7 @@
 package io.slotkeeper.core.protocol;
 
+import java.util.List;
+
 /**
  * Whether a node serves full syncs, and if not, why. The node itself stores this state in its
  * {@code repl-diskless-sync-delay}, so the state survives an agent restart and protects the replicas while no agent
@@ -10,7 +12,9 @@ package io.slotkeeper.core.protocol;
  * any                    the process starts with the boot guard                  UNVERIFIED
  * UNVERIFIED             the node is promoted                                    ELECTED
  * UNVERIFIED, ELECTED    the leader has compared the primary with its replicas   OPEN
- * OPEN, ON_DEMAND        a standalone primary is paused for a switchover         FENCED
+ * OPEN, ON_DEMAND        a standalone primary is paused for a switchover   FENCED
+ *   OPEN, ON_DEMAND       the leader bars absent replicas                    BARRED
+ *   BARRED                the leader lifts the bar                           FENCED
  * </pre>
  *
  * <p>{@code SyncGuardPolicy} has the transitions that the agent makes by itself.
@@ -28,7 +32,9 @@ public enum SyncGuard {
     /** The node was promoted, so its data is authoritative. The leader has not compared it with the other nodes yet. */
     ELECTED(999_999_998),
     /** The primary is fenced. It may have been replaced, and must not overwrite its successor. Also a replica of a group. */
-    FENCED(999_999_997);
+    FENCED(999_999_997),
+    /** The primary admits no replica that the leader counts as unable to answer {@code WAIT}. */
+    BARRED(999_999_996);
 
     /** The setting that stores the state. */
     public static final String SETTING = "repl-diskless-sync-delay";
@@ -47,14 +53,10 @@ public enum SyncGuard {
 
     /** Returns the state that a delay stands for. */
     public static SyncGuard of(long delaySeconds) {
-        if (delaySeconds == ELECTED.delaySeconds) {
-            return ELECTED;
-        }
-        if (delaySeconds == ON_DEMAND.delaySeconds) {
-            return ON_DEMAND;
-        }
-        if (delaySeconds == FENCED.delaySeconds) {
-            return FENCED;
+        for (SyncGuard guard : List.of(ELECTED, ON_DEMAND, FENCED, BARRED)) {
+            if (delaySeconds == guard.delaySeconds) {
+                return guard;
+            }
         }
         return delaySeconds >= SHORTEST_GUARD_SECONDS ? UNVERIFIED : OPEN;
     }

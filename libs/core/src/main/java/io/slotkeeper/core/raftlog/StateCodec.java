@@ -5,6 +5,8 @@ import io.slotkeeper.core.codec.BinaryOutput;
 import io.slotkeeper.core.codec.FieldCodec;
 import io.slotkeeper.core.codec.LaterReleaseException;
 import io.slotkeeper.core.codec.MalformedEncodingException;
+import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.Safeguards;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Node;
@@ -51,6 +53,9 @@ public final class StateCodec {
     /** Format 7, followed by the {@link DataSets}. Written only if a shard has one. */
     private static final int WITH_DATA_SETS = 8;
 
+    /** Format 8, followed by the {@link AllSafeguards}. Written only if a checkpoint has any. */
+    private static final int WITH_SAFEGUARDS = 9;
+
     private StateCodec() {}
 
     public static byte[] encode(ClusterState state) {
@@ -85,6 +90,9 @@ public final class StateCodec {
         if (format >= WITH_DATA_SETS) {
             FieldCodec.write(out, new DataSets(state.dataSets()));
         }
+        if (format >= WITH_SAFEGUARDS) {
+            FieldCodec.write(out, AllSafeguards.of(state));
+        }
         return out.toByteArray();
     }
 
@@ -99,6 +107,9 @@ public final class StateCodec {
 
     /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
+        if (!AllSafeguards.of(state).byShard().isEmpty()) {
+            return WITH_SAFEGUARDS;
+        }
         if (!state.dataSets().isEmpty()) {
             return WITH_DATA_SETS;
         }
@@ -128,7 +139,7 @@ public final class StateCodec {
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
         int format = in.getByte();
-        if (format < FORMAT || format > WITH_DATA_SETS) {
+        if (format < FORMAT || format > WITH_SAFEGUARDS) {
             throw new LaterReleaseException("snapshot format " + format);
         }
         return in.getWhole(i -> {
@@ -148,8 +159,11 @@ public final class StateCodec {
             if (format >= WITH_FEATURE_LEVEL) {
                 state = state.withFeatureLevel(i.getInt());
             }
-            return format >= WITH_DATA_SETS
-                    ? state.withDataSets(FieldCodec.read(i, DataSets.class).byShard())
+            if (format >= WITH_DATA_SETS) {
+                state = state.withDataSets(FieldCodec.read(i, DataSets.class).byShard());
+            }
+            return format >= WITH_SAFEGUARDS
+                    ? FieldCodec.read(i, AllSafeguards.class).addTo(state)
                     : state;
         });
     }
@@ -203,15 +217,42 @@ public final class StateCodec {
     private record DataSets(SortedMap<String, DataSet> byShard) {}
 
     /** The state of confirmed writes and standbys. */
-    private record ReplicaState(SortedMap<String, InSyncSet> inSyncSets, ReplicaRoles roles) {
+    private record ReplicaState(
+            SortedMap<String, InSyncSet> inSyncSets,
+            SortedMap<String, StoredCheckpoint> checkpoints,
+            List<NodeId> standbys) {
         static ReplicaState of(ClusterState state) {
-            return new ReplicaState(
-                    state.map().inSyncSets(), state.maintenance().replicaRoles());
+            ReplicaRoles roles = state.maintenance().replicaRoles();
+            SortedMap<String, StoredCheckpoint> stored = new TreeMap<>();
+            roles.checkpoints().forEach((shard, checkpoint) -> stored.put(shard, StoredCheckpoint.of(checkpoint)));
+            return new ReplicaState(state.map().inSyncSets(), stored, roles.standbys());
         }
 
         ClusterState addTo(ClusterState state) {
+            SortedMap<String, Checkpoint> read = new TreeMap<>();
+            checkpoints.forEach((shard, stored) -> read.put(shard, stored.with(Safeguards.NONE)));
             return state.withInSyncSets(inSyncSets)
-                    .withMaintenance(state.maintenance().withReplicaRoles(roles));
+                    .withMaintenance(state.maintenance().withReplicaRoles(new ReplicaRoles(read, standbys)));
+        }
+    }
+
+    private record AllSafeguards(SortedMap<String, Safeguards> byShard) {
+        static AllSafeguards of(ClusterState state) {
+            SortedMap<String, Safeguards> all = new TreeMap<>();
+            state.maintenance()
+                    .replicaRoles()
+                    .checkpoints()
+                    .forEach((shard, checkpoint) -> all.put(shard, checkpoint.safeguards()));
+            all.values().removeIf(Safeguards.NONE::equals);
+            return new AllSafeguards(all);
+        }
+
+        ClusterState addTo(ClusterState state) {
+            ReplicaRoles roles = state.maintenance().replicaRoles();
+            SortedMap<String, Checkpoint> completed = new TreeMap<>(roles.checkpoints());
+            completed.replaceAll((shard, checkpoint) -> checkpoint.with(byShard.getOrDefault(shard, Safeguards.NONE)));
+            return state.withMaintenance(
+                    state.maintenance().withReplicaRoles(new ReplicaRoles(completed, roles.standbys())));
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
  * <ul>
  *   <li>The primary follows this node, or is a replica that would pass a full sync on. An election settles that.
  *   <li>The primary would pass foreign data on.
+ *   <li>The Raft log still names the node as barred. It may have caught up from another node, and would pass the bar.
  *   <li>The group is being formed, and the node is a primary with keys, which are not from this group.
  * </ul>
  */
@@ -26,6 +27,9 @@ final class ReplicateCondition {
     static boolean applies(RepairCase c) {
         ObservedNode primary = c.shard().primary();
         if (c.isPrimaryOfMap() || c.reported().primary().equals(Optional.of(primary.id()))) {
+            return false;
+        }
+        if (isBarred(c)) {
             return false;
         }
         if (primary.isUpAs(NodeRole.REPLICA)) {
@@ -40,6 +44,18 @@ final class ReplicateCondition {
         return !hasOwnKeys
                 && (c.shard().blocksFullSyncs() || !c.shard().data().isForeign(primary))
                 && c.attach().isPermitted();
+    }
+
+    private static boolean isBarred(RepairCase c) {
+        return c.shard().primary().isUp()
+                && !c.shard().hasPrimaryRestarted()
+                && c.shard()
+                        .checkpoint()
+                        .filter(checkpoint -> checkpoint
+                                .safeguards()
+                                .barred()
+                                .contains(c.observed().id()))
+                        .isPresent();
     }
 
     static AgentCommand command(RepairCase c) {

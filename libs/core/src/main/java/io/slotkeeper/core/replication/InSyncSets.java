@@ -1,6 +1,7 @@
 package io.slotkeeper.core.replication;
 
 import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
@@ -10,11 +11,14 @@ import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.raftlog.CheckpointTaken;
 import io.slotkeeper.core.raftlog.InSyncSetEnded;
 import io.slotkeeper.core.raftlog.ManagementMode;
+import io.slotkeeper.core.raftlog.PrimaryElected;
 import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.raftlog.RecordType;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,18 +36,35 @@ import java.util.stream.Stream;
  * no client can still use a lower value than acks                  raises minAcks to acks
  * a replica has stopped, restarted or connected, or was removed    records that, so that a proof can rule it out
  * foreign replicas have come or gone                               records their number
+ *   a node saves its data differently                              records that
+ *   a replica's host has been lost for some seconds                bars it; see {@link ReplicaBar}
  * </pre>
  */
 public final class InSyncSets {
     private final LoopContext context;
     private final Map<String, ReplicaTracker> trackers = new HashMap<>();
     private final Map<String, CheckpointRound> rounds = new HashMap<>();
+    private final Map<String, ReplicaBar> bars = new HashMap<>();
+    private final Successions successions;
 
     public InSyncSets(LoopContext context) {
         this.context = context;
+        this.successions = new Successions(context);
+    }
+
+    /** Must run before the leader acts on an election. */
+    public void onApplied(SlotMapRecord record) {
+        if (record instanceof PrimaryElected elected
+                && elected.election()
+                        .equals(context.state()
+                                .elections()
+                                .get(elected.election().shard()))) {
+            successions.onElected(elected.election());
+        }
     }
 
     public void reconcile(Shard shard) {
+        liftUnusedBar(shard);
         boolean enabled = context.options().policies().writeSafety() == WriteSafety.CONFIRMED;
         if (!enabled && context.state().map().inSyncSets().isEmpty()) {
             return;
@@ -56,6 +77,7 @@ public final class InSyncSets {
                     shard.id(), "IN_SYNC_SET_ENDED", text, context.now().epochMillis()));
         }
         ShardView view = context.view(shard);
+        successions.reconcile(view);
         if (obstacle.isPresent() || !hasServingPrimary(view)) {
             trackers.remove(shard.id());
             rounds.remove(shard.id());
@@ -87,7 +109,9 @@ public final class InSyncSets {
         String shard = view.shard().id();
         ReplicaTracker tracker = trackers.computeIfAbsent(shard, id -> new ReplicaTracker(context));
         tracker.update(view);
-        if (recordAddedReplicas(view.shard())) {
+        ReplicaBar bar = barOf(view.shard());
+        bar.update(view);
+        if (recordAddedReplicas(view.shard()) || endBar(view)) {
             rounds.remove(shard);
             return;
         }
@@ -96,16 +120,62 @@ public final class InSyncSets {
             rounds.remove(shard);
         }
         if (!rounds.containsKey(shard) && !context.isProposing(ProposalSubject.inSyncSet(shard))) {
-            tracker.emptiedCheckpoint(view)
-                    .ifPresent(emptied -> context.propose(new CheckpointTaken(
-                            shard, view.shard().epoch(), emptied, context.now().epochMillis())));
-            tracker.nextCheckpoint(view).ifPresent(checkpoint -> {
-                CheckpointRound started =
-                        new CheckpointRound(context, view.shard(), checkpoint, () -> reconcile(shard));
-                rounds.put(shard, started);
-                started.start();
-            });
+            tracker.emptiedCheckpoint(view).ifPresent(emptied -> propose(view.shard(), emptied));
+            List<NodeId> barring =
+                    view.checkpoint().map(committed -> bar.due(view, committed)).orElse(List.of());
+            tracker.nextCheckpoint(view, !barring.isEmpty()).ifPresent(plan -> startRound(view, plan, barring));
         }
+    }
+
+    private void startRound(ShardView view, Checkpoint plan, List<NodeId> barring) {
+        String shard = view.shard().id();
+        CheckpointRound round = new CheckpointRound(context, view, plan, barring, () -> reconcile(shard));
+        if (round.isBarring()) {
+            barOf(view.shard()).onBarring();
+        }
+        rounds.put(shard, round);
+        round.start();
+    }
+
+    private ReplicaBar barOf(Shard shard) {
+        return bars.computeIfAbsent(shard.id(), id -> new ReplicaBar(context));
+    }
+
+    /** Returns the replicas that the committed checkpoint names as barred. */
+    static List<NodeId> barred(LoopContext context, Shard shard) {
+        return context.state()
+                .checkpoint(shard.id())
+                .map(checkpoint -> checkpoint.safeguards().barred())
+                .orElse(List.of());
+    }
+
+    /** Proposes the checkpoint without its barred replicas if the bar must end, and returns whether it must. */
+    private boolean endBar(ShardView view) {
+        boolean due = ReplicaBar.mustEnd(view, barred(context, view.shard()));
+        if (due) {
+            propose(
+                    view.shard(),
+                    context.state().checkpoint(view.shard().id()).orElseThrow().withBarred(List.of()));
+        }
+        return due;
+    }
+
+    /** Lifts a bar on which no checkpoint relies, even if the shard no longer protects confirmed writes. */
+    private void liftUnusedBar(Shard shard) {
+        ObservedNode primary = context.observed(shard.primary());
+        CheckpointRound round = rounds.get(shard.id());
+        if (primary.isUpAs(NodeRole.PRIMARY)
+                && primary.reportedState().orElseThrow().syncGuard() == SyncGuard.BARRED
+                && barred(context, shard).isEmpty()
+                && (round == null || !round.isBarring())
+                && !context.isProposing(ProposalSubject.inSyncSet(shard.id()))) {
+            barOf(shard).lift(primary.node());
+        }
+    }
+
+    private void propose(Shard shard, Checkpoint checkpoint) {
+        context.propose(new CheckpointTaken(
+                shard.id(), shard.epoch(), checkpoint, context.now().epochMillis()));
     }
 
     /**
@@ -122,11 +192,7 @@ public final class InSyncSets {
                         .isPresent())
                 .toList();
         if (!added.isEmpty()) {
-            context.propose(new CheckpointTaken(
-                    shard.id(),
-                    shard.epoch(),
-                    committed.orElseThrow().withAdded(added),
-                    context.now().epochMillis()));
+            propose(shard, committed.orElseThrow().withAdded(added));
         }
         return !added.isEmpty();
     }

@@ -4,11 +4,13 @@ import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.diagnosis.Checkpoint;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ReplicaProcess;
+import io.slotkeeper.core.diagnosis.Safeguards;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -130,13 +132,19 @@ final class ReplicaTracker {
     Optional<Checkpoint> emptiedCheckpoint(ShardView view) {
         Optional<Checkpoint> committed = context.state().checkpoint(view.shard().id());
         return currentCheckpoint(committed, view)
-                .filter(checkpoint -> members(view).isEmpty() && !isTooEarly(view, committed, List.of()))
+                .filter(checkpoint -> !checkpoint.isProvisional()
+                        && members(view).isEmpty()
+                        && !isTooEarly(view, committed, List.of()))
                 .map(checkpoint -> checkpoint.withoutMembers(foreignReplicas(committed)))
                 .filter(emptied -> !emptied.equals(committed.orElseThrow()));
     }
 
-    /** Returns the plan for a {@link CheckpointRound}, unless the committed checkpoint is as good. */
-    Optional<Checkpoint> nextCheckpoint(ShardView view) {
+    /**
+     * Returns the plan for a {@link CheckpointRound}, unless the committed checkpoint is as good.
+     *
+     * @param barring whether the round would bar a replica, which makes it worthwhile
+     */
+    Optional<Checkpoint> nextCheckpoint(ShardView view, boolean barring) {
         Optional<Checkpoint> committed = context.state().checkpoint(view.shard().id());
         List<NodeId> members = members(view);
         if (isTooEarly(view, committed, members)
@@ -154,10 +162,11 @@ final class ReplicaTracker {
                                 view.replicas().stream().map(replica -> processOf(replica, committed)),
                                 recentlyRemoved(view, committed))
                         .toList(),
-                foreignReplicas(committed));
+                foreignReplicas(committed),
+                context.features().supports(FeatureLevel.V0_4) ? Safeguards.of(view) : Safeguards.NONE);
         boolean changesSet = committed.isEmpty() || !committed.get().members().equals(plan.members());
         boolean due = context.now().millisSince(plannedNanos) >= MIN_INTERVAL_MILLIS
-                ? changesSet || isBetter(view, plan, committed.get())
+                ? changesSet || barring || isBetter(view, plan, committed.get())
                 : changesSet && !members.equals(plannedMembers);
         if (!due) {
             return Optional.empty();
@@ -174,7 +183,7 @@ final class ReplicaTracker {
         }
         return context.now().millisSince(beganNanos) < MAX_DELAY_MILLIS
                 && members.size() < acks.value()
-                && (committed.get().isPending() || view.anyReplica(ObservedNode::awaitsFirstHeartbeat));
+                && (committed.get().isProvisional() || view.anyReplica(ObservedNode::awaitsFirstHeartbeat));
     }
 
     /** A server-side migration from before the setting may complete by itself, without the target's replicas. */
@@ -221,6 +230,11 @@ final class ReplicaTracker {
         return !plan.primaryRunId().equals(committed.primaryRunId())
                 || !plan.replicationId().equals(committed.replicationId())
                 || plan.minAcks() != committed.minAcks()
+                || !committed
+                        .safeguards()
+                        .persistence()
+                        .entrySet()
+                        .containsAll(plan.safeguards().persistence().entrySet())
                 || plan.foreignReplicas() != committed.foreignReplicas()
                 || plan.replicas().size() != committed.replicas().size()
                 || view.anyReplica(replica -> committed

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * has no marker                                                unknown
  * has a marker that this data lacks                            no
  * lacks a later marker of this data                            yes
- * ends with its marker                                         yes
+ * ends with its marker                                     yes
+ *   has an AOF whose end is known, as this data has          if that AOF is not longer
  * ends later in the stream in which this data ends             no
  * has writes after its marker                                  unknown
  * was loaded from a file whose end is unknown                  yes; see the limits in docs/design/data.md
@@ -30,9 +31,15 @@ import java.util.stream.Stream;
  * @param reached the offsets up to which the data contains each stream, beyond what the marker shows
  * @param ends each offset that is known to follow the last write
  * @param tail what is known about the writes after the marker
+ * @param aofEnd the number of writes after the marker, if the agent has counted them
  */
 public record Position(
-        boolean empty, ReplicationHistory history, List<StreamOffset> reached, List<StreamOffset> ends, Tail tail) {
+        boolean empty,
+        ReplicationHistory history,
+        List<StreamOffset> reached,
+        List<StreamOffset> ends,
+        Tail tail,
+        Optional<AofEnd> aofEnd) {
 
     /** What follows the last history marker. */
     public enum Tail {
@@ -46,7 +53,8 @@ public record Position(
         UNRECORDED
     }
 
-    private enum Contained {
+    /** Whether some data has all writes of other data. */
+    public enum Contained {
         YES,
         NO,
         UNKNOWN
@@ -65,8 +73,8 @@ public record Position(
         if (supersedes(other) || other.supersedes(this)) {
             return supersedes(other) ? Relation.AHEAD : Relation.BEHIND;
         }
-        Contained theirs = contains(other);
-        Contained mine = other.contains(this);
+        Contained theirs = presumablyContains(other);
+        Contained mine = other.presumablyContains(this);
         if (theirs == Contained.YES) {
             return mine == Contained.YES ? Relation.SAME : Relation.AHEAD;
         }
@@ -74,6 +82,14 @@ public record Position(
             return Relation.BEHIND;
         }
         return theirs == Contained.NO && mine == Contained.NO ? Relation.DIVERGED : Relation.UNKNOWN;
+    }
+
+    /** Returns whether this data has all writes of the other that no election has given up. Makes no assumption about a file. */
+    public Contained provablyContains(Position other) {
+        if (supersedes(other) || other.supersedes(this)) {
+            return supersedes(other) ? Contained.YES : Contained.NO;
+        }
+        return contains(other);
     }
 
     /** Returns every stream that the data is known to have passed through, oldest first. */
@@ -98,6 +114,15 @@ public record Position(
         return !other.empty && other.tail != Tail.UNRECORDED && !samePrimary && history.supersedes(other.history);
     }
 
+    private Contained presumablyContains(Position other) {
+        Contained known = contains(other);
+        return known == Contained.UNKNOWN
+                        && other.tail == Tail.UNKNOWN
+                        && other.history.last().isPresent()
+                ? Contained.YES
+                : known;
+    }
+
     private Contained contains(Position other) {
         if (other.empty || other.ends.stream().anyMatch(this::hasReached)) {
             return Contained.YES;
@@ -115,10 +140,13 @@ public record Position(
         if (isPast(marker.get()) || other.tail == Tail.NONE) {
             return Contained.YES;
         }
-        if (endsBefore(other)) {
-            return Contained.NO;
+        if (other.aofEnd.equals(Optional.of(AofEnd.AT_MARKER))) {
+            return Contained.YES;
         }
-        return other.tail == Tail.RECORDED ? Contained.UNKNOWN : Contained.YES;
+        if (aofEnd.isPresent() && other.aofEnd.isPresent() && history.last().equals(other.history.last())) {
+            return aofEnd.get().compareTo(other.aofEnd.get()) >= 0 ? Contained.YES : Contained.NO;
+        }
+        return endsBefore(other) ? Contained.NO : Contained.UNKNOWN;
     }
 
     private boolean hasReached(StreamOffset offset) {

@@ -151,7 +151,8 @@ class ConfirmedWritesTest {
     @Test
     void thePrimaryHasAllWritesUntilItRestarts() {
         Checkpoint current = checkpoint(1, List.of(id(2)), THIRD, 0);
-        Checkpoint earlier = new Checkpoint("earlier", "history", 900, 1, current.members(), current.replicas(), 0);
+        Checkpoint earlier =
+                new Checkpoint("earlier", "history", 900, 1, current.members(), current.replicas(), 0, Safeguards.NONE);
 
         assertThat(ConfirmedWrites.doubt(view(current, Views.up(1), Views.up(2)), Views.up(1)))
                 .isEmpty();
@@ -166,7 +167,8 @@ class ConfirmedWritesTest {
     }
 
     private static Checkpoint checkpoint(int minAcks, List<NodeId> members, ReplicaProcess third, int foreign) {
-        return new Checkpoint("run1", "history", 900, minAcks, members, List.of(SECOND, third), foreign);
+        return new Checkpoint(
+                "run1", "history", 900, minAcks, members, List.of(SECOND, third), foreign, Safeguards.NONE);
     }
 
     private static ShardView view(Checkpoint checkpoint, ObservedNode primary, ObservedNode... replicas) {

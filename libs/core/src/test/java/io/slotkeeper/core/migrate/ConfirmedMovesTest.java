@@ -5,6 +5,7 @@ import static io.slotkeeper.core.fixture.Samples.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.Safeguards;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
@@ -232,7 +233,8 @@ class ConfirmedMovesTest extends MigrationFixture {
                 1,
                 Arrays.stream(members).mapToObj(Samples::id).toList(),
                 List.of(),
-                0);
+                0,
+                Safeguards.NONE);
         port.apply(new CheckpointTaken(shard, shard(shard).epoch(), checkpoint, AT));
     }
 

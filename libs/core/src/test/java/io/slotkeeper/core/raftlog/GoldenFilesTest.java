@@ -151,6 +151,17 @@ class GoldenFilesTest {
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(
+                        "state-safeguards",
+                        Samples.after(
+                                Samples.formed(), new FeatureLevelRaised(3), GoldenSamples.checkpointWithSafeguards()),
+                        v -> StateCodec.encode((ClusterState) v),
+                        StateCodec::decode),
+                new Golden(
+                        "CheckpointTaken-safeguards",
+                        GoldenSamples.checkpointWithSafeguards(),
+                        v -> RecordCodec.encode((SlotMapRecord) v),
+                        RecordCodec::decode),
+                new Golden(
                         "AgentCommand-Promote-pinned",
                         new GuardedCommand(
                                 77,
@@ -207,10 +218,11 @@ class GoldenFilesTest {
         return Stream.of(records, commands, others).flatMap(Function.identity());
     }
 
-    /** Returns all samples except the heartbeat, which is a tagged message and may end after any section. */
+    /** Returns all samples except the heartbeat, which may end after any section, and those with an added field. */
     static Stream<Golden> positional() {
-        return all().filter(golden ->
-                !(golden.value() instanceof Heartbeat) && !golden.file().endsWith("-pinned"));
+        return all().filter(golden -> !(golden.value() instanceof Heartbeat)
+                && !golden.file().endsWith("-pinned")
+                && !golden.file().equals("CheckpointTaken-safeguards"));
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import static io.slotkeeper.core.fixture.Samples.node;
 
 import io.slotkeeper.core.diagnosis.Checkpoint;
 import io.slotkeeper.core.diagnosis.ReplicaProcess;
+import io.slotkeeper.core.diagnosis.Safeguards;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
@@ -136,7 +137,15 @@ final class GoldenSamples {
         List<ReplicaProcess> replicas =
                 List.of(new ReplicaProcess(id(2), "run2", "history", "i1", 123_456_789), ReplicaProcess.unknown(id(3)));
         return new CheckpointTaken(
-                "s1", 1, new Checkpoint("run1", "history", 4711, 1, List.of(id(2)), replicas, 2), AT);
+                "s1", 1, new Checkpoint("run1", "history", 4711, 1, List.of(id(2)), replicas, 2, Safeguards.NONE), AT);
+    }
+
+    static CheckpointTaken checkpointWithSafeguards() {
+        Safeguards safeguards = new Safeguards(
+                new TreeMap<>(Map.of(id(1), new Safeguards.Persistence("4242", true))),
+                List.of(id(3)),
+                Optional.of(new Safeguards.Predecessor("earlier", List.of(id(2)))));
+        return new CheckpointTaken("s1", 1, checkpointTaken().checkpoint().with(safeguards), AT);
     }
 
     /** The golden files also fix the node IDs, which must not change between releases. */
@@ -207,7 +216,9 @@ final class GoldenSamples {
                 new SlotCommand.DisownSlots(SlotSet.parse("100-399")),
                 new AgentCommand.CheckUser("app", "on nopass ~* +get"),
                 new AgentCommand.StopScript(),
-                new AgentCommand.DisconnectClients());
+                new AgentCommand.DisconnectClients(),
+                new AgentCommand.BarReplicas(),
+                new AgentCommand.LiftBar());
     }
 
     static DataSetChanged dataSetChanged() {

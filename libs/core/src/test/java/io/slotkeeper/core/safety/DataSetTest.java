@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DataSetTest {
@@ -33,7 +34,7 @@ class DataSetTest {
     }
 
     private static Position marked(ReplicationHistory history) {
-        return new Position(false, history, List.of(), List.of(), Position.Tail.NONE);
+        return new Position(false, history, List.of(), List.of(), Position.Tail.NONE, Optional.empty());
     }
 
     private static String stream(int number) {

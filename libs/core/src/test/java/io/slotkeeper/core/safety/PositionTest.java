@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.Locale;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PositionTest {
 
-    /** A position is written as {@code markers | reached offsets | tail}. Its data ends at each of these offsets. */
+    /** A position is written as {@code markers | reached offsets | tail | writes after the marker}. Its data ends at each of these offsets. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "two replicas of one stream,           A:5:1|A:9|RECORDED,        A:5:1|A:7|RECORDED,   AHEAD",
@@ -21,6 +22,10 @@ class PositionTest {
         "two AOFs with the same marker,        A:5:1|X:0|UNKNOWN,         A:5:1|Y:0|UNKNOWN,    SAME",
         "an old RDB of a primary that survived an election, A:5:1 outlived=2|A:7|UNKNOWN, A:5:1|A:9|RECORDED, BEHIND",
         "an AOF of a primary that survived an election, A:5:1 outlived=2|X:0|UNKNOWN, A:5:1|A:9|RECORDED, BEHIND",
+        "a longer AOF with the same marker, A:5:1|X:0|UNKNOWN|3, A:5:1|Y:0|UNKNOWN|2, AHEAD",
+        "two AOFs of the same length, A:5:1|X:0|UNKNOWN|3, A:5:1|Y:0|UNKNOWN|3, SAME",
+        "a longer AOF with an earlier marker, A:5:1|X:0|UNKNOWN|9, A:8:1|Y:0|UNKNOWN|0, BEHIND",
+        "an AOF that is longer than a running replica's, A:5:1|X:0|UNKNOWN|3, A:5:1|A:9|RECORDED|2, AHEAD",
         "an old file,                          A:5:1|X:0|UNKNOWN,         A:8:1|A:9|NONE,       BEHIND",
         "an old file that has taken writes,    A:5:1|X:3|UNRECORDED,      A:8:1|A:9|NONE,       DIVERGED",
         "a complete file that has taken writes, A:8:1|X:3|UNRECORDED,     A:8:1|A:9|NONE,       AHEAD",
@@ -65,6 +70,20 @@ class PositionTest {
                 ReplicationHistory.parse(parts[0].toLowerCase(Locale.ROOT)),
                 offsets,
                 offsets,
-                Position.Tail.valueOf(parts[2]));
+                Position.Tail.valueOf(parts[2]),
+                Arrays.stream(parts).skip(3).findFirst().map(count -> new AofEnd(Long.parseLong(count), 0)));
+    }
+
+    @Test
+    void aFileOfUnknownEndIsNoProof() {
+        assertThat(position("A:5:1|X:0|UNKNOWN|3", false).provablyContains(position("A:5:1|Y:0|UNKNOWN", false)))
+                .isEqualTo(Position.Contained.UNKNOWN);
+    }
+
+    @Test
+    void expiredKeysDoNotMakeAnAofLonger() {
+        AofEnd expired = AofEnd.AT_MARKER.followedBy(false).followedBy(true).followedBy(true);
+
+        assertThat(expired).isLessThan(AofEnd.AT_MARKER.followedBy(false).followedBy(false));
     }
 }

@@ -4,6 +4,7 @@ import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.detect.ObservationSpan;
+import io.slotkeeper.core.detect.SoleProcess;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
@@ -52,6 +53,7 @@ public final class FakeAgent {
     private Optional<DataReport> sentData = Optional.empty();
     private Optional<NodeCondition> condition = Optional.empty();
     private final ObservationSpan observed = new ObservationSpan();
+    private SoleProcess soleProcess;
     private long sequence;
     private int level = FeatureLevel.LATEST;
     private HeartbeatPacer pacer;
@@ -80,6 +82,7 @@ public final class FakeAgent {
 
     private void startProcess() {
         sequence = 0;
+        soleProcess = new SoleProcess();
         pacer = new HeartbeatPacer(HEARTBEAT_MILLIS);
         dueNanos = clockNanos();
         condition = Optional.empty();
@@ -259,13 +262,14 @@ public final class FakeAgent {
     Heartbeat heartbeat() {
         sentData = data.dataTracker().newest();
         AgentReport report = report();
+        soleProcess.onReport(report);
         reportedCpuLimit = process.cpuLimitMillis();
         return new Heartbeat(
                 level,
                 report,
                 Optional.of(guard.takeLeaseStatus(identity, reportedCpuLimit)),
                 cluster.has(Flaw.DATA_NOT_TOLD) ? Optional.empty() : sentData,
-                currentCondition(),
+                currentCondition().map(soleProcess::addTo),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

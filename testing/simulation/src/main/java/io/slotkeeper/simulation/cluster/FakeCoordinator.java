@@ -205,7 +205,8 @@ public final class FakeCoordinator implements Effect.Handler {
                 minAcks,
                 real.members(),
                 real.replicas(),
-                real.foreignReplicas());
+                real.foreignReplicas(),
+                real.safeguards());
         return new CheckpointTaken(taken.shard(), taken.epoch(), planted, taken.atMillis());
     }
 

@@ -122,6 +122,7 @@ final class FakeExecutor {
                 agent.reportsReplication() && agent.connection().isSilent()
                         ? Map.of(AgentCommand.Report.OUTDATED, 1L)
                         : Map.of();
+            case BAR_REPLICAS -> Map.of(AgentCommand.BarReplicas.CONNECTED, (long) redis.countConnections(node()));
             case DISCLOSE -> node().localConfigStats;
             case LOOK -> probeStats((AgentCommand.ProbeNode) command);
             case SETTLE_SLOTS -> {
@@ -224,6 +225,13 @@ final class FakeExecutor {
             case PROMOTE ->
                 fireIfDone(FaultTriggers.Event.PROMOTION, promote((AgentCommand.Promote) command, guarded.guard()));
             case REPLICATE -> replicate((AgentCommand.Replicate) command);
+            case BAR_REPLICAS -> barReplicas();
+            case LIFT_BAR -> {
+                if (node().barred) {
+                    node().setSyncGuard(SyncGuard.FENCED);
+                }
+                yield Result.DONE;
+            }
             case RELEASE -> {
                 if (node().isStandalone()) {
                     unpause();
@@ -234,6 +242,15 @@ final class FakeExecutor {
             case SWITCH_SLOTS -> copy.execute((SlotCommand.CutOverSlots) command);
             default -> apply(command);
         };
+    }
+
+    /** The bar needs a write, which moves the stream beyond the offsets of the barred replicas. */
+    private Result barReplicas() {
+        if (node().syncHeld || !redis.acceptsWrites(node())) {
+            return Result.FAILED;
+        }
+        redis.barReplicas(node());
+        return Result.DONE;
     }
 
     private Result apply(AgentCommand command) {
@@ -263,7 +280,7 @@ final class FakeExecutor {
         node().pausedUntilNanos =
                 Math.max(node().pausedUntilNanos, cluster.nanos() + attempt.serverMillis() * 1_000_000);
         if (attempt.blocksFullSyncs()) {
-            node().standalone().syncGuard = SyncGuard.FENCED;
+            node().setSyncGuard(SyncGuard.FENCED);
         }
         pauses.onConfirmed(attempt);
         pauses.endCommand(generation);

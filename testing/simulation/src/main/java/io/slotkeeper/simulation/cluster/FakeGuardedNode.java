@@ -28,10 +28,10 @@ final class FakeGuardedNode implements GuardedNode {
         this.connection = connection;
     }
 
-    /** Applies the sync guard's transition for a fresh view of a standalone server. */
+    /** Applies the sync guard's transition for a fresh view of a standalone or barred server. */
     void updateSyncGuard(ReportedNodeState view) {
         FakeNode node = agent.node();
-        if (!node.isStandalone() || !isManaged()) {
+        if (!(node.isStandalone() || node.barred) || !isManaged()) {
             return;
         }
         SyncGuard next = syncGuard.next(new SyncGuardPolicy.View(

@@ -55,6 +55,7 @@ final class FakeHistoryWatch {
                 && cluster.redis().acceptsWrites(node)) {
             node.history = dataTracker.nextHistory(nodeState.replicationId(), nodeState.offset());
             markedWrite = node.data;
+            Optional.ofNullable(markedWrite).ifPresent(Write::mark);
             cluster.redis().replicateAgentWrite(node, HistoryMarker.bytes(node.history));
             read(nodeState, Optional.of(node.history));
         }
@@ -77,7 +78,9 @@ final class FakeHistoryWatch {
                 .newest()
                 .filter(before -> !before.runId().equals(nodeState.runId()))
                 .isPresent();
-        dataTracker.onDataRead(report, nodeState.offset());
+        dataTracker.onDataRead(
+                report.withFiles(agent.node().disk.report(agent.node(), DataTracker.isAtRest(nodeState, report))),
+                nodeState.offset());
         return restarted;
     }
 }

@@ -17,6 +17,8 @@ final class FakeReplicationWatch {
 
     private long countedNanos = Long.MIN_VALUE / 2;
     private int replicas;
+    private int responsive;
+    private boolean syncRequested;
     private List<NodeId> digested = List.of();
     private long digest;
 
@@ -33,13 +35,17 @@ final class FakeReplicationWatch {
             boolean foreign = acknowledgments.hasForeignReplica(node) && !cluster.has(Flaw.FOREIGN_REPLICA_IGNORED);
             countedNanos = cluster.nanos();
             replicas = acknowledgments.countOwnReplicas(node) + (foreign ? 1 : 0);
+            responsive = cluster.redis().countGoodReplicas(node) + (foreign ? 1 : 0);
+            syncRequested = cluster.redis().standalone().hasWaitingReplica(node);
         }
     }
 
     NodeCondition condition(int priority) {
         NodeCondition condition = new NodeCondition(
                         agent.name(), agent.identity().instance(), new TreeMap<>())
-                .withReplication(priority, replicas);
+                .withReplication(priority, replicas)
+                .withStream(responsive, 0)
+                .withSyncRequested(syncRequested);
         return agent.node().isStandalone() ? condition : condition.withKnownNodes(knownNodesDigest());
     }
 

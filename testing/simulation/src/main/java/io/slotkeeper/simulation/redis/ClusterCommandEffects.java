@@ -81,7 +81,9 @@ public final class ClusterCommandEffects {
                     DRILL,
                     COPY_SLOTS,
                     SWITCH_SLOTS,
-                    STOP_SCRIPT ->
+                    STOP_SCRIPT,
+                    BAR_REPLICAS,
+                    LIFT_BAR ->
                 throw new IllegalArgumentException(command + " is executed by the agent, not on the node");
         };
     }

@@ -111,6 +111,9 @@ public final class FakeNode extends FakeClusterMember {
     /** Whether the node was promoted while it blocked full syncs, which makes its data authoritative. */
     public boolean elected;
 
+    /** Whether the sync guard is {@link SyncGuard#BARRED}. */
+    public boolean barred;
+
     public boolean configured;
     public String runId;
     public NodeConfig config = NodeConfig.DEFAULTS;
@@ -285,13 +288,14 @@ public final class FakeNode extends FakeClusterMember {
 
     /** Returns whether the node blocks full syncs. The agent ensures that a fenced node does. */
     boolean blocksFullSyncs() {
-        return syncHeld || (standalone == null ? fenced : standalone.syncGuard != SyncGuard.OPEN);
+        return syncHeld || barred || (standalone == null ? fenced : standalone.syncGuard != SyncGuard.OPEN);
     }
 
     /** Sets the guard, as the agent does with {@code CONFIG SET}. */
     public void setSyncGuard(SyncGuard guard) {
         syncHeld = guard.awaitsLeader();
         elected = guard == SyncGuard.ELECTED;
+        barred = guard == SyncGuard.BARRED;
         if (standalone != null) {
             standalone.syncGuard = syncHeld ? SyncGuard.OPEN : guard;
         }
@@ -359,6 +363,9 @@ public final class FakeNode extends FakeClusterMember {
     NodeConfig reportedConfig() {
         if (syncHeld) {
             return elected ? config.withSyncGuard(SyncGuard.ELECTED) : config;
+        }
+        if (barred) {
+            return config.withSyncGuard(SyncGuard.BARRED);
         }
         return standalone == null || standalone.syncGuard == SyncGuard.OPEN
                 ? config

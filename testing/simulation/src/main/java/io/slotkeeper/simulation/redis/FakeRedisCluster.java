@@ -3,6 +3,7 @@ package io.slotkeeper.simulation.redis;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.machine.VirtualTime;
 import java.util.ArrayList;
@@ -192,7 +193,7 @@ public final class FakeRedisCluster {
      * Returns the number of replicas that the primary counts as up to date. A replica whose process is down stops
      * counting at once.
      */
-    private int countGoodReplicas(FakeNode primary) {
+    public int countGoodReplicas(FakeNode primary) {
         int count = 0;
         for (FakeNode n : all) {
             if (n.up
@@ -283,7 +284,10 @@ public final class FakeRedisCluster {
     }
 
     public void crash(FakeNode node) {
-        node.dataAtExit = node.up ? node.data : node.dataAtExit;
+        if (node.up) {
+            node.dataAtExit = node.data;
+            node.disk.onExit(node);
+        }
         node.up = false;
         node.cpuWait.cancel();
         node.link.disconnect();
@@ -299,6 +303,7 @@ public final class FakeRedisCluster {
         node.configured = false;
         node.syncHeld = holdsSync;
         node.elected = false;
+        node.barred = false;
         node.pausedUntilNanos = Long.MIN_VALUE;
         node.unannounced = Optional.empty();
         node.bannedUntilNanos.clear();
@@ -345,6 +350,25 @@ public final class FakeRedisCluster {
     public Stream<FakeNode> reachableReplicas(FakeNode node) {
         return all.stream()
                 .filter(n -> n.up && node.up && FakeReplication.isLinked(n, node) && connected.test(n, node));
+    }
+
+    /** Bars the replicas that are not connected to a primary, as its agent does. Silent links are closed first. */
+    public void barReplicas(FakeNode primary) {
+        primary.setSyncGuard(SyncGuard.BARRED);
+        all.stream()
+                .filter(n -> FakeReplication.isLinked(n, primary)
+                        && time.nanos() - n.link.lastAckNanos > MAX_REPLICA_LAG_NANOS)
+                .forEach(silent -> silent.link.drops = -1);
+        primary.backlogFrom = primary.offset + 1;
+        replicateAgentWrite(primary, BYTES_PER_KEY);
+    }
+
+    /** Returns the number of replicas that are connected to the node in any state, including a foreign one. */
+    public int countConnections(FakeNode primary) {
+        return (int) all.stream()
+                        .filter(n -> n.up && FakeReplication.isConnected(n, primary))
+                        .count()
+                + (acknowledgments().hasForeignReplica(primary) ? 1 : 0);
     }
 
     public long lagMicros() {

@@ -8,6 +8,7 @@ public final class Write {
     private final long number;
     private final Write before;
     private final boolean foreign;
+    private boolean marked;
 
     /** Creates the write that follows a data set; null stands for the empty data set. */
     public Write(Write before) {
@@ -28,6 +29,15 @@ public final class Write {
     /** Returns the previous write; null for the first. */
     public Write before() {
         return before;
+    }
+
+    /** Records that a history marker follows this write. */
+    public void mark() {
+        marked = true;
+    }
+
+    boolean isMarked() {
+        return marked;
     }
 
     /** Returns whether a data set contains all writes of another. */

@@ -61,6 +61,7 @@ final class ConfirmedScenarios {
                         random.nextInt(4000),
                         random));
             }
+            addRestartOrLostHost(faults, random, endMillis);
         }
         faults.sort(Comparator.comparingLong(Fault::atMillis));
         return new Scenario(
@@ -108,6 +109,25 @@ final class ConfirmedScenarios {
                 shard,
                 random.nextInt(SPREAD),
                 random.nextInt(8000)));
+    }
+
+    private static void addRestartOrLostHost(List<Fault> faults, Random random, int endMillis) {
+        long at = random.nextInt(endMillis + 3000);
+        if (random.nextInt(3) == 0) {
+            faults.add(fault(0, FaultKind.FSYNC_ALWAYS, 0, random));
+        }
+        if (random.nextInt(4) == 0) {
+            faults.add(fault(at, pick(FaultKind.restarts(), random), random.nextInt(3000), random));
+        } else if (random.nextInt(5) == 0) {
+            // The host returns at about the time when the other replica stalls and the primary fails.
+            int replica = random.nextInt(SPREAD);
+            long millis = 3L * (2500 + random.nextInt(1000)) + 2;
+            long back = at + millis;
+            faults.add(new Fault(at, FaultKind.REPLICA_CUT_OFF, 0, replica, millis));
+            faults.add(new Fault(back - random.nextInt(500), FaultKind.REPLICA_STALLED, 0, replica + 1, 3000));
+            faults.add(
+                    new Fault(back - 300 + random.nextInt(1000), pick(OF_PRIMARY, random), 0, 0, random.nextInt(4000)));
+        }
     }
 
     private static Fault fault(long atMillis, FaultKind kind, long millis, Random random) {

@@ -13,6 +13,7 @@ import java.util.Random;
  * @param settled whether the faults begin only once the leader relies on the full in-sync set
  * @param foreignReplica whether the first primary has a foreign replica. Such a run is settled
  * @param singleFault whether the only fault is that of a primary, so that its shard must fail over by itself
+ * @param uncleanRecovery whether a shard may continue without a proof. Such a run can lose confirmed writes
  */
 record ConfirmedSetup(
         String preferredZone,
@@ -20,9 +21,20 @@ record ConfirmedSetup(
         long acknowledgmentMicros,
         boolean settled,
         boolean foreignReplica,
-        boolean singleFault) {
+        boolean singleFault,
+        boolean uncleanRecovery) {
     /** A run without preferences or a foreign replica. */
     static final ConfirmedSetup PLAIN = new ConfirmedSetup("", 0, 200, true, false, false);
+
+    ConfirmedSetup(
+            String preferredZone,
+            long failbackMillis,
+            long acknowledgmentMicros,
+            boolean settled,
+            boolean foreignReplica,
+            boolean singleFault) {
+        this(preferredZone, failbackMillis, acknowledgmentMicros, settled, foreignReplica, singleFault, false);
+    }
 
     static ConfirmedSetup draw(Random random) {
         boolean singleFault = random.nextInt(10) == 0;
@@ -37,7 +49,8 @@ record ConfirmedSetup(
     }
 
     ControlOptions applyTo(ControlOptions options) {
-        return options.withPolicies(options.policies().with(WriteSafety.CONFIRMED))
+        return options.withPolicies(
+                        options.policies().with(WriteSafety.CONFIRMED).withUncleanRecovery(uncleanRecovery))
                 .withFailover(options.failover().withPreference(preferredZone, failbackMillis));
     }
 }

@@ -89,10 +89,13 @@ enum FaultKind {
     FOREIGN_PRIMARY_SYNC(ForeignDataFaults::syncPrimary),
     FOREIGN_FILES(ForeignDataFaults::replaceFiles),
     SERVER_HIDDEN(NodeFaults::hide),
-    LEADER_LOST(ProcessFaults::loseLeader);
+    LEADER_LOST(ProcessFaults::loseLeader),
+    FSYNC_ALWAYS(ShardRestarts::syncEveryWrite),
+    SHARD_SHUTDOWN(ShardRestarts::shutDown),
+    SHARD_POWER_CUT(ShardRestarts::cutPower);
 
     private static final Set<FaultKind> SET_UP_AT_START =
-            EnumSet.of(PROMISER_RESTART, PAUSED_UNHEARD, PROMOTED_ISOLATED, PROMOTED_CRASH, DUMPS_ONLY);
+            EnumSet.of(PROMISER_RESTART, PAUSED_UNHEARD, PROMOTED_ISOLATED, PROMOTED_CRASH, DUMPS_ONLY, FSYNC_ALWAYS);
 
     private final BiFunction<Storm, Fault, String> effect;
 
@@ -108,7 +111,9 @@ enum FaultKind {
                         && kind != PRIMARY_EMPTIED
                         && !replicas().contains(kind)
                         && !foreignData().contains(kind)
-                        && !absences().contains(kind))
+                        && !absences().contains(kind)
+                        && kind != FSYNC_ALWAYS
+                        && !restarts().contains(kind))
                 .toList();
     }
 
@@ -139,6 +144,11 @@ enum FaultKind {
     /** Returns the faults after which a component is silent for long, without any evidence of its state. */
     static List<FaultKind> absences() {
         return List.of(SERVER_HIDDEN, LEADER_LOST);
+    }
+
+    /** Returns the restarts of several nodes of a shard. They occur only in runs with confirmed writes. */
+    static List<FaultKind> restarts() {
+        return List.of(SHARD_SHUTDOWN, SHARD_POWER_CUT);
     }
 
     /** Returns the faults that make data outdated or destroy it. */

@@ -44,7 +44,7 @@ public enum ShardWait {
                         .equals(cluster.primaryOf(shard.id()).node().runId)) {
             return Optional.empty();
         }
-        if (checkpoint.isPending()) {
+        if (checkpoint.isProvisional()) {
             return Optional.of(NO_CHECKPOINT_YET);
         }
         List<FakeNode> replicas = shard.replicas().stream()

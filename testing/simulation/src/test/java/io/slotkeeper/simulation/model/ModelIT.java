@@ -61,6 +61,8 @@ class ModelIT {
         "data.pml, A9",
         "data.pml, A16",
         "data.pml, A17",
+        "data.pml, A18",
+        "data.pml, A19",
     })
     void eachAssumptionIsNeeded(String model, String assumption) throws Exception {
         assertThat(spin.verify(model, assumption)).contains("assertion violated");

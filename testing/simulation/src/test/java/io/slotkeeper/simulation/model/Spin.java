@@ -34,7 +34,7 @@ record Spin(Path directory) {
     /** Searches all states of a model without the given assumption, or with all of them for "0". Returns the report. */
     String verify(String model, String without) throws IOException, InterruptedException {
         run("spin", "-DWITHOUT=" + without, "-a", model);
-        run("gcc", "-w", "-DSAFETY", "-DCOLLAPSE", "-o", "pan", "pan.c");
+        run("gcc", "-O1", "-w", "-DSAFETY", "-DCOLLAPSE", "-o", "pan", "pan.c");
         return run("./pan", "-E", "-n");
     }
 

@@ -8,12 +8,14 @@ import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.Flaw;
+import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Release;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * One shard under {@code write-safety confirmed}, with clients that write and wait all the time. The primary is a1 in
@@ -71,6 +73,16 @@ final class ConfirmedCluster {
     /** Stalls or resumes the replication to a node. */
     void stall(String name, boolean stalled) {
         agent(name).node().link.frozen = stalled;
+    }
+
+    /** Stops all nodes at once, and starts them again. */
+    void restartAll(Consumer<FakeNode> stop) {
+        cluster.agents().forEach(agent -> stop.accept(agent.node()));
+        cluster.agents().forEach(agent -> cluster.start(agent, false));
+    }
+
+    void awaitServing() {
+        FlawFixture.await(cluster, "the shard serves", this::isServing);
     }
 
     void crash(String name) {

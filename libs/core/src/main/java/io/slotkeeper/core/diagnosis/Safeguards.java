@@ -1,0 +1,75 @@
+package io.slotkeeper.core.diagnosis;
+
+import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.FileReport;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The facts of a {@link Checkpoint} that allow a proof after further faults. Release 0.3 cannot read them.
+ *
+ * @param persistence how the processes of the primary and the replicas save their data
+ * @param barred the replicas that cannot connect to the primary, and so have acknowledged nothing since the checkpoint
+ * @param predecessor present until the primary has a checkpoint that its replicas have reached
+ */
+public record Safeguards(
+        SortedMap<NodeId, Persistence> persistence, List<NodeId> barred, Optional<Predecessor> predecessor) {
+    public static final Safeguards NONE = new Safeguards(new TreeMap<>(), List.of(), Optional.empty());
+
+    /**
+     * How a process saves its data.
+     *
+     * @param process see {@link FileReport#process}
+     * @param syncsEveryWrite see {@link FileReport#syncsEveryWrite}
+     */
+    public record Persistence(String process, boolean syncsEveryWrite) {
+        /**
+         * Returns whether a later process has loaded all that this one had. A process that does not sync every write itself
+         * may have loaded an RDB instead of the AOF.
+         */
+        boolean isCompleteIn(FileReport later) {
+            return (syncsEveryWrite && later.syncsEveryWrite())
+                    || later.orderlyPredecessors().contains(process);
+        }
+    }
+
+    /**
+     * The replication stream that the primary has continued.
+     *
+     * @param holders the replicas whose processes have all confirmed writes of that stream, whatever their offsets
+     */
+    public record Predecessor(String replicationId, List<NodeId> holders) {
+        public Predecessor {
+            holders = List.copyOf(holders);
+        }
+    }
+
+    public Safeguards {
+        persistence = Collections.unmodifiableSortedMap(new TreeMap<>(persistence));
+        barred = barred.stream().sorted().toList();
+    }
+
+    /** Returns how the shard's processes save their data, according to their last reports. */
+    public static Safeguards of(ShardView view) {
+        SortedMap<NodeId, Persistence> persistence = new TreeMap<>();
+        view.nodes().forEach(node -> node.data()
+                .filter(report -> report.runId().equals(node.runId()))
+                .map(DataReport::files)
+                .filter(files -> !files.process().isEmpty())
+                .ifPresent(files ->
+                        persistence.put(node.id(), new Persistence(files.process(), files.syncsEveryWrite()))));
+        return new Safeguards(persistence, List.of(), Optional.empty());
+    }
+
+    public Safeguards withBarred(List<NodeId> replicas) {
+        return new Safeguards(persistence, replicas, predecessor);
+    }
+
+    public Safeguards withPredecessor(String replicationId, List<NodeId> holders) {
+        return new Safeguards(persistence, barred, Optional.of(new Predecessor(replicationId, holders)));
+    }
+}
