@@ -17,8 +17,8 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 @SuppressWarnings("deprecation") // JedisCluster is the only cluster client before Jedis 7.2.
 final class ClusterClients {
-    private static final ClusterModeCheck MODE =
-            new ClusterModeCheck("Jedis's Sentinel client (RedisSentinelClient or JedisSentinelPool)");
+    private static final ClusterModeCheck MODE = new ClusterModeCheck(
+            "JedisGroupAdapter, or Jedis's Sentinel client (RedisSentinelClient or JedisSentinelPool)");
 
     private ClusterClients() {}
 

@@ -19,6 +19,9 @@ final class JedisVersion {
     /** Jedis knows the flags of all commands: 7.1 and later. */
     static final boolean HAS_COMMAND_FLAGS = hasClass("StaticCommandFlagsRegistry");
 
+    /** {@code RedisClient} has a builder that accepts a command executor: 7.2 and later. */
+    static final boolean HAS_STANDALONE_CLIENT = hasClass("RedisClient");
+
     private static final boolean IS_SUPPORTED = hasClass("csc.Cache");
     private static final boolean HAS_CLUSTER_CLIENT = hasClass("RedisClusterClient");
 

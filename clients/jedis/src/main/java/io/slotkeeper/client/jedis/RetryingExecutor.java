@@ -85,7 +85,7 @@ final class RetryingExecutor extends ClusterCommandExecutor {
         try {
             return run(connection, command);
         } catch (JedisConnectionException e) {
-            requireRepeatable(command.getArguments(), e);
+            requireRepeatable(policy, command.getArguments(), e);
             throw e;
         }
     }
@@ -171,7 +171,7 @@ final class RetryingExecutor extends ClusterCommandExecutor {
             if (failure instanceof JedisRedirectionException elsewhere && ++redirections <= MAX_REDIRECTIONS) {
                 redirection = elsewhere;
             } else {
-                awaitRetry(command, known, failure, retryWait);
+                awaitRetry(policy, command, known, failure, retryWait);
             }
             known = nodes.slots().map();
             try (Connection next = connect(slot, redirection, retryWait)) {
@@ -183,11 +183,12 @@ final class RetryingExecutor extends ClusterCommandExecutor {
     }
 
     /** Waits until the command may be retried, or throws the exception that the application must see. */
-    private void awaitRetry(CommandObject<?> command, SlotMap known, JedisException failure, RetryWait retryWait) {
+    static void awaitRetry(
+            RetryPolicy policy, CommandObject<?> command, SlotMap known, JedisException failure, RetryWait retryWait) {
         if (isFinal(failure)) {
             throw failure;
         } else if (failure instanceof JedisConnectionException) {
-            requireRepeatable(command.getArguments(), failure);
+            requireRepeatable(policy, command.getArguments(), failure);
             retryWait.throwIfExpired("the connections keep breaking", failure);
         } else {
             retryWait.awaitNextMap(known, "the nodes reject the command (" + failure.getMessage() + ")", failure);
@@ -199,8 +200,8 @@ final class RetryingExecutor extends ClusterCommandExecutor {
                 || (failure instanceof JedisDataException && ErrorReply.isTransient(failure.getMessage()));
     }
 
-    private void requireRepeatable(CommandArguments arguments, JedisException broken) {
-        if (!mayRunTwice(arguments)) {
+    private static void requireRepeatable(RetryPolicy policy, CommandArguments arguments, JedisException broken) {
+        if (!mayRunTwice(policy, arguments)) {
             throw new OutcomeUnknownException(
                     "the connection broke before the reply to " + arguments.getCommand()
                             + " arrived: the command may or may not have run",
@@ -208,7 +209,7 @@ final class RetryingExecutor extends ClusterCommandExecutor {
         }
     }
 
-    private boolean mayRunTwice(CommandArguments arguments) {
+    private static boolean mayRunTwice(RetryPolicy policy, CommandArguments arguments) {
         String name = ReadOnlyCommands.nameOf(arguments);
         return !policy.mustConfirm(name)
                 && policy.resend()
