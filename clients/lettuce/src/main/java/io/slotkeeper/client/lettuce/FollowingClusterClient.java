@@ -65,11 +65,11 @@ import org.slf4j.LoggerFactory;
  *   <li>After {@code setAutoFlushCommands(false)}, a retry also sends the commands that have not been flushed yet.
  * </ul>
  */
-public final class FollowingClusterClient extends RedisClusterClient {
+public final class FollowingClusterClient extends RedisClusterClient implements FollowingClient {
     private static final Logger LOG = LoggerFactory.getLogger(FollowingClusterClient.class);
 
     private static final ClusterModeCheck MODE =
-            new ClusterModeCheck("Lettuce's RedisClient with RedisURI.Builder.sentinel");
+            new ClusterModeCheck("FollowingGroupClient, or Lettuce's RedisClient with RedisURI.Builder.sentinel");
     private static final long PRECONNECT_INTERVAL_MILLIS = 2000;
     private static final long DISCOVERY_TIMEOUT_MILLIS = 1000;
 
@@ -153,16 +153,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
             RetryPolicy policy) {
         ChannelHandlers handlers =
                 new ChannelHandlers(resources.nettyCustomizer(), slots, WriteConfirmer.of(slots, policy));
-        // Components that are passed explicitly still belong to the given resources, and keep running when the derived
-        // resources are shut down.
-        ClientResources derived = resources
-                .mutate()
-                .eventLoopGroupProvider(resources.eventLoopGroupProvider())
-                .eventExecutorGroup(resources.eventExecutorGroup())
-                .timer(resources.timer())
-                .commandLatencyRecorder(resources.commandLatencyRecorder())
-                .nettyCustomizer(handlers)
-                .build();
+        ClientResources derived = DerivedResources.builder(resources, handlers).build();
         FollowingClusterClient client =
                 new FollowingClusterClient(slots, derived, owned, handlers.unsubscribed(), nodes, policy);
         handlers.onConnectFailure(client.topology::onConnectFailure);
@@ -183,7 +174,8 @@ public final class FollowingClusterClient extends RedisClusterClient {
         return feed.isExcluded(node);
     }
 
-    RetryPolicy policy() {
+    @Override
+    public RetryPolicy policy() {
         return policy;
     }
 
@@ -205,15 +197,12 @@ public final class FollowingClusterClient extends RedisClusterClient {
         unknownOutcomes.increment();
     }
 
-    /**
-     * Returns how often this client has retried a command after a transient error or a failed connection. Redirections,
-     * and commands that only waited in Lettuce's queue, do not count.
-     */
+    @Override
     public long retryCount() {
         return retries.sum();
     }
 
-    /** Returns how many commands have failed with {@link OutcomeUnknownException}. */
+    @Override
     public long unknownOutcomeCount() {
         return unknownOutcomes.sum();
     }
@@ -346,16 +335,7 @@ public final class FollowingClusterClient extends RedisClusterClient {
         shutDown = true;
         slots.removeListener(mapListener);
         preconnectTask.cancel(false);
-        return super.shutdownAsync(quietPeriod, timeout, unit).thenCompose(none -> {
-            CompletableFuture<Void> done = new CompletableFuture<>();
-            // Shut down the derived resources, or Lettuce warns that they were leaked.
-            Future<?> unused = getResources().shutdown(0, 0, unit);
-            if (owned.isPresent()) {
-                unused = owned.get().shutdown(quietPeriod, timeout, unit).addListener(end -> done.complete(null));
-            } else {
-                done.complete(null);
-            }
-            return done;
-        });
+        return super.shutdownAsync(quietPeriod, timeout, unit)
+                .thenCompose(none -> DerivedResources.shutdown(getResources(), owned, quietPeriod, timeout, unit));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Ensures that a command is sent once the application has flushed it. Thread-safe.
@@ -19,15 +20,17 @@ import java.util.concurrent.TimeUnit;
 final class ManualFlush {
     private static final long CHECK_INTERVAL_MILLIS = 10;
 
-    private final RetryingConnection<?, ?> connection;
+    private final BooleanSupplier closed;
+    private final Runnable flush;
     private final ScheduledExecutorService executor;
     private final Deque<RetryingCommand<?, ?, ?>> unflushed = new ArrayDeque<>();
 
     /** A check is scheduled whenever this list is not empty. */
     private final List<RetryingCommand<?, ?, ?>> flushed = new ArrayList<>();
 
-    ManualFlush(RetryingConnection<?, ?> connection, ScheduledExecutorService executor) {
-        this.connection = connection;
+    ManualFlush(BooleanSupplier closed, Runnable flush, ScheduledExecutorService executor) {
+        this.closed = closed;
+        this.flush = flush;
         this.executor = executor;
     }
 
@@ -50,8 +53,8 @@ final class ManualFlush {
     }
 
     private void check() {
-        if (!connection.isClosed() && hasUnsentCommands()) {
-            connection.flushNodes();
+        if (!closed.getAsBoolean() && hasUnsentCommands()) {
+            flush.run();
         }
     }
 

@@ -29,7 +29,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     /** Marks a channel whose node has announced that it closes the connection. The node runs no later command. */
     private static final AttributeKey<Boolean> CLOSING = AttributeKey.valueOf(RetryingCommand.class, "closing");
 
-    private final RetryingConnection<K, V> connection;
+    private final Retrier<K, V> connection;
 
     /** The channel on which the reply is expected; null while no reply is outstanding. */
     private volatile Channel replyChannel;
@@ -41,7 +41,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     private long failingSince;
     private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
-    RetryingCommand(RetryingConnection<K, V> connection, RedisCommand<K, V, T> command) {
+    RetryingCommand(Retrier<K, V> connection, RedisCommand<K, V, T> command) {
         super(command);
         this.connection = connection;
     }
@@ -95,13 +95,13 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     void onConnectionLost() {
         Channel channel = replyChannel;
         boolean mayHaveRun = channel != null && !channel.hasAttr(CLOSING);
-        RetryPolicy policy = connection.client().policy();
+        RetryPolicy policy = connection.policy();
         if (mayHaveRun
                 && !isDone()
                 && (partialReply
                         || policy.mustConfirm(Commands.name(this))
                         || !Commands.mayRunTwice(this, policy.resend()))) {
-            connection.client().onUnknownOutcome();
+            connection.onUnknownOutcome();
             super.completeExceptionally(new OutcomeUnknownException("the connection broke before the reply to "
                     + getType() + " arrived: the command may or may not have run"));
         }
@@ -131,7 +131,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     public boolean completeExceptionally(Throwable failure) {
         if (failure instanceof OutcomeUnknownException) {
             if (!isDone()) {
-                connection.client().onUnknownOutcome();
+                connection.onUnknownOutcome();
             }
             replyChannel = null;
             return super.completeExceptionally(failure);
@@ -188,7 +188,7 @@ final class RetryingCommand<K, V, T> extends CommandWrapper<K, V, T> {
     private boolean tryRetry() {
         long now = System.nanoTime();
         failingSince = failingSince == 0 ? now : failingSince;
-        if (now - failingSince >= connection.client().policy().retryTimeout().toNanos() || connection.isClosed()) {
+        if (now - failingSince >= connection.policy().retryTimeout().toNanos() || !connection.canRetry()) {
             return false;
         }
         if (getOutput() != null) {

@@ -11,6 +11,7 @@ import io.lettuce.core.protocol.ConnectionIntent;
 import io.lettuce.core.protocol.DefaultEndpoint;
 import io.lettuce.core.protocol.RedisCommand;
 import io.slotkeeper.client.Node;
+import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** A Lettuce cluster connection that wraps every command in a {@link RetryingCommand}. Thread-safe. */
-final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<K, V> {
+final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<K, V> implements Retrier<K, V> {
     private final FollowingClusterClient client;
     private final ManualFlush manualFlush;
     private volatile boolean autoFlush = true;
@@ -38,7 +39,8 @@ final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<
             Supplier<JsonParser> json) {
         super(writer, pushes, codec, timeout, json);
         this.client = client;
-        this.manualFlush = new ManualFlush(this, client.getResources().eventExecutorGroup());
+        this.manualFlush = new ManualFlush(
+                this::isClosed, this::flushNodes, client.getResources().eventExecutorGroup());
     }
 
     @Override
@@ -73,7 +75,7 @@ final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<
         manualFlush.onFlushed();
     }
 
-    void flushNodes() {
+    private void flushNodes() {
         super.flushCommands();
     }
 
@@ -123,12 +125,23 @@ final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<
         return withFallback(node);
     }
 
-    FollowingClusterClient client() {
-        return client;
+    @Override
+    public RetryPolicy policy() {
+        return client.policy();
     }
 
-    /** Retries a command when a newer map arrives or the backoff has passed. */
-    <T> void dispatchLater(RetryingCommand<K, V, T> command, long backoffMillis) {
+    @Override
+    public boolean canRetry() {
+        return !isClosed();
+    }
+
+    @Override
+    public void onUnknownOutcome() {
+        client.onUnknownOutcome();
+    }
+
+    @Override
+    public <T> void dispatchLater(RetryingCommand<K, V, T> command, long backoffMillis) {
         client.onRetry();
         SlotMapSubscription slots = client.slots();
         SlotMap known = slots.map();

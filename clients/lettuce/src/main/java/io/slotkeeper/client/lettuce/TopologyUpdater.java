@@ -19,7 +19,7 @@ final class TopologyUpdater {
      * The time that a former primary has to reply if it is still alive. Closing its connections immediately would leave
      * writes with an unknown outcome.
      */
-    private static final long GRACE_MILLIS = 100;
+    static final long GRACE_MILLIS = 100;
 
     private static final long DISCOVERY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
