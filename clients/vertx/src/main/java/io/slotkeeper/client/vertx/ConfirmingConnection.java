@@ -101,7 +101,10 @@ final class ConfirmingConnection extends ForwardingConnection {
     @Override
     public Future<Void> close() {
         Promise<Void> idle = Promise.promise();
-        settings.eventLoop().runOnContext(none -> queue.whenIdle(idle::complete));
+        settings.eventLoop().runOnContext(none -> {
+            queue.flush();
+            queue.whenIdle(idle::complete);
+        });
         return idle.future().compose(none -> delegate().close());
     }
 

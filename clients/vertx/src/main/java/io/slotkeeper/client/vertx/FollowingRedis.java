@@ -5,7 +5,6 @@ import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
-import io.slotkeeper.client.WriteConfirmer;
 import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -61,7 +60,8 @@ import java.util.function.Supplier;
  * that.
  */
 public final class FollowingRedis implements Redis {
-    private static final ClusterModeCheck MODE = new ClusterModeCheck("Vert.x's client with RedisClientType.SENTINEL");
+    private static final ClusterModeCheck MODE =
+            new ClusterModeCheck("FollowingGroupRedis, or Vert.x's client with RedisClientType.SENTINEL");
     private static final long DISCOVERY_TIMEOUT_MILLIS = 1000;
 
     private final VertxInternal vertx;
@@ -69,7 +69,7 @@ public final class FollowingRedis implements Redis {
     private final RetryPolicy policy;
     private final VertxClusterClient cluster;
     private final NodeClients nodes;
-    private final ReplicaReads replicaReads;
+    private final Routing routing;
     private final boolean allowsTransactions;
 
     /** The connections that all confirmed writes share; empty if writes are not confirmed. */
@@ -85,13 +85,11 @@ public final class FollowingRedis implements Redis {
         this.slots = slots;
         this.policy = policy;
         this.cluster = new VertxClusterClient(vertx, slots, options);
-        this.nodes = new NodeClients(vertx, slots, options);
-        this.replicaReads = new ReplicaReads(options.getUseReplicas(), zone);
+        this.nodes = new NodeClients(vertx, slots, options, false);
+        this.routing = new Routing(
+                this.vertx, slots, policy, nodes, new ReplicaReads(options.getUseReplicas(), zone), Optional.empty());
         this.allowsTransactions = options.getClusterTransactions() != RedisClusterTransactions.DISABLED;
-        this.confirming = WriteConfirmer.of(slots, policy)
-                .map(confirmer -> new ConfirmingConnection.Settings(
-                        confirmer, this.vertx.createEventLoopContext(), options.getMaxWaitingHandlers()))
-                .map(settings -> new SharedConnections(Optional.of(settings)));
+        this.confirming = routing.confirmingConnections(options);
     }
 
     /**
@@ -172,18 +170,15 @@ public final class FollowingRedis implements Redis {
                 : new SharedConnections(Optional.empty());
     }
 
-    /** Returns whether a request is a write that must be confirmed. {@code EXEC} alone writes nothing. */
-    boolean mustConfirm(Request request) {
-        return confirming.isPresent()
-                && !Requests.needsAConnection(request)
-                && policy.mustConfirm(Requests.nameOf(request));
+    private boolean mustConfirm(Request request) {
+        return routing.mustConfirm(request);
     }
 
     private Future<Response> sendParts(SplitRequest split, SharedConnections connections) {
         List<Future<Response>> replies = new ArrayList<>();
         split.parts().forEach((slot, part) -> {
             RetryingRequest<Response> request = new RetryingRequest<>(
-                    this, connections, OptionalInt.of(slot), List.of(part), connection -> connection.send(part));
+                    routing, connections, OptionalInt.of(slot), List.of(part), connection -> connection.send(part));
             replies.add(request.start());
         });
         Promise<Response> merged = vertx.promise();
@@ -210,7 +205,7 @@ public final class FollowingRedis implements Redis {
         if (requests.stream().anyMatch(this::mustConfirm)) {
             return spansShards(keySlots)
                     ? Future.failedFuture("CROSSSLOT the keys of the command or batch belong to several shards")
-                    : new RetryingRequest<>(this, connections, slot, requests, onOneNode).start();
+                    : new RetryingRequest<>(routing, connections, slot, requests, onOneNode).start();
         }
         boolean unowned = slot.isPresent()
                 && slots.live()
@@ -221,7 +216,7 @@ public final class FollowingRedis implements Redis {
                 || requests.stream().anyMatch(Requests::needsAConnection)) {
             return onVertxClient.apply(cluster.withPushedMap());
         }
-        return new RetryingRequest<>(this, connections, slot, requests, onOneNode).start();
+        return new RetryingRequest<>(routing, connections, slot, requests, onOneNode).start();
     }
 
     private boolean spansShards(int[] keySlots) {
@@ -298,10 +293,6 @@ public final class FollowingRedis implements Redis {
 
     NodeClients nodes() {
         return nodes;
-    }
-
-    ReplicaReads replicaReads() {
-        return replicaReads;
     }
 
     /** Returns the subscriptions that are closed together with this client. */

@@ -37,6 +37,10 @@ final class NodeClients {
     private final SlotMapSubscription slots;
     private final RedisOptions options;
     private final URI seedUri;
+
+    /** The path that selects a database, such as {@code /2}; empty for the first database. */
+    private final String database;
+
     private final Map<String, Redis> clients = new ConcurrentHashMap<>();
     private final Consumer<SlotMap> mapListener = this::onMap;
     private SlotMap map;
@@ -45,11 +49,12 @@ final class NodeClients {
     /** The cluster client for use while no map is pushed; null until it is needed. */
     private Redis discoveryClient;
 
-    NodeClients(Vertx vertx, SlotMapSubscription slots, RedisOptions options) {
+    NodeClients(Vertx vertx, SlotMapSubscription slots, RedisOptions options, boolean selectsDatabase) {
         this.vertx = vertx;
         this.slots = slots;
         this.options = new RedisOptions(options).setType(RedisClientType.STANDALONE);
         this.seedUri = URI.create(options.getEndpoint());
+        this.database = selectsDatabase ? seedUri.getRawPath() : "";
         synchronized (this) {
             slots.addListener(mapListener);
             map = slots.map();
@@ -94,20 +99,21 @@ final class NodeClients {
 
     /** Creates a separate client for work that occupies a connection. The caller must close it. */
     Redis create(String address) {
-        return Redis.createClient(vertx, new RedisOptions(options).setEndpoints(List.of(endpoint(seedUri, address))));
+        return Redis.createClient(
+                vertx, new RedisOptions(options).setEndpoints(List.of(endpoint(seedUri, address, database))));
     }
 
     /**
      * Returns the URI for an address, with the scheme, credentials and query of the seed URI. Adds the brackets that
      * Redis omits around IPv6 addresses.
      */
-    static String endpoint(URI seedUri, String address) {
+    static String endpoint(URI seedUri, String address, String database) {
         int colon = address.lastIndexOf(':');
         boolean bare = address.indexOf(':') < colon && !address.startsWith("[");
         String hostAndPort = bare ? "[" + address.substring(0, colon) + "]" + address.substring(colon) : address;
         String user = seedUri.getRawUserInfo() == null ? "" : seedUri.getRawUserInfo() + "@";
         String query = seedUri.getRawQuery() == null ? "" : "?" + seedUri.getRawQuery();
-        return seedUri.getScheme() + "://" + user + hostAndPort + query;
+        return seedUri.getScheme() + "://" + user + hostAndPort + database + query;
     }
 
     private synchronized void onMap(SlotMap next) {

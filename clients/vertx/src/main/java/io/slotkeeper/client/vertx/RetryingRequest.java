@@ -1,5 +1,6 @@
 package io.slotkeeper.client.vertx;
 
+import io.slotkeeper.client.Group;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
@@ -30,7 +31,8 @@ import java.util.stream.IntStream;
  * <p>Reads try the replicas first if the options allow it. The class follows redirections, waits for the next map while
  * the primary is unavailable or returns a transient error, and retries as the policy allows.
  *
- * <p>A request without a slot goes to any primary that is not down, until a redirection reveals its slot.
+ * <p>A request without a slot goes to any primary that is not down, until a redirection reveals its slot. In a group,
+ * every request goes to the group's primary.
  */
 final class RetryingRequest<T> {
     private static final long INITIAL_BACKOFF_MILLIS = 10;
@@ -41,7 +43,7 @@ final class RetryingRequest<T> {
      */
     private static final int MAX_REDIRECTIONS = 3;
 
-    private final FollowingRedis client;
+    private final Routing client;
     private final SharedConnections connections;
     private final List<Request> requests;
     private final Function<RedisConnection, Future<T>> operation;
@@ -64,7 +66,7 @@ final class RetryingRequest<T> {
     private Deque<Node> replicas = new ArrayDeque<>();
 
     RetryingRequest(
-            FollowingRedis client,
+            Routing client,
             SharedConnections connections,
             OptionalInt slot,
             List<Request> requests,
@@ -97,6 +99,10 @@ final class RetryingRequest<T> {
 
     private void attempt() {
         SlotMap map = client.slots().map();
+        if (client.group().isPresent()) {
+            attemptInGroup(map, client.group().get());
+            return;
+        }
         if (!client.slots().live() && !forOneShard && !needsKnownNode(map)) {
             // No map is being pushed, so let Vert.x discover the slot's owner. It would send a part that is meant for
             // one shard to all of them.
@@ -116,6 +122,16 @@ final class RetryingRequest<T> {
             String owner = slot.isPresent() ? "slot " + slot.getAsInt() : "the cluster";
             String missing = map.version() == 0 ? ", because no coordinator has sent a slot map" : "";
             retryLater(map, new IllegalStateException(owner + " has no primary" + missing));
+        }
+    }
+
+    private void attemptInGroup(SlotMap map, Group group) {
+        Optional<Node> primary = group.servingPrimary(map);
+        if (primary.isPresent()) {
+            send(map, primary.get().address(), Optional.empty());
+        } else {
+            expectFailover();
+            retryLater(map, new IllegalStateException(group.problem(map)));
         }
     }
 

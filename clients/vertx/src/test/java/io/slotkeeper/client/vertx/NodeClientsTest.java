@@ -15,6 +15,6 @@ class NodeClientsTest {
         "redis://seed, [::1]:7001, redis://[::1]:7001"
     })
     void aNodeEndpointKeepsTheSchemeAndLoginOfTheSeed(URI example, String address, String endpoint) {
-        assertThat(NodeClients.endpoint(example, address)).isEqualTo(endpoint);
+        assertThat(NodeClients.endpoint(example, address, "")).isEqualTo(endpoint);
     }
 }
