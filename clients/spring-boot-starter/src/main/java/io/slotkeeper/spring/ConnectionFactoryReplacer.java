@@ -1,7 +1,7 @@
 package io.slotkeeper.spring;
 
 import io.slotkeeper.client.SlotMapSubscription;
-import io.slotkeeper.client.lettuce.FollowingClusterClient;
+import io.slotkeeper.client.lettuce.FollowingClient;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
@@ -17,20 +17,23 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 
 /**
  * Replaces Spring Boot's connection factory, before it starts, with a {@link FollowingConnectionFactory} that has the
- * same configuration.
+ * same configuration. If that configuration names a Sentinel master, the replacement is a {@link GroupConnectionFactory}.
  *
  * <p>Spring Boot thus still interprets {@code spring.data.redis.*}, SSL bundles, service connections and customizer
  * beans. Its classes for these differ between versions 3 and 4, and this starter refers to none of them.
  */
 final class ConnectionFactoryReplacer
         implements BeanFactoryPostProcessor, DestructionAwareBeanPostProcessor, PriorityOrdered {
+    /** The property that names a group. */
+    static final String GROUP = "spring.data.redis.sentinel.master";
+
     private static final String BEAN = "redisConnectionFactory";
     private static final String VIRTUAL_THREADS_BEAN = "redisConnectionFactoryVirtualThreads";
 
     private final ConfigurableEnvironment environment;
     private final ObjectProvider<SlotMapSubscription> slots;
     private final ObjectProvider<SlotkeeperProperties> properties;
-    private volatile FollowingConnectionFactory replacement;
+    private volatile LettuceConnectionFactory replacement;
 
     ConnectionFactoryReplacer(
             ConfigurableEnvironment environment,
@@ -41,12 +44,13 @@ final class ConnectionFactoryReplacer
         this.properties = properties;
     }
 
-    /** Selects cluster mode with an empty default for the seed nodes. Spring Boot ignores or fails on cluster settings otherwise. */
+    /** Adds an empty default for the Sentinels or the seed nodes. Spring Boot ignores or fails on the mode's settings otherwise. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        environment
-                .getPropertySources()
-                .addLast(new MapPropertySource("slotkeeperDefaults", Map.of("spring.data.redis.cluster.nodes", "")));
+        String nodes = environment.containsProperty(GROUP)
+                ? "spring.data.redis.sentinel.nodes"
+                : "spring.data.redis.cluster.nodes";
+        environment.getPropertySources().addLast(new MapPropertySource("slotkeeperDefaults", Map.of(nodes, "")));
     }
 
     @Override
@@ -58,8 +62,9 @@ final class ConnectionFactoryReplacer
             throw new IllegalStateException(
                     "The Slotkeeper starter needs Lettuce, so spring.data.redis.client-type must be 'lettuce' or unset.");
         }
-        FollowingConnectionFactory factory =
-                new FollowingConnectionFactory(original, slots.getObject(), properties.getObject());
+        LettuceConnectionFactory factory = original.isRedisSentinelAware()
+                ? new GroupConnectionFactory(original, slots.getObject(), properties.getObject())
+                : new FollowingConnectionFactory(original, slots.getObject(), properties.getObject());
         if (name.equals(VIRTUAL_THREADS_BEAN)) {
             // The original's executor has no getter.
             SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor("redis-");
@@ -89,9 +94,22 @@ final class ConnectionFactoryReplacer
         return HIGHEST_PRECEDENCE;
     }
 
+    boolean hasReplaced() {
+        return replacement != null;
+    }
+
     /** Returns the client, or empty if the factory has not started yet. */
-    Optional<FollowingClusterClient> client() {
-        return Optional.ofNullable(replacement).flatMap(FollowingConnectionFactory::followingClient);
+    Optional<FollowingClient> client() {
+        return clientOf(replacement);
+    }
+
+    /** Returns the client of a running factory if it is an adapter. The factory may be null. */
+    static Optional<FollowingClient> clientOf(RedisConnectionFactory factory) {
+        return factory instanceof LettuceConnectionFactory lettuce
+                        && lettuce.isRunning()
+                        && lettuce.getNativeClient() instanceof FollowingClient client
+                ? Optional.of(client)
+                : Optional.empty();
     }
 
     private static boolean isBootsFactory(Object bean, String name) {

@@ -7,7 +7,6 @@ import io.lettuce.core.api.StatefulConnection;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.codec.RedisCodec;
-import io.slotkeeper.client.ClusterModeCheck;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.lettuce.FollowingClusterClient;
@@ -16,16 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
-import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionProvider;
 import org.springframework.util.StringUtils;
 
 /** A connection factory in cluster mode whose client is a {@link FollowingClusterClient}. */
 final class FollowingConnectionFactory extends LettuceConnectionFactory {
-    private static final ClusterModeCheck MODE = new ClusterModeCheck(
-            "Spring Boot's Sentinel client: remove slotkeeper.coordinators, and set spring.data.redis.sentinel.*");
-
     private final SlotMapSubscription slots;
     private final SlotkeeperProperties properties;
     private volatile FollowingClusterClient followingClient;
@@ -39,12 +34,6 @@ final class FollowingConnectionFactory extends LettuceConnectionFactory {
     }
 
     private static RedisClusterConfiguration clusterConfigurationOf(LettuceConnectionFactory original) {
-        if (original.isRedisSentinelAware()) {
-            throw new IllegalStateException(
-                    "The Slotkeeper starter connects in cluster mode, so spring.data.redis.sentinel.* must not be set."
-                            + " For servers without cluster mode, keep those properties and remove"
-                            + " slotkeeper.coordinators.");
-        }
         if (original.isClusterAware()) {
             return original.getClusterConfiguration();
         }
@@ -55,14 +44,14 @@ final class FollowingConnectionFactory extends LettuceConnectionFactory {
         return cluster;
     }
 
-    Optional<FollowingClusterClient> followingClient() {
-        return Optional.ofNullable(followingClient);
-    }
-
     @Override
     protected AbstractRedisClient createClient() {
         List<RedisURI> seeds = seedNodes();
-        MODE.requireCluster(slots.map());
+        if (slots.map().isStandalone()) {
+            throw new IllegalStateException("The Redis servers run without cluster mode. Set "
+                    + ConnectionFactoryReplacer.GROUP + " to the name of the group, such as "
+                    + slots.map().shards().get(0).id() + ".");
+        }
         FollowingClusterClient client = getClientConfiguration()
                 .getClientResources()
                 .map(resources -> FollowingClusterClient.create(slots, resources, seeds, properties.retryPolicy()))
@@ -98,24 +87,7 @@ final class FollowingConnectionFactory extends LettuceConnectionFactory {
     }
 
     private RedisURI uri(String host, int port) {
-        LettuceClientConfiguration client = getClientConfiguration();
-        RedisClusterConfiguration cluster = getClusterConfiguration();
-        RedisURI.Builder uri = RedisURI.Builder.redis(host, port)
-                .withSsl(client.isUseSsl())
-                .withVerifyPeer(client.getVerifyMode())
-                .withStartTls(client.isStartTls())
-                .withTimeout(client.getCommandTimeout());
-        client.getClientName().ifPresent(uri::withClientName);
-        Optional<char[]> password = cluster.getPassword().toOptional();
-        if (StringUtils.hasText(cluster.getUsername())) {
-            uri.withAuthentication(cluster.getUsername(), password.orElseGet(() -> new char[0]));
-        } else {
-            password.ifPresent(uri::withPassword);
-        }
-        client.getRedisCredentialsProviderFactory()
-                .map(factory -> factory.createCredentialsProvider(cluster))
-                .ifPresent(uri::withAuthentication);
-        return uri.build();
+        return RedisUris.of(host, port, getClientConfiguration(), getClusterConfiguration());
     }
 
     private ClusterClientOptions clientOptions() {

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.slotkeeper.client.Shard;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
-import io.slotkeeper.client.lettuce.FollowingClusterClient;
+import io.slotkeeper.client.lettuce.FollowingClient;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -55,16 +55,16 @@ final class SlotkeeperMetrics implements MeterBinder, AutoCloseable {
                 registry,
                 "slotkeeper.commands.retries",
                 "Retries after a transient error or a failed connection",
-                FollowingClusterClient::retryCount);
+                FollowingClient::retryCount);
         bindClientCounter(
                 registry,
                 "slotkeeper.commands.outcome.unknown",
                 "Commands that failed although they may have run",
-                FollowingClusterClient::unknownOutcomeCount);
+                FollowingClient::unknownOutcomeCount);
     }
 
     private void bindClientCounter(
-            MeterRegistry registry, String name, String description, ToDoubleFunction<FollowingClusterClient> count) {
+            MeterRegistry registry, String name, String description, ToDoubleFunction<FollowingClient> count) {
         replacer.ifPresent(source -> FunctionCounter.builder(name, source, current -> current.client()
                         .map(count::applyAsDouble)
                         .orElse(0.0))

@@ -35,7 +35,11 @@ class SlotkeeperAutoConfigurationTest {
     private ServerSocket silent;
     private String address;
 
-    @ImportAutoConfiguration({RedisAutoConfiguration.class, SlotkeeperAutoConfiguration.class})
+    @ImportAutoConfiguration({
+        RedisAutoConfiguration.class,
+        SlotkeeperAutoConfiguration.class,
+        ConfirmedWritesCheck.class
+    })
     static class Application {}
 
     @BeforeEach
@@ -82,6 +86,41 @@ class SlotkeeperAutoConfigurationTest {
 
         assertThat(context.getBean(SlotkeeperProperties.class).retryPolicy().confirmTimeout())
                 .contains(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void confirmedWritesAreRefusedWithoutCoordinators() {
+        properties.put("slotkeeper.confirmed-writes", "true");
+        properties.remove("slotkeeper.coordinators[0]");
+
+        assertThatThrownBy(this::start).hasMessageContaining("no connection factory confirms writes");
+    }
+
+    @Test
+    void confirmedWritesAreRefusedIfTheApplicationsFactoryIgnoresThem() {
+        properties.put("slotkeeper.confirmed-writes", "true");
+        context.registerBean(
+                LettuceConnectionFactory.class, () -> new LettuceConnectionFactory("127.0.0.1", silent.getLocalPort()));
+
+        assertThatThrownBy(this::start).hasMessageContaining("no connection factory confirms writes");
+    }
+
+    @Test
+    void aSentinelMasterNamesAGroup() {
+        properties.remove("spring.data.redis.cluster.nodes");
+        properties.put("spring.data.redis.sentinel.master", "jobs");
+        properties.put("slotkeeper.startup-timeout", "1ms");
+
+        assertThatThrownBy(this::start).rootCause().hasMessageContaining("slot map with group jobs");
+    }
+
+    @Test
+    void aGroupRefusesReadsFromReplicas() {
+        properties.remove("spring.data.redis.cluster.nodes");
+        properties.put("spring.data.redis.sentinel.master", "jobs");
+        properties.put("slotkeeper.zone", "a");
+
+        assertThatThrownBy(this::start).rootCause().hasMessageContaining("slotkeeper.zone");
     }
 
     @Test
