@@ -1,9 +1,13 @@
 package io.slotkeeper.system;
 
+import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulConnection;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.async.RedisAsyncCommands;
+import io.lettuce.core.api.reactive.RedisListReactiveCommands;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.ArrayOutput;
 import io.lettuce.core.protocol.CommandArgs;
@@ -11,13 +15,17 @@ import io.slotkeeper.client.Node;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.jedis.JedisAdapter;
+import io.slotkeeper.client.jedis.JedisGroupAdapter;
 import io.slotkeeper.client.jedis.PipelinedOutcomeUnknownException;
 import io.slotkeeper.client.lettuce.FollowingClusterClient;
+import io.slotkeeper.client.lettuce.FollowingGroupClient;
+import io.slotkeeper.client.vertx.FollowingGroupRedis;
 import io.slotkeeper.client.vertx.FollowingRedis;
 import io.slotkeeper.core.slot.KeySlot;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisClusterTransactions;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.RedisOptions;
@@ -29,16 +37,19 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.BuilderFactory;
-import redis.clients.jedis.ClusterPipeline;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Connection;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.Transaction;
+import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.util.SafeEncoder;
 
 /** The three adapters behind one blocking interface, for the tests of confirmed writes. */
@@ -51,13 +62,37 @@ enum ConfirmingAdapter {
                     .builder()
                     .build());
         }
+
+        @Override
+        Client connect(SlotMapSubscription slots, String group, int database, RetryPolicy policy) {
+            return new JedisClient(JedisGroupAdapter.following(slots, group)
+                    .withConfig(DefaultJedisClientConfig.builder()
+                            .database(database)
+                            .build())
+                    .withPolicy(policy)
+                    .build());
+        }
     },
     LETTUCE {
         @Override
+        @SuppressWarnings("deprecation") // Spring's reactive API uses this method with every Lettuce release.
         Client connect(SlotMapSubscription slots, HostAndPort seed, RetryPolicy policy) {
             FollowingClusterClient client = FollowingClusterClient.create(
                     slots, List.of(RedisURI.create(seed.getHost(), seed.getPort())), policy);
-            return new LettuceClient(slots, client, client.connect());
+            StatefulRedisClusterConnection<String, String> connection = client.connect();
+            return new LettuceClient(client, connection, connection.async(), connection.reactive(), key -> {
+                Node primary = slots.primaryOf(key).orElseThrow();
+                return connection.getConnection(primary.host(), primary.port());
+            });
+        }
+
+        @Override
+        @SuppressWarnings("deprecation") // Spring's reactive API uses this method with every Lettuce release.
+        Client connect(SlotMapSubscription slots, String group, int database, RetryPolicy policy) {
+            FollowingGroupClient client =
+                    FollowingGroupClient.create(slots, RedisURI.create("redis://" + group + "/" + database), policy);
+            StatefulRedisConnection<String, String> connection = client.connect();
+            return new LettuceClient(client, connection, connection.async(), connection.reactive(), key -> connection);
         }
     },
     VERTX {
@@ -70,9 +105,24 @@ enum ConfirmingAdapter {
             FollowingRedis redis = FollowingRedis.create(vertx, slots, options, policy);
             return new VertxClient(vertx, redis, await(redis.connect()));
         }
+
+        @Override
+        Client connect(SlotMapSubscription slots, String group, int database, RetryPolicy policy) {
+            Vertx vertx = Vertx.vertx();
+            RedisOptions options = new RedisOptions().setConnectionString("redis://localhost/" + database);
+            Redis redis = FollowingGroupRedis.create(vertx, slots, group, options, policy);
+            try {
+                return new VertxClient(vertx, redis, await(redis.connect()));
+            } catch (RuntimeException e) {
+                await(vertx.close());
+                throw e;
+            }
+        }
     };
 
     abstract Client connect(SlotMapSubscription slots, HostAndPort seed, RetryPolicy policy);
+
+    abstract Client connect(SlotMapSubscription slots, String group, int database, RetryPolicy policy);
 
     /** Returns whether a failure is one of the adapters' exceptions for an unknown outcome. */
     static boolean isUnknownOutcome(Throwable failure) {
@@ -117,7 +167,7 @@ enum ConfirmingAdapter {
         return join(future.toCompletionStage());
     }
 
-    private record JedisClient(RedisClusterClient redis) implements Client {
+    private record JedisClient(UnifiedJedis redis) implements Client {
         @Override
         public String get(String key) {
             return redis.get(key);
@@ -149,7 +199,7 @@ enum ConfirmingAdapter {
 
         @Override
         public long pipeline(String key, int times) {
-            try (ClusterPipeline pipeline = redis.pipelined()) {
+            try (AbstractPipeline pipeline = redis.pipelined()) {
                 List<Response<Long>> replies =
                         Stream.generate(() -> pipeline.incr(key)).limit(times).toList();
                 pipeline.sync();
@@ -159,8 +209,9 @@ enum ConfirmingAdapter {
 
         @Override
         public long transaction(String key) {
-            try (Connection connection = redis.getConnectionFromSlot(KeySlot.of(key));
-                    Transaction transaction = new Transaction(connection)) {
+            try (AbstractTransaction transaction = redis instanceof RedisClusterClient cluster
+                    ? new Transaction(cluster.getConnectionFromSlot(KeySlot.of(key)), true, true)
+                    : redis.multi()) {
                 transaction.incr(key);
                 transaction.incr(key);
                 return (Long) transaction.exec().get(1);
@@ -174,47 +225,44 @@ enum ConfirmingAdapter {
     }
 
     private record LettuceClient(
-            SlotMapSubscription slots,
-            FollowingClusterClient client,
-            StatefulRedisClusterConnection<String, String> connection)
+            AbstractRedisClient client,
+            StatefulConnection<String, String> connection,
+            RedisClusterAsyncCommands<String, String> async,
+            RedisListReactiveCommands<String, String> reactive,
+            Function<String, StatefulRedisConnection<String, String>> primaryOf)
             implements Client {
         @Override
         public String get(String key) {
-            return connection.sync().get(key);
+            return join(async.get(key));
         }
 
         @Override
         public long incr(String key) {
-            return join(connection.async().incr(key));
+            return join(async.incr(key));
         }
 
         @Override
         public boolean setIfAbsent(String key) {
-            return connection.sync().hsetnx(key, "field", "value");
+            return join(async.hsetnx(key, "field", "value"));
         }
 
         @Override
-        @SuppressWarnings("deprecation") // Spring's reactive API uses this method with every Lettuce release.
         public String blpop(String key) {
-            return join(connection.reactive().blpop(0, key).toFuture()).getValue();
+            return join(reactive.blpop(0, key).toFuture()).getValue();
         }
 
         @Override
         public void call(String name, String key, String argument) {
-            join(connection
-                    .async()
-                    .dispatch(
-                            () -> SafeEncoder.encode(name),
-                            new ArrayOutput<>(StringCodec.UTF8),
-                            new CommandArgs<>(StringCodec.UTF8).addKey(key).add(argument)));
+            join(async.dispatch(
+                    () -> SafeEncoder.encode(name),
+                    new ArrayOutput<>(StringCodec.UTF8),
+                    new CommandArgs<>(StringCodec.UTF8).addKey(key).add(argument)));
         }
 
         @Override
         public long pipeline(String key, int times) {
             connection.setAutoFlushCommands(false);
-            var replies = Stream.generate(() -> connection.async().incr(key))
-                    .limit(times)
-                    .toList();
+            var replies = Stream.generate(() -> async.incr(key)).limit(times).toList();
             connection.flushCommands();
             connection.setAutoFlushCommands(true);
             return join(replies.get(times - 1));
@@ -223,9 +271,7 @@ enum ConfirmingAdapter {
         /** Reads the reply from the command's own future, which Lettuce completes while it decodes that of EXEC. */
         @Override
         public long transaction(String key) {
-            Node primary = slots.primaryOf(key).orElseThrow();
-            StatefulRedisConnection<String, String> node = connection.getConnection(primary.host(), primary.port());
-            RedisAsyncCommands<String, String> commands = node.async();
+            RedisAsyncCommands<String, String> commands = primaryOf.apply(key).async();
             List<CompletionStage<?>> replies =
                     List.of(commands.multi(), commands.incr(key), commands.incr(key), commands.exec());
             return (Long) join(replies.get(2));
@@ -237,7 +283,7 @@ enum ConfirmingAdapter {
         }
     }
 
-    private record VertxClient(Vertx vertx, FollowingRedis redis, RedisConnection connection) implements Client {
+    private record VertxClient(Vertx vertx, Redis redis, RedisConnection connection) implements Client {
         @Override
         public String get(String key) {
             return await(

@@ -140,6 +140,30 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
         }
     }
 
+    /** No agent kills the frozen primary here. The only shard of a cluster serves every key, as a group does. */
+    @ParameterizedTest
+    @EnumSource
+    void aGroupAdapterLeavesAFrozenPrimary(ConfirmingAdapter adapter) {
+        coordinator.presentAsGroup();
+        coordinator.skipTo(nodeJson(primary), nodeJson(replica));
+        Await.until(TIMEOUT, () -> "a map with a group", () -> slots.map().isStandalone());
+        String former = nodeJson(primary);
+        try (Client redis = adapter.connect(slots, "s1", 0, LONG_RETRIES)) {
+            assertThat(redis.incr("count")).isOne();
+            Future<String> job = CompletableFuture.supplyAsync(() -> redis.blpop("jobs"));
+            awaitInfo(primary, "blocked_clients", "1");
+            primary.sigstop();
+
+            promoteReplica();
+            coordinator.skipTo(nodeJson(replica), former);
+
+            assertUnknown(job);
+            assertThat(redis.get("count")).isEqualTo("1");
+        } finally {
+            primary.sigcont();
+        }
+    }
+
     private Client connect(ConfirmingAdapter adapter, RetryPolicy policy) {
         coordinator.requireOneAck();
         coordinator.skipTo(nodeJson(primary), nodeJson(replica));

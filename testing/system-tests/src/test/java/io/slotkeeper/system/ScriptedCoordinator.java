@@ -16,7 +16,7 @@ final class ScriptedCoordinator implements AutoCloseable {
     private final List<ServerWebSocket> streams = new ArrayList<>();
     private final HttpServer server;
     private long version = 9;
-    private String acksField = "";
+    private String extraFields = "";
     private String map;
 
     /** Starts the server. Create the node arguments with {@link #node}. */
@@ -46,12 +46,17 @@ final class ScriptedCoordinator implements AutoCloseable {
     private String snapshot(long version, String primary, String... replicas) {
         return """
                 {"type":"snapshot","version":%d,"shards":[{"id":"s1","epoch":1,"slots":[[0,16383]],"state":"active",
-                 %s"primary":%s,"replicas":[%s]}],"migrations":[]}""".formatted(version, acksField, primary, String.join(",", replicas));
+                 %s"primary":%s,"replicas":[%s]}],"migrations":[]}""".formatted(version, extraFields, primary, String.join(",", replicas));
     }
 
     /** Makes the shard protect confirmed writes in all later maps. */
     synchronized void requireOneAck() {
-        acksField = "\"acks\":1,";
+        extraFields = "\"acks\":1,";
+    }
+
+    /** Presents the shard as a group that protects confirmed writes in all later maps. */
+    synchronized void presentAsGroup() {
+        extraFields = "\"acks\":1,\"mode\":\"standalone\",";
     }
 
     /** Sends a snapshot that skips several versions, as a slow or disconnected subscriber would receive it. */
