@@ -13,8 +13,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the examples, and the adapters with the oldest and newest supported libraries, against one cluster. Each program
- * has the class path that Maven gives an application. The logs are in {@code target/compatibility}.
+ * Runs the examples, and the adapters with the oldest and newest supported libraries, against a cluster and a group. Each
+ * program has the class path that Maven gives an application. The logs are in {@code target/compatibility}.
  */
 class CompatibilityIT {
     private static final List<Project> LETTUCE =
@@ -36,7 +36,7 @@ class CompatibilityIT {
         List<Project> others = List.of(EVENT_BUS, SUBSCRIBER, OLD_LETTUCE, OLD_JEDIS, OLD_HAZELCAST);
         ProjectBuilder.build(
                 Stream.of(LETTUCE, JEDIS, SPRING, others).flatMap(List::stream).toList());
-        cluster = new Quickstart();
+        cluster = new Quickstart("cluster", "--shards=2");
     }
 
     @AfterAll
@@ -77,6 +77,35 @@ class CompatibilityIT {
         assertWorking(writers, apps);
         subscriber.awaitOutput("s2 is active at 127.0.0.1:" + cluster.primaryPort("s2"));
         PROGRAMS.forEach(Program::close);
+    }
+
+    /** The system tests cover the newest Jedis and Lettuce. Spring Boot 3.5 has the oldest Lettuce. */
+    @Test
+    void theStarterAndTheOldestJedisConfirmTheWritesOfAGroup() throws Exception {
+        try (Quickstart group = new Quickstart("group", "--standalone", "--replicas=1", "--write-safety=confirmed")) {
+            Program jedis = start(JEDIS.get(0), "JedisGroupWriter", group.url());
+            List<SpringApp> apps = new ArrayList<>();
+            for (Project project : SPRING) {
+                SpringApp app = SpringApp.start(
+                        project,
+                        group,
+                        "--spring.data.redis.sentinel.master=mymaster",
+                        "--slotkeeper.confirmed-writes=true");
+                PROGRAMS.add(app.program());
+                apps.add(app);
+            }
+            apps.forEach(app -> app.program().awaitOutput("Started CounterApplication"));
+            assertWorking(List.of(jedis), apps);
+
+            group.killReplica("mymaster");
+
+            for (SpringApp app : apps) {
+                app.assertWriteIsNotConfirmed();
+            }
+            jedis.awaitOutput("OutcomeUnknownException: the write was not confirmed");
+        } finally {
+            PROGRAMS.forEach(Program::close);
+        }
     }
 
     @Test

@@ -15,11 +15,12 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
-/** A quickstart cluster with two shards. A crashed node stays down. */
+/** A quickstart cluster or group. A crashed node stays down. */
 final class Quickstart implements AutoCloseable {
-    private static final Path DATA = ProjectBuilder.WORK.resolve("cluster");
-
+    private final Path data;
     private final int redisPort = FreePorts.reserveBlock(4);
     private final int httpPort = FreePorts.reserve();
     private final int clusterPort = FreePorts.reserveBlock(11);
@@ -27,24 +28,24 @@ final class Quickstart implements AutoCloseable {
     private final Program process;
 
     /** Starts the cluster, and waits until it serves. */
-    Quickstart() throws IOException {
+    Quickstart(String name, String... layout) throws IOException {
+        data = ProjectBuilder.WORK.resolve(name);
         Path jvmOptions = Project.ROOT.resolve("dist/src/main/jvm");
-        process = Program.java(
-                "quickstart",
-                System.getProperty("java.class.path"),
+        List<String> arguments = new ArrayList<>(List.of(
                 "@" + jvmOptions.resolve("common.args"),
                 "@" + jvmOptions.resolve("server.args"),
                 Main.class.getName(),
                 "quickstart",
-                "--shards=2",
                 "--restart-delay=10m",
-                "--data-dir=" + DATA,
+                "--data-dir=" + data,
                 "--redis-port=" + redisPort,
                 "--http-port=" + httpPort,
                 "--cluster-port=" + clusterPort,
                 "--raft-port=" + FreePorts.reserve(),
                 "--bridge-port=" + bridgePort,
-                "--topology-port=0");
+                "--topology-port=0"));
+        arguments.addAll(List.of(layout));
+        process = Program.java(name, System.getProperty("java.class.path"), arguments.toArray(String[]::new));
         process.awaitOutput("READY");
     }
 
@@ -61,7 +62,7 @@ final class Quickstart implements AutoCloseable {
     }
 
     String log() throws IOException {
-        return Files.readString(DATA.resolve("slotkeeper.log"));
+        return Files.readString(data.resolve("slotkeeper.log"));
     }
 
     int primaryPort(String shardId) throws IOException {
@@ -82,7 +83,15 @@ final class Quickstart implements AutoCloseable {
     }
 
     void killPrimary(String shardId) throws IOException {
-        long pid = Long.parseLong(info(primaryPort(shardId), "process_id"));
+        kill(primaryPort(shardId));
+    }
+
+    void killReplica(String shardId) throws IOException {
+        kill(Integer.parseInt(info(primaryPort(shardId), "slave0").replaceAll(".*port=(\\d+).*", "$1")));
+    }
+
+    private static void kill(int port) throws IOException {
+        long pid = Long.parseLong(info(port, "process_id"));
         ProcessHandle.of(pid).orElseThrow().destroyForcibly();
     }
 
