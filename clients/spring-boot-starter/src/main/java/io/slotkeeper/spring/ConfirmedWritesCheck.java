@@ -11,8 +11,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * Fails the start if {@code slotkeeper.confirmed-writes} is set, but no connection factory confirms writes. It also
- * runs without {@code slotkeeper.coordinators}, when the rest of the starter is inactive.
+ * Logs an error if {@code slotkeeper.confirmed-writes} is set, but no connection factory confirms writes. It also
+ * runs without {@code slotkeeper.coordinators}, when the rest of the starter is inactive. The start does not fail, because such applications have worked with release 0.3.
  */
 @AutoConfiguration
 public class ConfirmedWritesCheck {
@@ -27,10 +27,13 @@ public class ConfirmedWritesCheck {
                     .bind("slotkeeper.confirmed-writes", Boolean.class)
                     .orElse(false);
             if (wanted && !confirms(factories.stream().toList(), replacer)) {
-                throw new IllegalStateException("slotkeeper.confirmed-writes is set, but no connection factory confirms"
-                        + " writes. Set slotkeeper.coordinators. If the application defines its own"
-                        + " RedisConnectionFactory, remove it, or create its client with"
-                        + " RetryPolicy.withConfirmedWrites().");
+                System.getLogger(ConfirmedWritesCheck.class.getName())
+                        .log(
+                                System.Logger.Level.ERROR,
+                                "slotkeeper.confirmed-writes is set, but no connection factory confirms"
+                                        + " writes. Set slotkeeper.coordinators. If the application defines its own"
+                                        + " RedisConnectionFactory, remove it, or create its client with"
+                                        + " RetryPolicy.withConfirmedWrites().");
             }
         };
     }

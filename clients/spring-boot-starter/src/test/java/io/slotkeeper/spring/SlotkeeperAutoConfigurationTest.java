@@ -14,9 +14,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,20 +92,20 @@ class SlotkeeperAutoConfigurationTest {
     }
 
     @Test
-    void confirmedWritesAreRefusedWithoutCoordinators() {
+    void confirmedWritesWithoutCoordinatorsAreReported() {
         properties.put("slotkeeper.confirmed-writes", "true");
         properties.remove("slotkeeper.coordinators[0]");
 
-        assertThatThrownBy(this::start).hasMessageContaining("no connection factory confirms writes");
+        assertThat(errorsOfStart()).singleElement().asString().contains("no connection factory confirms writes");
     }
 
     @Test
-    void confirmedWritesAreRefusedIfTheApplicationsFactoryIgnoresThem() {
+    void confirmedWritesThatTheApplicationsFactoryIgnoresAreReported() {
         properties.put("slotkeeper.confirmed-writes", "true");
         context.registerBean(
                 LettuceConnectionFactory.class, () -> new LettuceConnectionFactory("127.0.0.1", silent.getLocalPort()));
 
-        assertThatThrownBy(this::start).hasMessageContaining("no connection factory confirms writes");
+        assertThat(errorsOfStart()).singleElement().asString().contains("no connection factory confirms writes");
     }
 
     @Test
@@ -187,5 +190,17 @@ class SlotkeeperAutoConfigurationTest {
         context.register(Application.class);
         context.refresh();
         return context.getBean(LettuceConnectionFactory.class);
+    }
+
+    private List<String> errorsOfStart() {
+        List<String> errors = new ArrayList<>();
+        Logger logger = Logger.getLogger(ConfirmedWritesCheck.class.getName());
+        logger.setFilter(entry -> !errors.add(entry.getMessage()));
+        try {
+            start();
+        } finally {
+            logger.setFilter(null);
+        }
+        return errors;
     }
 }
