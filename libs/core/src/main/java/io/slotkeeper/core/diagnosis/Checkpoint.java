@@ -95,12 +95,12 @@ public record Checkpoint(
         return isPending() || safeguards.predecessor().isPresent();
     }
 
-    /** Returns whether the ID, or the prefix that a marker stores, names the primary's stream or the one that it has just continued. */
+    /** Returns whether the replication ID names the primary's stream or the one that it has just continued. */
     boolean hasStream(String id) {
-        return replicationId.startsWith(id)
+        return replicationId.equals(id)
                 || safeguards
                         .predecessor()
-                        .filter(former -> former.replicationId().startsWith(id))
+                        .filter(former -> former.replicationId().equals(id))
                         .isPresent();
     }
 

@@ -3,6 +3,8 @@ package io.slotkeeper.core.diagnosis;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.FileReport;
+import io.slotkeeper.core.safety.ReplicationHistory;
+import io.slotkeeper.core.safety.StreamOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -25,15 +27,34 @@ public record Safeguards(
      *
      * @param process see {@link FileReport#process}
      * @param syncsEveryWrite see {@link FileReport#syncsEveryWrite}
+     * @param marker a history marker that its data had. Files without it are not this process's
      */
-    public record Persistence(String process, boolean syncsEveryWrite) {
+    public record Persistence(String process, boolean syncsEveryWrite, StreamOffset marker) {
+        private static Optional<Persistence> of(DataReport report) {
+            FileReport files = report.files();
+            return report.history()
+                    .flatMap(ReplicationHistory::last)
+                    .filter(marker -> !files.process().isEmpty())
+                    .map(marker -> new Persistence(files.process(), files.syncsEveryWrite(), marker.position()));
+        }
+
         /**
          * Returns whether a later process has loaded all that this one had. A process that does not sync every write itself
          * may have loaded an RDB instead of the AOF.
          */
-        boolean isCompleteIn(FileReport later) {
-            return (syncsEveryWrite && later.syncsEveryWrite())
-                    || later.orderlyPredecessors().contains(process);
+        boolean isCompleteIn(DataReport later) {
+            FileReport files = later.files();
+            return ((syncsEveryWrite && files.syncsEveryWrite())
+                            || files.orderlyPredecessors().contains(process))
+                    && later.noWritesSinceStart()
+                    && later.history()
+                            .filter(history -> history.includes(marker))
+                            .isPresent();
+        }
+
+        /** The marker moves on twice a second, which is not worth a checkpoint. */
+        private boolean isLike(Persistence other) {
+            return other != null && process.equals(other.process) && syncsEveryWrite == other.syncsEveryWrite;
         }
     }
 
@@ -58,11 +79,15 @@ public record Safeguards(
         SortedMap<NodeId, Persistence> persistence = new TreeMap<>();
         view.nodes().forEach(node -> node.data()
                 .filter(report -> report.runId().equals(node.runId()))
-                .map(DataReport::files)
-                .filter(files -> !files.process().isEmpty())
-                .ifPresent(files ->
-                        persistence.put(node.id(), new Persistence(files.process(), files.syncsEveryWrite()))));
+                .flatMap(Persistence::of)
+                .ifPresent(known -> persistence.put(node.id(), known)));
         return new Safeguards(persistence, List.of(), Optional.empty());
+    }
+
+    /** Returns whether this knows of a process, or a way of saving, that the other does not. */
+    public boolean hasNewPersistence(Safeguards other) {
+        return persistence.entrySet().stream()
+                .anyMatch(entry -> !entry.getValue().isLike(other.persistence.get(entry.getKey())));
     }
 
     public Safeguards withBarred(List<NodeId> replicas) {

@@ -1,10 +1,8 @@
 package io.slotkeeper.core.diagnosis;
 
-import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.safety.Position;
 import io.slotkeeper.core.safety.Position.Contained;
-import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -102,10 +100,7 @@ public final class SavedWrites {
                 && node.isUpWithState()
                 && node.data()
                         .filter(data -> data.isAbout(node.reportedState().orElseThrow()))
-                        .filter(data -> data.noWritesSinceStart() && before.isCompleteIn(data.files()))
-                        .flatMap(DataReport::history)
-                        .flatMap(ReplicationHistory::last)
-                        .filter(marker -> checkpoint.hasStream(marker.idPrefix()))
+                        .filter(before::isCompleteIn)
                         .isPresent();
     }
 

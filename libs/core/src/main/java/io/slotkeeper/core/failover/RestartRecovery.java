@@ -6,12 +6,10 @@ import io.slotkeeper.core.diagnosis.Safeguards;
 import io.slotkeeper.core.diagnosis.SavedWrites;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
-import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.CheckpointTaken;
 import io.slotkeeper.core.raftlog.InSyncSetEnded;
-import io.slotkeeper.core.safety.ReplicationHistory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,12 +86,7 @@ final class RestartRecovery {
     private static Checkpoint ofRestartedPrimary(ShardView view) {
         Checkpoint before = view.checkpoint().orElseThrow();
         ReportedNodeState primary = view.primary().reportedState().orElseThrow();
-        String markedStream = view.primary()
-                .data()
-                .flatMap(DataReport::history)
-                .flatMap(ReplicationHistory::last)
-                .map(ReplicationHistory.Point::idPrefix)
-                .orElse(before.replicationId());
+
         return new Checkpoint(
                 primary.runId(),
                 primary.replicationId(),
@@ -102,6 +95,6 @@ final class RestartRecovery {
                 List.of(),
                 view.replicas().stream().map(ReplicaProcess::of).toList(),
                 before.foreignReplicas(),
-                Safeguards.of(view).withPredecessor(markedStream, List.of()));
+                Safeguards.of(view).withPredecessor(before.replicationId(), List.of()));
     }
 }

@@ -68,7 +68,8 @@ final class RestartedPrimaries {
                 shard.id(),
                 current.runId(),
                 () -> primary.name() + " has restarted, and " + ShardNames.of(shard)
-                        + " continues with the data from its disk. " + lossText(current, previous));
+                        + " continues with the data from its disk. " + lossText(current, previous)
+                        + (context.state().checkpoint(shard.id()).isPresent() ? " It has all confirmed writes." : ""));
     }
 
     /**

@@ -230,11 +230,7 @@ final class ReplicaTracker {
         return !plan.primaryRunId().equals(committed.primaryRunId())
                 || !plan.replicationId().equals(committed.replicationId())
                 || plan.minAcks() != committed.minAcks()
-                || !committed
-                        .safeguards()
-                        .persistence()
-                        .entrySet()
-                        .containsAll(plan.safeguards().persistence().entrySet())
+                || plan.safeguards().hasNewPersistence(committed.safeguards())
                 || plan.foreignReplicas() != committed.foreignReplicas()
                 || plan.replicas().size() != committed.replicas().size()
                 || view.anyReplica(replica -> committed

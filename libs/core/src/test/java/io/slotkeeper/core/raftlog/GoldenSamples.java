@@ -34,6 +34,7 @@ import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.safety.DataSet;
+import io.slotkeeper.core.safety.StreamOffset;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +143,8 @@ final class GoldenSamples {
 
     static CheckpointTaken checkpointWithSafeguards() {
         Safeguards safeguards = new Safeguards(
-                new TreeMap<>(Map.of(id(1), new Safeguards.Persistence("4242", true))),
+                new TreeMap<>(Map.of(
+                        id(1), new Safeguards.Persistence("4242", true, new StreamOffset("aaaaaaaaaaaa", 4700)))),
                 List.of(id(3)),
                 Optional.of(new Safeguards.Predecessor("earlier", List.of(id(2)))));
         return new CheckpointTaken("s1", 1, checkpointTaken().checkpoint().with(safeguards), AT);

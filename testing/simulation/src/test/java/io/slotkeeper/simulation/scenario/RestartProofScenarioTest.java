@@ -128,6 +128,20 @@ class RestartProofScenarioTest {
         assertThat(shard.isServing()).isFalse();
     }
 
+    /** As when Kubernetes stops all pods: the new primary has not written a marker of its own yet. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOrderlyRestartRightAfterASwitchoverNeedsNoOperator(boolean standalone) {
+        shard = ConfirmedCluster.plain(standalone);
+        shard.request(ElectionKind.SWITCHOVER, Optional.of("a2"), Optional.empty(), false);
+        shard.cluster.time().runUntil(() -> shard.primary().equals("a2"), 1000);
+        shard.run(50);
+
+        shard.restartAll(this::shutDown);
+
+        shard.awaitServing();
+    }
+
     private void syncEveryWrite(boolean standalone) {
         shard = ConfirmedCluster.plain(standalone);
         shard.cluster.agents().forEach(agent -> agent.node().disk.syncEveryWrite());
