@@ -309,11 +309,11 @@ class RenderingTest {
     @Test
     void podFingerprintsAreStable() {
         String images = "agent: {image: 'agent:1'}\nredis: {image: 'redis:7.2'";
-        assertThat(template(spec -> spec.append(images).append("}\n"))).isEqualTo("e72ced0d566a4ef3");
+        assertThat(template(spec -> spec.append(images).append("}\n"))).isEqualTo("1d5093fdc757f347");
         assertThat(template(spec -> spec.append(images)
                         .append(", config: {maxmemory: 1gb, save: 60 1000, tcp-backlog: 1024}}\n")
                         .append("storage: {size: 1Gi}\nauth: {secretName: pw}\ntls: {secretName: tls}\n")))
-                .isEqualTo("0d2d4d63544eb9b7");
+                .isEqualTo("f89d5c17837a1a4f");
     }
 
     @Test
