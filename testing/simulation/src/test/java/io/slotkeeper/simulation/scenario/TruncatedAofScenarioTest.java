@@ -29,7 +29,7 @@ class TruncatedAofScenarioTest {
 
     @ParameterizedTest(name = "the AOF is complete: {0}")
     @ValueSource(booleans = {true, false})
-    void aReplicaWithWritesAfterTheStoredHistoryTakesOver(boolean complete) {
+    void aReplicaTakesOverOnlyIfItHasMoreWritesAfterTheStoredHistory(boolean complete) {
         long keys = writeAfterTheStoredHistory();
         if (complete) {
             cluster.restartUnnoticed(primary, false);
@@ -43,8 +43,8 @@ class TruncatedAofScenarioTest {
         cluster.changeLeader();
         cluster.run(10_000);
 
-        assertThat(cluster.primaryOf("s1")).isSameAs(replica);
-        assertThat(cluster.acceptsWrites(replica)).isTrue();
+        assertThat(cluster.primaryOf("s1")).isSameAs(complete ? primary : replica);
+        assertThat(cluster.acceptsWrites(cluster.primaryOf("s1"))).isTrue();
         assertThat(primary.node().keys()).isEqualTo(replica.node().keys()).isEqualTo(keys);
     }
 
