@@ -288,9 +288,14 @@ public final class NodeGuard implements PromotionGuard {
         });
     }
 
+    /** Without a fresh view, the connection may lead to a new process, whose boot fence must stay. */
     private void unfence() {
         Optional<String> runId = currentRunId();
-        node.liftFence(() -> unfenceLater(runId));
+        if (node.isViewFresh()) {
+            node.liftFence(() -> unfenceLater(runId));
+        } else {
+            unfenceLater(runId);
+        }
     }
 
     /**

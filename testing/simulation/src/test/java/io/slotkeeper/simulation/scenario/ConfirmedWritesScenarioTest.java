@@ -3,6 +3,7 @@ package io.slotkeeper.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -142,5 +143,24 @@ class ConfirmedWritesScenarioTest {
         assertThat(shard.cluster.consensus().state().checkpoint(shard.shard))
                 .hasValueSatisfying(
                         checkpoint -> assertThat(checkpoint.foreignReplicas()).isOne());
+    }
+
+    @ParameterizedTest(name = "cut off for {0} ms")
+    @ValueSource(ints = {800, 900, 1000, 1100, 1300})
+    void aLeaseDoesNotLiftTheBootFenceOfAProcessThatTheAgentHasNotSeen(int millis) {
+        ConfirmedCluster shard = ConfirmedCluster.plain(false);
+        FakeAgent primary = shard.agent("a1");
+        primary.loseContact(ContactLoss.NO_REPLY);
+        shard.cluster.isolate(primary);
+        shard.cluster.redis().crash(primary.node());
+        shard.cluster.redis().start(primary.node(), true);
+        shard.run(millis);
+        shard.cluster.healNetwork();
+        shard.run(2000);
+
+        primary.loseContact(ContactLoss.NONE);
+        shard.run(5000);
+
+        assertThat(shard.primary()).isNotEqualTo("a1");
     }
 }
