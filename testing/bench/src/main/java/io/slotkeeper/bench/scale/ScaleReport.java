@@ -30,11 +30,10 @@ record ScaleReport(List<Row> rows) implements Report {
     /**
      * The results for one size. Times start when an agent reports the crash of its primary.
      *
-     * @param command the time until the replica's agent receives the promote command
+     * @param order the time until the replica's agent receives the promote command. The JSON output has released this name
      * @param frame the time until the last subscriber receives the new primary
      */
-    record Row(
-            int nodes, int subscribers, IdleStats rest, Distribution command, Distribution frame, Problems trouble) {}
+    record Row(int nodes, int subscribers, IdleStats rest, Distribution order, Distribution frame, Problems trouble) {}
 
     /**
      * Problems that do not occur on a large enough machine. Only late leases are harmless, because the agents then use
@@ -60,8 +59,8 @@ record ScaleReport(List<Row> rows) implements Report {
             failovers.row(
                     Cell.of(row.nodes),
                     Cell.of(row.subscribers),
-                    cell(row.command.p50()),
-                    cell(row.command.max()),
+                    cell(row.order.p50()),
+                    cell(row.order.max()),
                     cell(row.frame.p50()),
                     cell(row.frame.max()),
                     Cell.of(row.trouble.lateLeases),
@@ -85,7 +84,7 @@ record ScaleReport(List<Row> rows) implements Report {
         return smallest.nodes == largest.nodes
                 ? Optional.empty()
                 : Optional.of("report of a crash -> order to promote, " + largest.nodes + " nodes / " + smallest.nodes
-                        + " nodes: " + Ratio.text(largest.command.p50() / smallest.command.p50()));
+                        + " nodes: " + Ratio.text(largest.order.p50() / smallest.order.p50()));
     }
 
     private static Cell cell(double value) {
