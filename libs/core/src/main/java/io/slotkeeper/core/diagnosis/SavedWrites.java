@@ -115,7 +115,10 @@ public final class SavedWrites {
                 .filter(other -> !other.equals(candidate) && other.isUpWithState())
                 .filter(other -> required.contains(other) || !data.isForeign(other))
                 .allMatch(other -> {
-                    boolean settled = data.isSettled(other);
+                    // A replica that has kept running may have synced again since its data report, so only its offset
+                    // counts.
+                    boolean settled = data.isSettled(other)
+                            && !(required.contains(other) && processes.holdsAllItAcknowledged(other));
                     Contained contained = position.provablyContains(
                             settled ? Positions.of(view, other) : Positions.withoutMarker(view, other));
                     return contained == Contained.YES
