@@ -19,6 +19,8 @@
   <modules>
     <module>libs/core</module>
     <module>libs/resp</module>
+    <module>libs/net</module>
+    <module>libs/certs</module>
     <module>libs/transport</module>
     <module>libs/command-line</module>
     <module>libs/local-cluster</module>
@@ -48,7 +50,7 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- The project modules that a module may depend on, besides core, resp, the transport and, in tests, testkit.
+    <!-- The project modules that a module may depend on, besides core, resp, net, the transport and, in tests, testkit.
          Higher-level modules override this property. -->
     <layer.may-use>io.slotkeeper:slotkeeper-core</layer.may-use>
     <!-- The module that all modules may depend on. The client libraries override this property, because they must
@@ -79,7 +81,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <vertx.version>5.0.12</vertx.version>
     <vertx.hazelcast.version>5.0.10</vertx.hazelcast.version>
     <vertx.redis.version>5.0.10</vertx.redis.version>
@@ -163,6 +165,16 @@
       <dependency>
         <groupId>io.slotkeeper</groupId>
         <artifactId>slotkeeper-resp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-certs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-net</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -622,6 +634,8 @@
                       <include>${layer.transitive}</include>
                       <include>io.slotkeeper:slotkeeper-core</include>
                       <include>io.slotkeeper:slotkeeper-resp</include>
+                      <include>io.slotkeeper:slotkeeper-net</include>
+                      <include>io.slotkeeper:slotkeeper-certs</include>
                       <include>io.slotkeeper:slotkeeper-local-cluster:*:*:test</include>
                       <include>io.slotkeeper:slotkeeper-testkit:*:*:test</include>
                       <include>io.slotkeeper:slotkeeper-proptest:*:*:test</include>

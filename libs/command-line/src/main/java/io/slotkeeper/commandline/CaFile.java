@@ -22,6 +22,13 @@ public final class CaFile {
      */
     public static TrustManager[] read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
+            return read(in, file.toString());
+        }
+    }
+
+    /** Like {@link #read(Path)}, for a source that messages call {@code file}. */
+    public static TrustManager[] read(InputStream in, String file) throws IOException {
+        try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
             for (Certificate certificate :

@@ -52,4 +52,12 @@ public class DurationConverter implements ITypeConverter<Duration> {
             super(Duration.ofHours(1));
         }
     }
+
+    /** Accepts at most 366 days. */
+    public static final class UpToAYear extends DurationConverter {
+        /** Creates the converter. */
+        public UpToAYear() {
+            super(Duration.ofDays(366));
+        }
+    }
 }

@@ -33,7 +33,7 @@ public record RedisBinary(Path path, String version, Origin origin) {
     public enum Origin {
         /** Specified by the user. */
         EXPLICIT,
-        /** {@code redis-server} on the PATH. */
+        /** Found on the PATH. */
         PATH,
         /** Shipped inside the embedded-redis library and extracted to the user's cache directory. */
         EMBEDDED
@@ -48,20 +48,35 @@ public record RedisBinary(Path path, String version, Origin origin) {
 
     /**
      * Returns the default binary: the one that {@link #PROPERTY} selects, else the first {@code redis-server} on the
-     * PATH, else the embedded one.
+     * PATH, else the embedded one. The Debian and RPM packages have no embedded server, and use {@code valkey-server}
+     * instead.
      *
      * @throws RedisProcessException if that binary does not run on this machine
      */
     public static RedisBinary find() {
         String selection = System.getProperty(PROPERTY, "");
         return switch (selection) {
-            case "" -> onPath().orElseGet(RedisBinary::embedded);
+            case "" -> onPath().orElseGet(RedisBinary::fallback);
             case "embedded" -> embedded();
             case "path" ->
                 onPath().orElseThrow(() -> new RedisProcessException("There is no redis-server on the PATH, but "
                         + PROPERTY + "=path requires one. Install redis-server, or unset the property."));
             default -> at(Path.of(selection));
         };
+    }
+
+    private static RedisBinary fallback() {
+        Optional<Path> valkey = hasEmbedded() ? Optional.empty() : onPath("valkey-server");
+        return valkey.map(RedisBinary::foundOnPath).orElseGet(RedisBinary::embedded);
+    }
+
+    private static RedisBinary foundOnPath(Path file) {
+        return new RedisBinary(file, RedisVersionProbe.read(file), Origin.PATH);
+    }
+
+    /** Looks for the library by name, because {@link EmbeddedRedis} cannot run without it. */
+    private static boolean hasEmbedded() {
+        return RedisBinary.class.getResource("/redis/embedded/core/ExecutableProvider.class") != null;
     }
 
     /** Returns the first binary of {@link #all()} that matches. */
@@ -100,7 +115,7 @@ public record RedisBinary(Path path, String version, Origin origin) {
      * @throws RedisProcessException if that binary does not run
      */
     public static Optional<RedisBinary> onPath() {
-        return onPath("redis-server").map(file -> new RedisBinary(file, RedisVersionProbe.read(file), Origin.PATH));
+        return onPath("redis-server").map(RedisBinary::foundOnPath);
     }
 
     /** Returns the first program with this name on the PATH, such as {@code redis-cli}, if any. */
@@ -121,6 +136,10 @@ public record RedisBinary(Path path, String version, Origin origin) {
      * @throws RedisProcessException if there is no binary for this machine, or it does not run
      */
     public static RedisBinary embedded() {
+        if (!hasEmbedded()) {
+            throw new RedisProcessException("This installation has no embedded server. Install Redis or Valkey, so that"
+                    + " redis-server or valkey-server is on the PATH, or use Slotkeeper's tar archive.");
+        }
         Path file = EmbeddedRedis.extract();
         return new RedisBinary(file, RedisVersionProbe.read(file), Origin.EMBEDDED);
     }
