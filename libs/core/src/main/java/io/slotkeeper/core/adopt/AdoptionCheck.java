@@ -1,5 +1,6 @@
 package io.slotkeeper.core.adopt;
 
+import io.slotkeeper.core.diagnosis.FailoverProblems;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -88,6 +89,9 @@ public final class AdoptionCheck {
         if (problems.isEmpty()) {
             observedNodes.forEach(s -> claims.put(s.id(), nodeState(s).slots()));
             checkVersions();
+            new FailoverProblems(observedNodes)
+                    .obstacles()
+                    .forEach(obstacle -> problems.add("No failover could work: " + obstacle + "."));
             long digest = ViewDigest.of(claims);
             observedNodes.forEach(observed -> checkNode(observed, digest));
             checkSlots();

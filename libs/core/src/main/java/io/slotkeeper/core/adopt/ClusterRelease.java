@@ -8,7 +8,9 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.HashSet;
 import java.util.Optional;
@@ -91,8 +93,12 @@ public final class ClusterRelease {
         if (observed.isIn(ProcessState.GONE)) {
             return observed.isGuarded() || !notified.contains(observed.id());
         }
+        // An agent that has just restarted does not know that its node has replaced settings.
+        boolean unrestored = !notified.contains(observed.id())
+                && !context.management().ownSettings(observed.id()).equals(OwnSettings.NONE);
         return observed.isUp()
-                && (observed.isGuarded()
+                && (unrestored
+                        || observed.isGuarded()
                         || observed.reportedState()
                                 .filter(nodeState -> !nodeState.configured() && !nodeState.fenced())
                                 .filter(nodeState -> nodeState.config().noFailover()
@@ -110,7 +116,10 @@ public final class ClusterRelease {
                     node,
                     shard.id(),
                     context.state().nextElectionEpoch(shard),
-                    new AgentCommand.Release(former(node)),
+                    new AgentCommand.Release(
+                            former(node),
+                            Optional.of(context.management().ownSettings(node.id()))
+                                    .filter(own -> readsOwnSettings(node))),
                     // A release allows full syncs, so it applies only to the process that was checked.
                     context.allowSyncDeadline(node),
                     TIMEOUT_MILLIS,
@@ -123,5 +132,12 @@ public final class ClusterRelease {
         if (outcome.report().isPresent()) {
             notified.add(node.id());
         }
+    }
+
+    private boolean readsOwnSettings(Node node) {
+        return context.sessionOf(node)
+                .flatMap(session -> context.heartbeats().latest(session.report().identity()))
+                .filter(heartbeat -> heartbeat.level() >= FeatureLevel.V0_4)
+                .isPresent();
     }
 }

@@ -6,12 +6,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.raftlog.ManagementState;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -47,9 +42,7 @@ final class ManagementTexts {
 
     /** Describes the settings that an adoption changes on the nodes. */
     static String takeOver(List<ObservedNode> observedNodes) {
-        return changes(observedNodes, "", observed -> observed.reportedState()
-                        .map(nodeState -> nodeState.config().describeRequiredChanges()))
-                + missingBootGuards(observedNodes);
+        return SettingChanges.ofAdoption(observedNodes) + missingBootGuards(observedNodes);
     }
 
     private static String missingBootGuards(List<ObservedNode> observedNodes) {
@@ -69,11 +62,7 @@ final class ManagementTexts {
 
     /** Describes the settings that a release restores on the nodes. */
     static String release(List<ObservedNode> observedNodes, ManagementState management) {
-        String changes = changes(
-                observedNodes, " back", observed -> observed.reportedState().map(nodeState -> nodeState
-                        .config()
-                        .describeChangesTo(
-                                management.originalConfig(observed.id()).settings())));
+        String changes = SettingChanges.ofRelease(observedNodes, management);
         return "After the release, the nodes handle failovers themselves." + changes + bootGuards(observedNodes);
     }
 
@@ -86,19 +75,5 @@ final class ManagementTexts {
                 ? ""
                 : " Remove the boot guard from the command line of " + guarded
                         + " before the next restart: without Slotkeeper such a node never accepts writes.";
-    }
-
-    /** Describes the changed settings. Nodes with the same changes are listed together. */
-    private static String changes(
-            List<ObservedNode> observedNodes, String back, Function<ObservedNode, Optional<String>> changeOf) {
-        Map<String, List<String>> nodes = new TreeMap<>();
-        observedNodes.forEach(observed -> changeOf.apply(observed)
-                .filter(change -> !change.isEmpty())
-                .ifPresent(change -> nodes.computeIfAbsent(change, c -> new ArrayList<>())
-                        .add(observed.node().address())));
-        return nodes.entrySet().stream()
-                .map(entry -> " " + String.join(", ", entry.getValue())
-                        + (entry.getValue().size() == 1 ? " gets" : " get") + back + " " + entry.getKey() + ".")
-                .collect(Collectors.joining());
     }
 }

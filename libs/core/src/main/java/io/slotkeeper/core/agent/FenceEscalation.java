@@ -47,7 +47,7 @@ final class FenceEscalation {
         if (measurement.runId().equals(runId)
                 && fencing.isPending()
                 && fencing.onCpuWaitMeasured(
-                        measurement.waitedNanos(), fenceTimeoutNanos(timing), stalls.stalledNanos(), now)) {
+                        measurement.times(), fenceTimeoutNanos(timing), stalls.stalledNanos(), now)) {
             return Optional.of(
                     new LeaseEffect.Kill(runId, pause.isActive() ? KillReason.PAUSE_OVER : KillReason.LEASE_OVER));
         }

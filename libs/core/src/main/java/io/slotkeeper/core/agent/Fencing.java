@@ -1,7 +1,7 @@
 package io.slotkeeper.core.agent;
 
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 
 /**
  * Tracks the progress of a fence that the {@link LeaseKeeper} has started.
@@ -15,7 +15,8 @@ import java.util.OptionalLong;
  * </pre>
  *
  * <p>Time without a CPU does not count towards the timeout, because it does not show that the node hangs. A server that
- * waits for a CPU cannot read the command, and a stalled agent cannot read the reply.
+ * waits for a CPU cannot read the command, and a stalled agent cannot read the reply. The measured wait can be
+ * too short, so a runnable server is killed only if it has also run for half of the timeout.
  */
 final class Fencing {
     private enum State {
@@ -27,8 +28,8 @@ final class Fencing {
     private State state = State.NONE;
     private long sinceNanos;
     private long stalledAtStart;
-    /** The server's total CPU wait time when the fence began; empty until the first measurement. */
-    private OptionalLong cpuWaitAtStart = OptionalLong.empty();
+    /** The server's CPU times when the fence began; empty until the first measurement. */
+    private Optional<CpuTimes> timesAtStart = Optional.empty();
 
     private long nextMeasurementNanos;
     private boolean killed;
@@ -72,7 +73,7 @@ final class Fencing {
         state = State.FENCING;
         sinceNanos = now;
         stalledAtStart = stalledNanos;
-        cpuWaitAtStart = OptionalLong.empty();
+        timesAtStart = Optional.empty();
         nextMeasurementNanos = now;
         killed = false;
         return List.of(new LeaseEffect.Fence(), new LeaseEffect.MeasureCpuWait(runId));
@@ -102,17 +103,18 @@ final class Fencing {
     /**
      * Processes a measurement of the server's CPU wait time.
      *
-     * @param cpuWaitNanos the total time for which the process has waited for a CPU since its start, in nanoseconds
      * @return whether the process must be killed now
      */
-    boolean onCpuWaitMeasured(long cpuWaitNanos, long timeoutNanos, long stalledNanos, long now) {
-        if (cpuWaitAtStart.isEmpty()) {
-            cpuWaitAtStart = OptionalLong.of(cpuWaitNanos);
+    boolean onCpuWaitMeasured(CpuTimes times, long timeoutNanos, long stalledNanos, long now) {
+        if (timesAtStart.isEmpty()) {
+            timesAtStart = Optional.of(times);
             return false;
         }
-        long cpuWaitSinceStart = Math.max(0, cpuWaitNanos - cpuWaitAtStart.getAsLong());
+        long cpuWaitSinceStart =
+                Math.max(0, times.waitedNanos() - timesAtStart.get().waitedNanos());
         killed = isOverdue(timeoutNanos, stalledNanos, now)
-                && activeNanos(stalledNanos, now) - cpuWaitSinceStart >= timeoutNanos;
+                && activeNanos(stalledNanos, now) - cpuWaitSinceStart >= timeoutNanos
+                && !times.isStarvedSince(timesAtStart.get(), timeoutNanos / 2);
         return killed;
     }
 

@@ -6,7 +6,6 @@ import io.slotkeeper.core.protocol.PeerLeaseReply;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /**
  * What a {@link NodeGuard} needs from its server, the server's host and the other agents. The server executes requests
@@ -38,8 +37,8 @@ public interface GuardedNode {
     /** Ends the server's {@code CLIENT PAUSE}. */
     void unpause(Runnable onFailure);
 
-    /** Reports for how many nanoseconds the process has waited for a CPU since its start; 0 if that is unknown. */
-    void measureCpuWait(String runId, LongConsumer onResult);
+    /** Reports how long the process has run and has waited for a CPU, or {@link CpuTimes#UNKNOWN}. */
+    void measureCpuWait(String runId, Consumer<CpuTimes> onResult);
 
     void kill(LeaseEffect.Kill kill);
 

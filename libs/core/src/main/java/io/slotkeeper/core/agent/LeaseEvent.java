@@ -69,11 +69,6 @@ public sealed interface LeaseEvent {
      */
     record FenceCompleted(boolean done) implements LeaseEvent {}
 
-    /**
-     * A {@link LeaseEffect.MeasureCpuWait} has completed.
-     *
-     * @param waitedNanos the total time for which the process was runnable but had no CPU, since its start; 0 if
-     *     unknown
-     */
-    record CpuWaitMeasured(String runId, long waitedNanos) implements LeaseEvent {}
+    /** A {@link LeaseEffect.MeasureCpuWait} has completed. */
+    record CpuWaitMeasured(String runId, CpuTimes times) implements LeaseEvent {}
 }

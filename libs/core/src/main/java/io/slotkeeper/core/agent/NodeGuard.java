@@ -262,8 +262,7 @@ public final class NodeGuard implements PromotionGuard {
         } else if (effect instanceof LeaseEffect.Unpause) {
             pauses.endGrace();
         } else if (effect instanceof LeaseEffect.MeasureCpuWait measure) {
-            node.measureCpuWait(
-                    measure.runId(), waited -> step(new LeaseEvent.CpuWaitMeasured(measure.runId(), waited)));
+            node.measureCpuWait(measure.runId(), times -> step(new LeaseEvent.CpuWaitMeasured(measure.runId(), times)));
         } else if (effect instanceof LeaseEffect.Kill kill) {
             after(KILL_DELAY_MILLIS, () -> {
                 if (keeper.isFencing()) {

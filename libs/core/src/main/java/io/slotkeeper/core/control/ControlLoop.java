@@ -223,4 +223,9 @@ public final class ControlLoop {
     public ClusterState state() {
         return context.state();
     }
+
+    /** Returns the settings of this coordinator. */
+    public ControlOptions options() {
+        return context.options();
+    }
 }

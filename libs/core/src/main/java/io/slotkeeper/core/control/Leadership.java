@@ -1,11 +1,13 @@
 package io.slotkeeper.core.control;
 
 import io.slotkeeper.core.adopt.Adoption;
+import io.slotkeeper.core.adopt.SettingChanges;
 import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.detect.FailureDetector;
 import io.slotkeeper.core.drill.Drills;
 import io.slotkeeper.core.failover.Failback;
 import io.slotkeeper.core.failover.Failovers;
+import io.slotkeeper.core.failover.LostWriteReports;
 import io.slotkeeper.core.failover.Promotions;
 import io.slotkeeper.core.failover.SentinelClients;
 import io.slotkeeper.core.failover.WriteFailureSwitchover;
@@ -99,6 +101,7 @@ final class Leadership {
     private final Declarations declarations;
     private final OverviewBuilder overviews;
     private final Drills drills;
+    private final LostWriteReports lostWrites;
     private final IdleDetector idleDetector;
     private final LeaderWarmUp warmUp;
 
@@ -141,6 +144,7 @@ final class Leadership {
         clusterWarnings = new ClusterWarnings(context);
         overviews = new OverviewBuilder(context, pauses, progressTracker, clusterWarnings);
         drills = new Drills(context, promotions, overviews);
+        lostWrites = new LostWriteReports(context);
         idleDetector = new IdleDetector(context);
         warmUp = new LeaderWarmUp(context, idleDetector);
     }
@@ -211,6 +215,10 @@ final class Leadership {
             slotRepairs.tick(check.shards(), check.beginsRound());
         }
         sentinelClients.tick();
+        check.shards().stream().filter(context::isManaging).forEach(shard -> {
+            SettingChanges.record(context, shard);
+            lostWrites.tick(shard);
+        });
         if (context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
             return;
         }
@@ -294,6 +302,7 @@ final class Leadership {
             writeFailures.reconcile(shard);
             drains.reconcile(shard);
             lostShards.reconcile(shard);
+            lostWrites.reconcile(shard);
         }
         reconciler.reconcile(shard);
         observedRepairs.reconcile(shard);
@@ -314,6 +323,7 @@ final class Leadership {
         replicaDuties.onApplied(record);
         promotions.onApplied(record, outcome);
         failovers.onApplied(record, before);
+        lostWrites.onApplied(record, before);
         context.onApplied(record, outcome);
         migrations.reconcile();
         reconcileDecided(before);
@@ -364,6 +374,10 @@ final class Leadership {
             declarations.onRequest(id, declare);
         } else if (request instanceof MaintenanceRequest.SentinelLookup lookup) {
             sentinelClients.onLookup(id, lookup.node());
+        } else if (request instanceof MaintenanceRequest.AccessLostWrites access) {
+            lostWrites.onRequest(id, access);
+        } else if (request instanceof MaintenanceRequest.ListLostWrites list) {
+            lostWrites.onRequest(id, list);
         } else if (request instanceof MaintenanceRequest maintenance) {
             maintenanceRequests.onRequest(id, maintenance);
         } else if (request instanceof DrillRequest drill) {

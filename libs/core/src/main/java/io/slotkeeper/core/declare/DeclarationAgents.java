@@ -5,6 +5,7 @@ import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -26,6 +27,8 @@ final class DeclarationAgents {
 
     private final LoopContext context;
     private final Map<NodeId, Long> handledNanos = new HashMap<>();
+    private final Map<String, Declared> byGroup = new HashMap<>();
+    private long revisionOfGroups;
 
     DeclarationAgents(LoopContext context) {
         this.context = context;
@@ -46,8 +49,44 @@ final class DeclarationAgents {
                 .toList();
     }
 
-    List<Node> up() {
-        return managed().stream().filter(node -> context.observed(node).isUp()).toList();
+    /** Returns the nodes that an entry applies to: those of its group, or else all that do not override it. */
+    List<Node> managed(String name) {
+        Optional<String> group = Declared.groupOf(name);
+        return managed().stream()
+                .filter(node -> group.isPresent()
+                        ? groupOf(node).equals(group)
+                        : groupOf(node)
+                                .flatMap(own -> declared().value(Declared.inGroup(own, name)))
+                                .isEmpty())
+                .toList();
+    }
+
+    Optional<String> groupOf(Node node) {
+        return context.state()
+                .map()
+                .shardOf(node.id())
+                .filter(Shard::isStandalone)
+                .map(Shard::id);
+    }
+
+    private Declared declared() {
+        return context.state().maintenance().declared();
+    }
+
+    /** Returns the committed entries that apply to a group; to all nodes if it is empty. */
+    Declared declared(Optional<String> group) {
+        if (revisionOfGroups != declared().revision()) {
+            revisionOfGroups = declared().revision();
+            byGroup.clear();
+        }
+        return group.map(name -> byGroup.computeIfAbsent(name, declared()::ofGroup))
+                .orElseGet(this::declared);
+    }
+
+    List<Node> up(String name) {
+        return managed(name).stream()
+                .filter(node -> context.observed(node).isUp())
+                .toList();
     }
 
     Optional<NodeCondition> conditionOf(Node node) {
@@ -62,7 +101,9 @@ final class DeclarationAgents {
                 .isPresent();
     }
 
-    void send(Node node, Declared declared, boolean trial, Consumer<CommandOutcome> callback) {
+    /** Sends those of the entries that apply to the node. */
+    void send(Node node, Declared all, boolean trial, Consumer<CommandOutcome> callback) {
+        Declared declared = groupOf(node).map(all::ofGroup).orElse(all);
         markHandled(node);
         context.send(node, "", 0, new AgentCommand.Declare(declared, trial), Long.MAX_VALUE, TIMEOUT_MILLIS, callback);
     }

@@ -5,11 +5,13 @@ import io.slotkeeper.core.loop.FeatureGate;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.raftlog.DeclarationChanged;
 import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -22,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Handles requests to change a managed user, setting or function library.
+ * Handles one request to change a managed user, setting or function library.
  *
  * <ol>
  *   <li>Query the nodes, if the decision depends on them; see {@link UndeclaredUser} and {@link MemoryRules}.
@@ -36,24 +38,37 @@ final class DeclarationRequests {
     private final LoopContext context;
     private final DeclarationAgents agents;
 
-    DeclarationRequests(LoopContext context, DeclarationAgents agents) {
+    /** The name of the entry with its group, if it has one. The request has the name without the group. */
+    private final String entry;
+
+    private final Optional<String> group;
+
+    DeclarationRequests(LoopContext context, DeclarationAgents agents, String entry) {
+        this.entry = entry;
+        this.group = Declared.groupOf(entry);
         this.context = context;
         this.agents = agents;
     }
 
-    private Declared declared() {
+    private Declared all() {
         return context.state().maintenance().declared();
+    }
+
+    private Declared declared() {
+        return agents.declared(group);
     }
 
     void onRequest(long id, MaintenanceRequest.Declare request) {
         Optional<Result.Refused> refusal = clusterRefusal()
                 .or(() -> DeclarationRules.nameError(request.name(), declared()).map(DeclarationRequests::refused))
-                .or(() -> groupSettingError(request).map(DeclarationRequests::refused));
+                .or(() -> groupSettingError(request)
+                        .or(() -> inheritedLimit(request))
+                        .map(DeclarationRequests::refused));
         if (refusal.isPresent()) {
             refuse(id, refusal.get());
             return;
         }
-        List<Node> up = agents.up();
+        List<Node> up = agents.up(entry);
         boolean needsNodes = isUndeclaredUser(request)
                 || (request.dryRun() && setsUser(request))
                 || (needsMemoryCheck(request)
@@ -76,6 +91,9 @@ final class DeclarationRequests {
                     RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, "change users, settings or functions")));
         }
         SlotMap map = context.state().map();
+        if (group.isPresent()) {
+            return groupRefusal(map, group.get());
+        }
         if (map.isStandalone() && map.shards().stream().noneMatch(context::isManaging)) {
             return Optional.of(new Result.Refused(
                     RefusalCode.NOT_IN_CHARGE,
@@ -83,6 +101,22 @@ final class DeclarationRequests {
                             context, map.shards().iterator().next(), "change users, settings or functions")));
         }
         return context.isReadable(RecordType.DECLARATION_CHANGED)
+                ? Optional.empty()
+                : Optional.of(new Result.Refused(RefusalCode.WRONG_STATE, FeatureGate.REMEDY));
+    }
+
+    private Optional<Result.Refused> groupRefusal(SlotMap map, String name) {
+        Optional<Shard> shard = map.shard(name).filter(Shard::isStandalone);
+        if (shard.isEmpty()) {
+            return Optional.of(new Result.Refused(
+                    RefusalCode.UNKNOWN_SHARD, "there is no group '" + name + "'; see `slotkeeper status`"));
+        }
+        if (!context.isManaging(shard.get())) {
+            return Optional.of(new Result.Refused(
+                    RefusalCode.NOT_IN_CHARGE,
+                    NotManaging.refusal(context, shard.get(), "change users, settings or functions")));
+        }
+        return context.state().featureLevel() >= FeatureLevel.V0_4
                 ? Optional.empty()
                 : Optional.of(new Result.Refused(RefusalCode.WRONG_STATE, FeatureGate.REMEDY));
     }
@@ -95,6 +129,15 @@ final class DeclarationRequests {
         }
         return SettingRules.refusalReasonInGroups(request.name().substring(Declared.SETTING.length()))
                 .map(reason -> "the " + Declared.label(request.name()) + " cannot be managed: " + reason);
+    }
+
+    /** A group that loses its own memory setting would get the common one without a check of its data. */
+    private Optional<String> inheritedLimit(MaintenanceRequest.Declare request) {
+        return all().value(request.name())
+                .filter(common -> group.isPresent() && request.value().isEmpty() && MemoryRules.isMemorySetting(entry))
+                .filter(common -> !declared().value(request.name()).equals(Optional.of(common)))
+                .map(common -> "the group would get the value of all groups, " + common
+                        + ", which might make it evict keys; set that value for the group first");
     }
 
     private Optional<Result.Refused> agentRefusal(List<Node> up) {
@@ -144,7 +187,7 @@ final class DeclarationRequests {
         Optional<String> validationError = validationError(request, current, value);
         if (validationError.isPresent()) {
             refuse(id, refused(validationError.get()));
-        } else if (declared().value(name).equals(value)) {
+        } else if (all().value(entry).equals(value)) {
             done(id, capitalizedLabel(name) + " is already managed with this value. Nothing was changed.");
         } else {
             agentRefusal(up)
@@ -159,7 +202,7 @@ final class DeclarationRequests {
      */
     private static Optional<String> valueOf(MaintenanceRequest.Declare request, String current) {
         if (request.name().startsWith(Declared.SETTING)) {
-            return request.value();
+            return request.value().map(given -> SettingParts.merge(request.name(), current, given));
         }
         return Optional.of(request.value()
                 .map(given -> setsUser(request) ? UserRules.merge(current, given, request.keepPasswords()) : given)
@@ -184,7 +227,7 @@ final class DeclarationRequests {
         if (!needsMemoryCheck(request)) {
             return Optional.empty();
         }
-        return MemoryRules.risk(request.name(), request.value().orElseThrow(), context.state(), answers)
+        return MemoryRules.risk(entry, request.value().orElseThrow(), context.state(), agents.managed(entry), answers)
                 .map(risk -> refused(risk + ". To set it anyway, use `slotkeeper settings set` with --force"));
     }
 
@@ -202,7 +245,7 @@ final class DeclarationRequests {
         if (first.isEmpty()) {
             context.refuse(id, RefusalCode.WRONG_STATE, "no primary is up");
         } else if (!request.dryRun()) {
-            tryAt(first.get(), id, name, value);
+            tryAt(first.get(), id, entry, value, advice(request, value));
         } else if (setsUser(request)) {
             up.stream()
                     .filter(node -> answers.containsKey(node.id())
@@ -241,8 +284,8 @@ final class DeclarationRequests {
      * Applies the value on one node, and commits it if that succeeds. A rejected value in the log would fail on every
      * node, again and again.
      */
-    private void tryAt(Node node, long id, String name, Optional<String> value) {
-        Declared next = declared().with(name, value);
+    private void tryAt(Node node, long id, String name, Optional<String> value, String advice) {
+        Declared next = all().with(name, value);
         agents.send(node, next, true, outcome -> {
             if (!outcome.done()) {
                 refuse(id, rejectedBy(node, outcome.text()));
@@ -255,7 +298,7 @@ final class DeclarationRequests {
                     applied -> applied.rejection()
                             .ifPresentOrElse(
                                     reason -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, reason.text()),
-                                    () -> distribute(id, resultPrefix(name, value), advice(name))));
+                                    () -> distribute(id, resultPrefix(name, value), advice)));
         });
     }
 
@@ -280,8 +323,11 @@ final class DeclarationRequests {
         return capitalizedLabel(name) + (removed ? " is removed from " : " is applied on ");
     }
 
-    private static String advice(String name) {
-        return name.equals(Declared.APPEND_ONLY)
+    private static String advice(MaintenanceRequest.Declare request, Optional<String> value) {
+        if (request.name().startsWith(Declared.SETTING) && !value.equals(request.value())) {
+            return " The managed value is now '" + value.orElseThrow() + "'.";
+        }
+        return request.name().equals(Declared.APPEND_ONLY)
                 ? " Also set it in the redis.conf of every node: only that file decides whether a server loads its AOF or its RDB at startup."
                 : "";
     }
@@ -289,7 +335,7 @@ final class DeclarationRequests {
     private void distribute(long id, String resultPrefix, String advice) {
         List<Node> nodes = new ArrayList<>();
         List<String> pending = new ArrayList<>();
-        for (Node node : agents.managed()) {
+        for (Node node : agents.managed(entry)) {
             if (agents.supportsDeclarations(node)) {
                 nodes.add(node);
             } else {
@@ -301,7 +347,7 @@ final class DeclarationRequests {
         }
         int[] done = {0, 0};
         for (Node node : nodes) {
-            agents.send(node, declared(), true, outcome -> {
+            agents.send(node, all(), true, outcome -> {
                 if (outcome.done()) {
                     done[0]++;
                 } else {

@@ -45,6 +45,10 @@ public final class DeclarationRules {
         if (qualifiedName.startsWith(Declared.FUNCTION)) {
             return FunctionRules.validationError(name, value, declared);
         }
-        return SettingRules.refusalReason(name).map(reason -> "the setting " + name + " cannot be managed: " + reason);
+        return SettingRules.refusalReason(name)
+                .or(() -> value.isEmpty()
+                        ? Optional.empty()
+                        : SettingRules.aliasConflict(name, value, declared.of(Declared.SETTING)))
+                .map(reason -> "the setting " + name + " cannot be managed: " + reason);
     }
 }

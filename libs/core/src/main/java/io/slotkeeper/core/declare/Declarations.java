@@ -6,6 +6,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.raftlog.DeclarationChanged;
 import io.slotkeeper.core.raftlog.RecordType;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps the managed ACL users, settings and function libraries identical on all nodes of a cluster, or of
- * all managed groups.
+ * a group. An entry applies to one group, or to all that have no entry of that name.
  *
  * <pre>
  * event                          action
@@ -44,7 +45,7 @@ public final class Declarations {
 
     private final LoopContext context;
     private final DeclarationAgents agents;
-    private final DeclarationRequests requests;
+
     /**
      * The entries that are waiting to become managed, one at a time. They were changed on one node, or are identical on
      * all nodes of an adopted cluster.
@@ -59,7 +60,6 @@ public final class Declarations {
     public Declarations(LoopContext context) {
         this.context = context;
         this.agents = new DeclarationAgents(context);
-        this.requests = new DeclarationRequests(context, agents);
     }
 
     private Declared declared() {
@@ -90,8 +90,8 @@ public final class Declarations {
             return;
         }
         SortedMap<String, String> changed = condition.get().manualChanges();
-        boolean current =
-                condition.get().declaredRevision().getAsLong() == declared().revision();
+        boolean current = condition.get().declaredRevision().getAsLong()
+                == agents.declared(agents.groupOf(node)).revision();
         if (current && changed.isEmpty()) {
             return;
         }
@@ -108,23 +108,32 @@ public final class Declarations {
      * other nodes.
      */
     private void adoptIfSafe(Node node, SortedMap<String, String> changed) {
-        List<Node> queried = changed.keySet().stream().anyMatch(MemoryRules::isMemorySetting)
-                ? agents.up().stream().filter(agents::supportsDeclarations).toList()
-                : List.of();
+        SortedMap<String, String> entries = new TreeMap<>();
+        Optional<String> group =
+                agents.groupOf(node).filter(name -> context.state().featureLevel() >= FeatureLevel.V0_4);
+        changed.forEach((name, value) ->
+                entries.put(group.map(own -> Declared.inGroup(own, name)).orElse(name), value));
+        List<Node> queried = entries.keySet().stream()
+                .filter(MemoryRules::isMemorySetting)
+                .flatMap(name -> agents.up(name).stream())
+                .filter(agents::supportsDeclarations)
+                .distinct()
+                .toList();
         long revision = declared().revision();
         NodeInventory.collect(context, queried, answers -> {
             if (!context.isManaging() || declared().revision() != revision) {
                 return;
             }
-            Optional<String> risk = changed.entrySet().stream()
-                    .flatMap(
-                            each -> MemoryRules.risk(each.getKey(), each.getValue(), context.state(), answers).stream())
+            Optional<String> risk = entries.entrySet().stream()
+                    .flatMap(each -> MemoryRules.risk(
+                            each.getKey(), each.getValue(), context.state(), agents.managed(each.getKey()), answers)
+                            .stream())
                     .findFirst();
             if (risk.isPresent()) {
                 revert(node, changed, " The change is not adopted: " + risk.get() + ".");
             } else {
                 recordManualChange(node, changed, "Slotkeeper adopts the change and applies it to all nodes.");
-                adopted.putAll(changed);
+                adopted.putAll(entries);
             }
         });
     }
@@ -212,7 +221,9 @@ public final class Declarations {
      */
     private void adoptNext() {
         String name = adopted.firstKey();
-        String value = name.startsWith(Declared.USER) ? AclRules.portable(adopted.get(name)) : adopted.get(name);
+        String value = Declared.withoutGroup(name).startsWith(Declared.USER)
+                ? AclRules.portable(adopted.get(name))
+                : adopted.get(name);
         Declared next = declared().with(name, Optional.of(value));
         if (declared().value(name).equals(next.value(name))) {
             adopted.remove(name);
@@ -229,17 +240,19 @@ public final class Declarations {
      * @param callback receives the risk as a clause with its remedy, or empty if there is none
      */
     public void findMemoryRisk(Shard group, Consumer<Optional<String>> callback) {
-        boolean hasMemorySettings = declared().values().keySet().stream().anyMatch(MemoryRules::isMemorySetting);
+        Declared declared = agents.declared(Optional.of(group.id()));
+        boolean hasMemorySettings = declared.values().keySet().stream().anyMatch(MemoryRules::isMemorySetting);
         NodeInventory.collect(
                 context,
                 hasMemorySettings ? List.of(group.primary()) : List.of(),
-                answers -> callback.accept(MemoryRules.riskOfAll(declared(), group.primary(), answers)
+                answers -> callback.accept(MemoryRules.riskOfAll(declared, group.primary(), answers)
                         .map(risk -> "the managed settings apply to every managed group, and " + risk
                                 + "; change them with `slotkeeper settings set` or `reset` first")));
     }
 
     /** Handles a request to set a managed entry, or to stop managing it. */
     public void onRequest(long id, MaintenanceRequest.Declare request) {
-        requests.onRequest(id, request);
+        new DeclarationRequests(context, agents, request.name())
+                .onRequest(id, request.withName(Declared.withoutGroup(request.name())));
     }
 }

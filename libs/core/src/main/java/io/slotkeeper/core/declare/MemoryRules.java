@@ -47,18 +47,21 @@ public final class MemoryRules {
 
     /** Returns whether the name, with its kind prefix, is {@code maxmemory} or {@code maxmemory-policy}. */
     static boolean isMemorySetting(String name) {
-        return name.equals(Declared.SETTING + LIMIT) || name.equals(Declared.SETTING + POLICY);
+        return List.of(Declared.SETTING + LIMIT, Declared.SETTING + POLICY).contains(Declared.withoutGroup(name));
     }
 
-    /** Describes the first node that the new value endangers; empty if it is safe for all nodes. */
-    static Optional<String> risk(String name, String value, ClusterState state, Map<NodeId, NodeInventory> answers) {
-        Declared declared = state.maintenance().declared();
+    /** Describes the first of the nodes that the new value endangers; empty if it is safe for all of them. */
+    static Optional<String> risk(
+            String entry, String value, ClusterState state, List<Node> nodes, Map<NodeId, NodeInventory> answers) {
+        String name = Declared.withoutGroup(entry);
+        Declared all = state.maintenance().declared();
+        Declared declared = Declared.groupOf(entry).map(all::ofGroup).orElse(all);
         Set<NodeId> primaries = state.map().shards().stream()
                 .filter(shard -> shard.state().isManaged())
                 .map(Shard::primary)
                 .map(Node::id)
                 .collect(Collectors.toSet());
-        return state.nodes().values().stream()
+        return nodes.stream()
                 .filter(node -> answers.containsKey(node.id()) || primaries.contains(node.id()))
                 .flatMap(node -> risk(name, value, node.label(), usage(answers.get(node.id()), declared)).stream())
                 .findFirst();

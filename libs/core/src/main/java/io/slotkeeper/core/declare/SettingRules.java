@@ -47,7 +47,33 @@ final class SettingRules {
             "appenddirname",
             "appendfilename");
 
+    /** The former names that servers still accept, except those with {@code slave} or {@code ziplist} in them. */
+    private static final Map<String, String> RENAMED = Map.of(
+            "lua-time-limit", "busy-reply-threshold",
+            "slowlog-log-slower-than", "commandlog-execution-slower-than",
+            "slowlog-max-len", "commandlog-slow-execution-max-len");
+
     private SettingRules() {}
+
+    /**
+     * Returns why the value conflicts with that of another name for the same setting. A running node would have the
+     * value that was set last, and a restarted node the value whose name is sorted last.
+     *
+     * @param managed the managed settings by name
+     */
+    static Optional<String> aliasConflict(String name, String value, Map<String, String> managed) {
+        return managed.keySet().stream()
+                .filter(other -> !other.equals(name)
+                        && currentName(other).equals(currentName(name))
+                        && !managed.get(other).equals(value))
+                .findFirst()
+                .map(other -> "it is another name for " + other + ", which is already managed; set that one, or run"
+                        + " `slotkeeper settings reset " + other + "` first");
+    }
+
+    private static String currentName(String name) {
+        return RENAMED.getOrDefault(name, name).replace("slave", "replica").replace("ziplist", "listpack");
+    }
 
     /** Returns why the setting cannot be managed for groups, in addition to {@link #refusalReason}. */
     static Optional<String> refusalReasonInGroups(String name) {

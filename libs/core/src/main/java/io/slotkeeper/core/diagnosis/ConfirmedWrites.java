@@ -69,7 +69,6 @@ public final class ConfirmedWrites {
         if (candidate.hasDiverged()) {
             return Optional.of("it has failed to apply commands of its primary");
         }
-        long position = positionOf(candidate);
         if (!hasReachedCheckpoint(candidate)) {
             return Optional.of(
                     checkpoint.members().contains(candidate.id())
@@ -79,7 +78,7 @@ public final class ConfirmedWrites {
         List<String> ahead = new ArrayList<>();
         for (ObservedNode other : view.replicas()) {
             boolean reliable = other.id().equals(candidate.id()) || isFinal.test(other);
-            if (!isBarred(other) && !(reliable && isNotAhead(other, position))) {
+            if (!isBarred(other) && !(reliable && isNotAhead(other, candidate))) {
                 ahead.add(other.name());
             }
         }
@@ -124,8 +123,18 @@ public final class ConfirmedWrites {
                 .map(state -> "it has synced from another node");
     }
 
-    private boolean isNotAhead(ObservedNode other, long position) {
-        return hasAcknowledgedNothing(other) || (holdsAllItAcknowledged(other) && positionOf(other) <= position);
+    private boolean isNotAhead(ObservedNode other, ObservedNode candidate) {
+        return hasAcknowledgedNothing(other)
+                || (holdsAllItAcknowledged(other)
+                        && !followsPredecessor(candidate)
+                        && positionOf(other) <= positionOf(candidate));
+    }
+
+    /** Such a replica has no write of the current primary, even if the previous primary's writes give it a higher offset. */
+    private boolean followsPredecessor(ObservedNode replica) {
+        String stream =
+                replica.reportedState().map(ReportedNodeState::replicationId).orElse("");
+        return checkpoint.hasStream(stream) && !stream.equals(checkpoint.replicationId());
     }
 
     /** Returns whether the replica has acknowledged no write since the checkpoint. */

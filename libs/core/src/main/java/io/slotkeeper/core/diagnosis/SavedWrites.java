@@ -1,10 +1,13 @@
 package io.slotkeeper.core.diagnosis;
 
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.safety.Position;
 import io.slotkeeper.core.safety.Position.Contained;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -42,6 +45,22 @@ public final class SavedWrites {
                 .map(checkpoint -> new SavedWrites(view, checkpoint))
                 .filter(saved ->
                         !view.anyReplica(replica -> !isFinal.test(replica) && !saved.processes.isBarred(replica)));
+    }
+
+    /**
+     * Returns the nodes whose running process the checkpoint describes, and whether each syncs every write. Only their files can be
+     * proof after a restart.
+     */
+    public static Map<NodeId, Boolean> recordedProcesses(ShardView view) {
+        Map<NodeId, Boolean> recorded = new TreeMap<>();
+        view.checkpoint()
+                .filter(checkpoint -> !checkpoint.isPending())
+                .ifPresent(checkpoint -> Safeguards.of(view).persistence().forEach((node, current) -> {
+                    if (current.isLike(checkpoint.safeguards().persistence().get(node))) {
+                        recorded.put(node, current.syncsEveryWrite());
+                    }
+                }));
+        return recorded;
     }
 
     /** Returns the nodes that are not up, and may have confirmed writes that the others lack. */

@@ -74,6 +74,9 @@ public interface ShardDriver {
     /** Returns whether a new primary serves clients yet. */
     boolean isServing(ReportedNodeState primary);
 
+    /** Returns a number that changes whenever the primary takes over keys from another shard. */
+    long ownershipEpoch(ReportedNodeState primary);
+
     // --- identity of the primary ---------------------------------------------------------------------------------
 
     /**

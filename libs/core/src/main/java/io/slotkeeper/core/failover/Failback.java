@@ -94,6 +94,6 @@ public final class Failback {
                 && replica.obstacle().isEmpty()
                 && VersionSkew.olderThan(view, replica).isEmpty()
                 && !context.state().maintenance().isPaused(view.shard().id())
-                && !context.state().operations().hasLive();
+                && !context.state().operationsOf(view.shard().id()).hasLive();
     }
 }

@@ -54,6 +54,7 @@ public final class Failovers {
     private final FailoverBackoff backoff;
     private final BlockedReplicas blockedReplicas;
     private final RestartRecovery restartRecovery;
+    private final LastResort lastResort;
 
     public Failovers(LoopContext context, Promotions promotions, Leases leases) {
         this.context = context;
@@ -70,6 +71,7 @@ public final class Failovers {
         this.roleChanges = new RoleChanges(context, promotions, events, backoff);
         this.blockedReplicas = new BlockedReplicas(context);
         this.restartRecovery = new RestartRecovery(context);
+        this.lastResort = new LastResort(context, promotions);
     }
 
     public void reconcile(Shard shard) {
@@ -86,10 +88,17 @@ public final class Failovers {
         if (shard.state() != ShardState.ACTIVE || context.isProposing(ProposalSubject.shard(shard.id()))) {
             return;
         }
-        if (roleChanges.handle(view)) {
-            return;
+        if (!roleChanges.handle(view)) {
+            act(view, decide(view, findings));
         }
-        Decision decision = decide(view, findings);
+        if (context.options().policies().disposableData().includes(shard.id())
+                && !context.isProposing(ProposalSubject.shard(shard.id()))) {
+            lastResort.reconcile(view, decide(view, findings));
+        }
+    }
+
+    private void act(ShardView view, Decision decision) {
+        Shard shard = view.shard();
         if (restartRecovery.reconcile(
                 view, decision instanceof Decision.Skip skip && skip.reason() == SkipReason.CONFIRMED_WRITES_AT_RISK)) {
             return;

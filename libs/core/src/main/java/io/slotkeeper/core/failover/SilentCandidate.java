@@ -22,6 +22,7 @@ import java.util.OptionalLong;
  * another node of the shard follows the candidate for a newer claim       PROMOTED
  * the candidate answers the leader's probe, or may still accept writes    OPEN
  * another node that can serve the shard is up, or a minute has passed     LOST
+ * the shard's data may be lost                                            LOST
  * otherwise: the candidate may hold the only copy of the data             OPEN
  * </pre>
  */
@@ -71,6 +72,7 @@ final class SilentCandidate {
             return Verdict.OPEN;
         }
         return view.anyNode(SilentCandidate::canServeShard)
+                        || context.options().policies().disposableData().includes(shard.id())
                         || context.now().millisSince(leaseExpiredNanos) > WAIT_FOR_DATA_MILLIS
                 ? Verdict.LOST
                 : Verdict.OPEN;

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.group;
 
+import io.slotkeeper.core.diagnosis.FailoverProblems;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.protocol.BootGuard;
@@ -23,6 +24,10 @@ record GroupAdoptionCheck(ShardView view, GroupNodes nodes) {
                 .toList();
         if (!unknown.isEmpty()) {
             return unknown;
+        }
+        List<String> obstacles = new FailoverProblems(view.nodes().toList()).obstacles();
+        if (!obstacles.isEmpty()) {
+            return obstacles;
         }
         if (!view.primary().isUpAs(NodeRole.PRIMARY)) {
             return List.of(nodes.whyNoPrimary());

@@ -2,6 +2,8 @@ package io.slotkeeper.core.group;
 
 import io.slotkeeper.core.candidate.PrimaryPreference;
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ObservedPrimary;
+import io.slotkeeper.core.diagnosis.ObservedPrimary.Witness;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -126,17 +128,24 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
         return choiceOfSentinels()
                 .or(() -> only(node -> published.isEmpty() || isFollowed(node) || hasData.test(node)))
                 .or(() -> only(this::isFollowed))
-                .or(() -> only(hasData));
+                .or(() -> only(hasData))
+                .filter(candidate -> !isDoubtful(candidate));
     }
 
     /** Returns the primary that the Sentinels announce. After a failover, they leave its predecessor a primary for seconds. */
     public Optional<Node> choiceOfSentinels() {
-        return reports.values().stream()
-                .flatMap(report -> report.sentinelChoice().stream())
-                .max(Comparator.comparingLong(GroupReport.SentinelChoice::epoch)
-                        .thenComparing(GroupReport.SentinelChoice::address))
-                .flatMap(choice -> only(node ->
-                        NodeId.ofAddress(node.node().host(), node.node().port()).equals(choice.address())));
+        return ObservedPrimary.choice(witnesses()).flatMap(choice -> only(node -> choice.isAt(node.node())));
+    }
+
+    private List<Witness> witnesses() {
+        return all.stream()
+                .map(node -> Witness.of(node, reports.get(node.id())))
+                .toList();
+    }
+
+    /** Returns whether the hellos or a missing report speak against a node that would become the published primary. */
+    private boolean isDoubtful(Node candidate) {
+        return !new ObservedPrimary().confirm(candidate, witnesses(), 0);
     }
 
     /** Returns the primary for unused nodes. Replication that the user has set up is kept; otherwise the preferences decide. */
@@ -180,8 +189,8 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
 
     /** Returns why the primary cannot be determined, and the remedy. */
     public String whyNoPrimary() {
-        return primaries().isEmpty()
-                ? "no agent of group " + name + " runs beside a primary; start one there"
+        return primaries().size() < 2
+                ? "no agent of group " + name + " runs beside its primary; start one there"
                 : primaries().stream().map(ObservedNode::name).collect(Collectors.joining(" and "))
                         + " are all primaries in group "
                         + name

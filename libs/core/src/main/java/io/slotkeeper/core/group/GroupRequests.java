@@ -1,5 +1,6 @@
 package io.slotkeeper.core.group;
 
+import io.slotkeeper.core.adopt.SettingChanges;
 import io.slotkeeper.core.adopt.StandbyNotice;
 import io.slotkeeper.core.declare.Declarations;
 import io.slotkeeper.core.diagnosis.ObservedNode;
@@ -142,9 +143,15 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
         GroupNodes nodes = check.nodes();
         String roles = GroupRecords.describe(group)
                 + StandbyNotice.of(context, List.of(group))
-                + (context.state().maintenance().declared().values().isEmpty()
+                + (context.state()
+                                .maintenance()
+                                .declared()
+                                .ofGroup(group.id())
+                                .values()
+                                .isEmpty()
                         ? ""
                         : " The managed users, settings and functions apply to it too.")
+                + SettingChanges.ofAdoption(nodes.all())
                 + check.bootGuardWarning();
         String sentinels = String.join(", ", nodes.sentinels());
         if (dryRun) {
@@ -216,7 +223,8 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
                 id,
                 dryRun,
                 "The nodes of group " + group.id()
-                        + " would get their previous settings back, and Slotkeeper would no longer fail it over.",
+                        + " would get their previous settings back, and Slotkeeper would no longer fail it over."
+                        + SettingChanges.ofRelease(view.nodes().toList(), context.management()),
                 records.change(
                         group.withState(ShardState.RELEASING),
                         "RELEASE_REQUESTED",

@@ -117,7 +117,9 @@ public final class ShortLeases {
         if (!arePeersReady(view)) {
             return Optional.of("a replica is not available");
         }
-        return context.state().operations().hasLive() ? Optional.of("an operation is running") : Optional.empty();
+        return context.state().operationsOf(shard.id()).hasLive()
+                ? Optional.of("an operation is running")
+                : Optional.empty();
     }
 
     private boolean runsEarlierRelease(ObservedNode node) {

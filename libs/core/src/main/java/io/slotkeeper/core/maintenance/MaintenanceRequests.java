@@ -16,6 +16,8 @@ import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.observation.NodeNames;
 import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.raftlog.BackupReported;
+import io.slotkeeper.core.raftlog.DecisionRecorded;
 import io.slotkeeper.core.raftlog.DrainEnded;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.raftlog.Maintenance;
@@ -49,6 +51,8 @@ import java.util.Set;
  *                  undo the drain if the switchover fails
  * Undrain          commit that the node can be promoted again
  * Reassign         check that no node of the shard is left, then commit the new owners of its slots
+ * ReportBackup     commit the outcome
+ * RecordCaller     commit the history event
  * </pre>
  */
 public final class MaintenanceRequests {
@@ -82,7 +86,49 @@ public final class MaintenanceRequests {
             find(id, undrain.node()).ifPresent(node -> undrain(id, node));
         } else if (request instanceof MaintenanceRequest.Reassign reassign) {
             reassign(id, reassign);
+        } else if (request instanceof MaintenanceRequest.ReportBackup report) {
+            recordBackup(id, report);
+        } else if (request instanceof MaintenanceRequest.RecordCaller caller) {
+            commit(
+                    id,
+                    new DecisionRecorded(
+                            caller.shard(),
+                            "REQUESTED_BY",
+                            caller.text(),
+                            context.now().epochMillis()),
+                    () -> answerDone(id, caller.shard(), Optional.empty(), 0, caller.text()));
         }
+    }
+
+    private void recordBackup(long id, MaintenanceRequest.ReportBackup report) {
+        if (report.group().equals(Maintenance.CLUSTER) == context.state().map().isStandalone()) {
+            context.refuse(id, RefusalCode.UNKNOWN_SHARD, "a backup names its group, unless it is of a cluster");
+            return;
+        }
+        if (!checkShardExists(id, report.group())) {
+            return;
+        }
+        long now = context.now().epochMillis();
+        String subject = "A backup" + (report.group().isEmpty() ? "" : " of group " + report.group());
+        BackupReported record =
+                switch (report.outcome()) {
+                    case GOOD -> new BackupReported(report.group(), Math.max(1, now - report.ageMillis()), "", "", now);
+                    case SUSPECT ->
+                        new BackupReported(
+                                report.group(),
+                                0,
+                                "BACKUP_SUSPECT",
+                                (subject + " is suspect. " + report.text()).strip(),
+                                now);
+                    case FAILED ->
+                        new BackupReported(
+                                report.group(),
+                                0,
+                                "BACKUP_FAILED",
+                                (subject + " has failed. " + report.text()).strip(),
+                                now);
+                };
+        commit(id, record, () -> answerDone(id, report.group(), Optional.empty(), 0, "The backup is recorded."));
     }
 
     private void reassign(long id, MaintenanceRequest.Reassign request) {

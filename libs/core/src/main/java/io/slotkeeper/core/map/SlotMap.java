@@ -247,4 +247,9 @@ public final class SlotMap {
     public String toString() {
         return "SlotMap[version=" + version + ", shards=" + shards() + "]";
     }
+
+    /** Returns whether the shard is an observed group whose primary is listed as down, so that Sentinel may have replaced it. */
+    public boolean isPrimaryUnknown(Shard shard) {
+        return shard.state() == ShardState.OBSERVED && isDown(shard.primary());
+    }
 }

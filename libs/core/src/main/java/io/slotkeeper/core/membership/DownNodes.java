@@ -1,6 +1,8 @@
 package io.slotkeeper.core.membership;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.ObservedPrimary;
+import io.slotkeeper.core.diagnosis.ObservedPrimary.Witness;
 import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
@@ -17,12 +19,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Keeps the slot map's list of down nodes current, so that clients do not connect to them. The first matching row
  * applies:
  *
  * <pre>
+ * an observed group's primary without evidence         down; see {@link ObservedPrimary}
  * the node's agent is alive                            down if the process is down or hung
  * a primary that a replica's agent may still reach     up
  * the leader's own probe has a result                  down if the probe failed
@@ -31,7 +35,7 @@ import java.util.Optional;
  * otherwise                                            unchanged
  * </pre>
  *
- * <p>A node may still serve while its agent is silent, so silence alone never marks it as down. The results of the
+ * <p>A node may still serve while its agent is silent, so silence alone never marks a managed node as down. The results of the
  * replica probes stay in this class, because no decision about data may depend on them. Changes are proposed on the
  * tick and not during an election, which keeps them out of the failover's path.
  */
@@ -43,6 +47,8 @@ public final class DownNodes {
     private final Map<NodeId, Boolean> probeFailed = new HashMap<>();
 
     private final Map<NodeId, Long> probedNanos = new HashMap<>();
+
+    private final Map<String, ObservedPrimary> observedPrimaries = new HashMap<>();
 
     public DownNodes(LoopContext context) {
         this.context = context;
@@ -61,13 +67,31 @@ public final class DownNodes {
     private void update(Shard shard) {
         ShardView view = context.view(shard);
         view.replicas().forEach(replica -> probeIfAgentLost(shard, replica));
-        if (view.anyNode(node -> isDown(view, node) != isListed(node.node()))) {
-            List<NodeId> down = view.nodes()
-                    .filter(node -> isDown(view, node))
-                    .map(ObservedNode::id)
-                    .toList();
-            context.propose(new DownNodesChanged(shard.id(), down));
+        boolean unconfirmed = isPrimaryUnconfirmed(view);
+        Predicate<ObservedNode> down =
+                node -> (unconfirmed && node.node().equals(shard.primary())) || isDown(view, node);
+        if (view.anyNode(node -> down.test(node) != isListed(node.node()))) {
+            context.propose(new DownNodesChanged(
+                    shard.id(), view.nodes().filter(down).map(ObservedNode::id).toList()));
         }
+    }
+
+    private boolean isPrimaryUnconfirmed(ShardView view) {
+        Shard shard = view.shard();
+        if (shard.state() != ShardState.OBSERVED) {
+            observedPrimaries.remove(shard.id());
+            return false;
+        }
+        if (view.anyNode(ObservedNode::awaitsFirstHeartbeat)) {
+            return isListed(shard.primary());
+        }
+        List<Witness> witnesses = view.nodes()
+                .filter(ObservedNode::agentAlive)
+                .flatMap(node -> context.groupOf(node.node()).map(report -> Witness.of(node, report)).stream())
+                .toList();
+        return !observedPrimaries
+                .computeIfAbsent(shard.id(), id -> new ObservedPrimary())
+                .confirm(shard.primary(), witnesses, context.millisInRole());
     }
 
     private boolean isListed(Node node) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides how an operation that adds or removes nodes ends, and bounds its waits. The timers restart with each new
+ * Decides how one operation that adds or removes nodes ends, and bounds its waits. The timers restart with each new
  * leader.
  *
  * <pre>
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * a removed node is down                     done, NODE_UNREACHABLE
  * a new node is up but does not join         aborted, NODE_NOT_JOINED: after 65 s
  * a new node is down, or in its full sync    waits without a limit
- * a group's new node, or its primary, is down  done, NODE_UNREACHABLE: after 65 s, because other groups are waiting
+ * a group's new node, or its primary, is down  done, NODE_UNREACHABLE: after 65 s
  * </pre>
  */
 final class MembershipOutcome {
@@ -40,21 +40,18 @@ final class MembershipOutcome {
     private static final long JOIN_MILLIS = 65_000;
 
     private final ClusterModel cluster;
-    private final MigrationPort port;
+
     private final MembershipProgress awaited;
 
-    /** The ID of the operation that the fields below belong to. */
-    private long operationId;
-
     private boolean running;
-    private RemovalCheck removals;
+    private final RemovalCheck removals;
     private List<Node> removedShardNodes = List.of();
     private long waitingSinceNanos;
     private long stuckSinceNanos;
 
     MembershipOutcome(ClusterModel cluster, MigrationPort port) {
         this.cluster = cluster;
-        this.port = port;
+
         this.awaited = new MembershipProgress(cluster);
         this.removals = new RemovalCheck(cluster, port);
     }
@@ -62,12 +59,6 @@ final class MembershipOutcome {
     /** Updates the timers. Call it before any other method. */
     void observe(Operation operation) {
         long now = cluster.now().nanos();
-        if (operation.id() != operationId) {
-            operationId = operation.id();
-            running = false;
-            removals = new RemovalCheck(cluster, port);
-            removedShardNodes = List.of();
-        }
         Optional<Shard> leaving = cluster.state()
                 .map()
                 .shard(operation.plan().shard())

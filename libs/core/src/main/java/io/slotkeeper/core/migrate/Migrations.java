@@ -12,6 +12,7 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.membership.LastCopyCheck;
 import io.slotkeeper.core.observation.ClaimTable;
 import io.slotkeeper.core.operation.Operation;
+import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -29,6 +30,7 @@ import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,20 +40,26 @@ import java.util.function.Consumer;
 public final class Migrations implements MigrationPort {
     private final LoopContext context;
     private final Leases leases;
-    private final MembershipOutcome membership;
+    private final Map<Long, MembershipOutcome> outcomes = new HashMap<>();
     private final Migrator migrator;
 
     public Migrations(LoopContext context, Leases leases) {
         this.context = context;
         this.leases = leases;
-        this.membership = new MembershipOutcome(context, this);
+
         this.migrator = new Migrator(this, context.options().migration());
         context.setActiveMigrations(migrator);
     }
 
     public void reconcile() {
         if (context.state().initialized()) {
-            context.state().operations().current().ifPresent(membership::observe);
+            List<Operation> started = context.state().firstOperations().stream()
+                    .filter(operation -> operation.state() != OperationState.QUEUED)
+                    .toList();
+            outcomes.keySet().retainAll(started.stream().map(Operation::id).toList());
+            started.forEach(
+                    operation -> outcomes.computeIfAbsent(operation.id(), id -> new MembershipOutcome(context, this))
+                            .observe(operation));
             migrator.reconcile();
         }
     }
@@ -251,12 +259,12 @@ public final class Migrations implements MigrationPort {
 
     @Override
     public Optional<OperationStatus> outcome(Operation operation) {
-        return membership.outcome(operation);
+        return outcomes.get(operation.id()).outcome(operation);
     }
 
     @Override
     public Optional<String> joinFailure(Operation operation) {
-        return membership.joinFailure(operation);
+        return outcomes.get(operation.id()).joinFailure(operation);
     }
 
     @Override

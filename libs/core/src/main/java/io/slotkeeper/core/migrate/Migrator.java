@@ -89,14 +89,32 @@ public final class Migrator implements ActiveMigrations {
     }
 
     private void advance() {
-        Optional<Operation> live = port.state().operations().current();
-        if (live.isEmpty()) {
+        List<Operation> first = port.state().firstOperations();
+        if (first.stream().noneMatch(operation -> operation.id() == operationId)) {
             engines.clear();
             operationId = 0;
-            port.state().operations().nextQueued().ifPresent(lifecycle::begin);
-            return;
         }
-        Operation operation = live.get();
+        for (Operation operation : first) {
+            if (operation.state() == OperationState.QUEUED) {
+                lifecycle.begin(operation);
+            } else if (port.state().map().isStandalone()) {
+                advanceInGroup(operation);
+            } else {
+                advance(operation);
+            }
+        }
+    }
+
+    /** An operation on a group migrates no slots, so several can run at once. */
+    private void advanceInGroup(Operation operation) {
+        if (operation.state() == OperationState.ABORTING) {
+            lifecycle.endWhenFinished(operation, OperationState.ABORTED, "OPERATION_ABORTED");
+        } else if (operation.state() == OperationState.RUNNING && !lifecycle.abortIfJoinFailed(operation)) {
+            lifecycle.endWhenFinished(operation, OperationState.DONE, "OPERATION_DONE");
+        }
+    }
+
+    private void advance(Operation operation) {
         boolean inherited = operation.id() != operationId;
         if (inherited) {
             reset();

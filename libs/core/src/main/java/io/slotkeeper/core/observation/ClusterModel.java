@@ -18,6 +18,7 @@ import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.LostWrites;
 import io.slotkeeper.core.protocol.ObservedWrites;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -25,9 +26,12 @@ import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.raftlog.ManagementState;
 import io.slotkeeper.core.slot.SlotSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -248,11 +252,13 @@ public abstract class ClusterModel {
     public Optional<String> servingRefusal(Shard shard) {
         ShardView view = view(shard);
         return ServingCheck.refusal(
-                view,
-                isManaging(shard),
-                detector.isOverdue(shard.primary().agent(), now),
-                continuity(shard.primary()),
-                observedWrites(view.primary()));
+                        view,
+                        isManaging(shard),
+                        detector.isOverdue(shard.primary().agent(), now),
+                        continuity(shard.primary()),
+                        observedWrites(view.primary()))
+                .or(() -> Optional.of("Sentinel clients get no address for this group.")
+                        .filter(text -> state.map().isPrimaryUnknown(shard)));
     }
 
     /** Records that a replica has received data from a primary whose agent is lost. */
@@ -415,6 +421,16 @@ public abstract class ClusterModel {
         return sessionOf(node)
                 .flatMap(session -> heartbeats.latest(session.report().identity()))
                 .flatMap(Heartbeat::group);
+    }
+
+    /** Returns the lost writes that the agents have saved, oldest first, each with the node of its agent. */
+    public SortedMap<LostWrites, Node> lostWrites() {
+        SortedMap<LostWrites, Node> all =
+                new TreeMap<>(Comparator.comparingLong(LostWrites::atMillis).thenComparing(LostWrites::id));
+        state.nodes().values().forEach(node -> sessionOf(node)
+                .flatMap(heartbeats::conditionOf)
+                .ifPresent(condition -> condition.lostWrites().forEach(saved -> all.put(saved, node))));
+        return all;
     }
 
     public ReportTranslator translator() {

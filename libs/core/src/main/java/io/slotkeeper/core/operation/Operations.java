@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * All operations that the cluster remembers. Immutable.
  *
  * <p>At most one operation migrates slots at a time, and the others are queued. Two concurrent operations would compete
- * for the same nodes, and the second one was planned for a slot map that the first one is changing.
+ * for the same nodes, and the second one was planned for a slot map that the first one is changing. Each group has
+ * its own queue, because groups share no nodes.
  *
  * @param all the operations, sorted by id
  * @param nextId the id of the next operation
@@ -82,6 +83,12 @@ public record Operations(List<Operation> all, long nextId, List<CopyEnd> copyEnd
                 .batch(batch)
                 .filter(found -> state.test(found.state()))
                 .isPresent());
+    }
+
+    /** Returns a copy that contains only the operations on one group, or on no particular one if the name is empty. */
+    public Operations of(String group) {
+        return new Operations(
+                all.stream().filter(o -> o.plan().shard().equals(group)).toList(), nextId, copyEnds);
     }
 
     /** Returns a copy that contains only the ended operations. */

@@ -11,6 +11,8 @@ import io.slotkeeper.core.plan.Grouping;
  * @param spares how to use nodes that are in no shard
  * @param grouping how the nodes of a new cluster are grouped into shards
  * @param uncleanRecovery whether a shard continues with the newest data when all nodes are back, and none provably has all confirmed writes
+ * @param backupMaxAgeMillis the age at which the newest good backup is overdue; 0 for never
+ * @param disposableData the groups and shards that give up their data to serve again
  */
 public record Policies(
         WriteSafety writeSafety,
@@ -18,7 +20,9 @@ public record Policies(
         ForeignChangePolicy foreignChange,
         SparePolicy spares,
         Grouping grouping,
-        boolean uncleanRecovery) {
+        boolean uncleanRecovery,
+        long backupMaxAgeMillis,
+        DisposableData disposableData) {
     /** The default policies. */
     public static final Policies DEFAULTS = new Policies(
             WriteSafety.LEASE,
@@ -26,35 +30,76 @@ public record Policies(
             ForeignChangePolicy.REVERT,
             SparePolicy.WAIT,
             Grouping.SPREAD,
-            false);
+            false,
+            0,
+            DisposableData.NONE);
 
     /** Returns a copy with another write safety mode. */
     public Policies with(WriteSafety other) {
-        return new Policies(other, shardLoss, foreignChange, spares, grouping, uncleanRecovery);
+        return new Policies(
+                other, shardLoss, foreignChange, spares, grouping, uncleanRecovery, backupMaxAgeMillis, disposableData);
     }
 
     /** Returns a copy with another policy for lost shards. */
     public Policies with(ShardLoss other) {
-        return new Policies(writeSafety, other, foreignChange, spares, grouping, uncleanRecovery);
+        return new Policies(
+                writeSafety,
+                other,
+                foreignChange,
+                spares,
+                grouping,
+                uncleanRecovery,
+                backupMaxAgeMillis,
+                disposableData);
     }
 
     /** Returns a copy with another policy for changes made outside Slotkeeper. */
     public Policies with(ForeignChangePolicy other) {
-        return new Policies(writeSafety, shardLoss, other, spares, grouping, uncleanRecovery);
+        return new Policies(
+                writeSafety, shardLoss, other, spares, grouping, uncleanRecovery, backupMaxAgeMillis, disposableData);
     }
 
     /** Returns a copy with another policy for spare nodes. */
     public Policies with(SparePolicy other) {
-        return new Policies(writeSafety, shardLoss, foreignChange, other, grouping, uncleanRecovery);
+        return new Policies(
+                writeSafety,
+                shardLoss,
+                foreignChange,
+                other,
+                grouping,
+                uncleanRecovery,
+                backupMaxAgeMillis,
+                disposableData);
     }
 
     /** Returns a copy with another grouping. */
     public Policies with(Grouping other) {
-        return new Policies(writeSafety, shardLoss, foreignChange, spares, other, uncleanRecovery);
+        return new Policies(
+                writeSafety,
+                shardLoss,
+                foreignChange,
+                spares,
+                other,
+                uncleanRecovery,
+                backupMaxAgeMillis,
+                disposableData);
     }
 
     /** Returns a copy with unclean recovery turned on or off. */
     public Policies withUncleanRecovery(boolean on) {
-        return new Policies(writeSafety, shardLoss, foreignChange, spares, grouping, on);
+        return new Policies(
+                writeSafety, shardLoss, foreignChange, spares, grouping, on, backupMaxAgeMillis, disposableData);
+    }
+
+    /** Returns a copy with another age limit for backups. */
+    public Policies withBackupMaxAgeMillis(long millis) {
+        return new Policies(
+                writeSafety, shardLoss, foreignChange, spares, grouping, uncleanRecovery, millis, disposableData);
+    }
+
+    /** Returns a copy with other groups and shards whose data may be lost. */
+    public Policies with(DisposableData other) {
+        return new Policies(
+                writeSafety, shardLoss, foreignChange, spares, grouping, uncleanRecovery, backupMaxAgeMillis, other);
     }
 }

@@ -1,7 +1,11 @@
 package io.slotkeeper.core.overview;
 
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.raftlog.ManagementMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The health of the cluster, as the leader sees it.
@@ -41,5 +45,47 @@ public record ClusterOverview(
         shards = List.copyOf(shards);
         pauses = List.copyOf(pauses);
         warnings = List.copyOf(warnings);
+    }
+
+    /** Returns the health of one group, which does not depend on the others. */
+    public ClusterOverview ofGroup(String group) {
+        Optional<ShardStatus> status =
+                shards.stream().filter(each -> each.shard().id().equals(group)).findFirst();
+        List<ShardStatus.Finding> ownWarnings = warnings.stream()
+                .filter(warning -> warning.text().startsWith(group + ": "))
+                .toList();
+        List<String> problems = status.stream()
+                .flatMap(own -> Stream.concat(
+                        own.refusal().stream(), own.findings().stream().map(ShardStatus.Finding::text)))
+                .distinct()
+                .toList();
+        Stream<String> summary = problems.isEmpty()
+                ? Stream.of("Group " + group + (status.isPresent() ? " is serving clients." : " is not formed yet."))
+                : problems.stream();
+        return new ClusterOverview(
+                status.filter(own -> own.refusal().isEmpty()).isPresent(),
+                status.map(own -> phaseOf(own.shard().state(), problems.isEmpty()))
+                        .orElse("gathering"),
+                Stream.concat(summary, ownWarnings.stream().map(ShardStatus.Finding::text))
+                        .collect(Collectors.joining(" ")),
+                nodes.stream()
+                        .filter(node -> node.group().equals(Optional.of(group)))
+                        .toList(),
+                status.stream().toList(),
+                pauses.stream()
+                        .filter(pause ->
+                                pause.shard().isEmpty() || pause.shard().equals(group))
+                        .toList(),
+                Optional.empty(),
+                ownWarnings);
+    }
+
+    private static String phaseOf(ShardState state, boolean healthy) {
+        return switch (state) {
+            case FORMING -> "forming";
+            case OBSERVED -> ManagementMode.OBSERVING.label();
+            case RELEASING -> ManagementMode.HANDING_BACK.label();
+            case ACTIVE, FAILING_OVER, SWITCHING_OVER, LOST -> healthy ? "active" : "degraded";
+        };
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.overview;
 
+import io.slotkeeper.core.diagnosis.FailoverProblems;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.FeatureGate;
@@ -30,10 +31,11 @@ import java.util.stream.Stream;
  * USERS_DIFFER           an ACL user is missing on a node, or has other permissions or passwords there
  * FUNCTIONS_DIFFER       two shards have different versions of a function library
  * DECLARATION_NOT_TAKEN  a node rejects a managed user or setting
+ * FAILOVER_CHECK_FAILED  a failover or repair would not work; see {@link FailoverProblems}
  * CHANGES_WITHHELD       the coordinators' feature level is too low for a change that the leader has decided
  * </pre>
  *
- * <p>This class also records the {@link ServerWarnings}, {@link ImportWarnings}, {@link GroupWarnings} and
+ * <p>This class also records the {@link ServerWarnings}, {@link ImportWarnings}, {@link GroupWarnings}, {@link BackupWarnings} and
  * {@link ProtectionWarnings} in the history. Groups are independent of each other, so nodes are compared only within a {@link WarningScope}.
  */
 public final class ClusterWarnings {
@@ -87,7 +89,11 @@ public final class ClusterWarnings {
 
     /** Returns the problems that make a group unhealthy, in addition to the findings of the analysis table. */
     Stream<ShardStatus.Finding> groupFindings(Shard shard) {
-        return shard.isStandalone() ? new GroupWarnings(context).foreignSentinels(shard).stream() : Stream.empty();
+        if (!shard.isStandalone()) {
+            return Stream.empty();
+        }
+        GroupWarnings warnings = new GroupWarnings(context);
+        return Stream.concat(warnings.foreignSentinels(shard).stream(), warnings.unconfirmedPrimary(shard).stream());
     }
 
     /** Returns the current warnings, one for each code. */
@@ -98,6 +104,7 @@ public final class ClusterWarnings {
                                 .flatMap(scope -> warnings(scope).map(scope::label)),
                         new GroupWarnings(context).current(),
                         protectionWarnings.current(),
+                        new BackupWarnings(context).current(),
                         withheldChanges().stream())
                 .flatMap(Function.identity())
                 .forEach(found -> texts.merge(found.code(), found.text(), (first, second) -> first + " " + second));
@@ -125,9 +132,21 @@ public final class ClusterWarnings {
                 : Stream.of(users(scope), functions(scope), refused(scope)).flatMap(Optional::stream);
         return Stream.of(
                         configWarnings,
+                        failoverProblems(scope),
                         new ServerWarnings(context, scope).current(),
                         new ImportWarnings(context, scope).current())
                 .flatMap(Function.identity());
+    }
+
+    private Stream<ShardStatus.Finding> failoverProblems(WarningScope scope) {
+        return new FailoverProblems(scope.shards().stream()
+                        .flatMap(Shard::nodes)
+                        .map(context::observed)
+                        .toList())
+                .all().stream()
+                        .map(problem -> new ShardStatus.Finding(
+                                "FAILOVER_CHECK_FAILED",
+                                Character.toUpperCase(problem.charAt(0)) + problem.substring(1) + "."));
     }
 
     private Optional<ShardStatus.Finding> users(WarningScope scope) {

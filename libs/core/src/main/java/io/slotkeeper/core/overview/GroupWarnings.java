@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * Reports the mistakes that are possible only without cluster mode. Slotkeeper changes no node because of them.
  *
  * <pre>
- * FOREIGN_SENTINEL       a Sentinel watches a managed group; the only one that makes the group unhealthy
+ * FOREIGN_SENTINEL       a Sentinel watches a managed group; makes the group unhealthy
+ * PRIMARY_UNCONFIRMED    Sentinel may have replaced an observed group's primary; makes the group unhealthy
  * GROUP_CONFLICT         several data sets have the same group name
  * GROUP_MISMATCH         an agent names another group than the one that its node is in
  * CHAINED_REPLICA        a replica has replicas of its own
@@ -41,6 +42,17 @@ final class GroupWarnings {
     GroupWarnings(ClusterModel context) {
         this.context = context;
         this.membership = new GroupMembership(context);
+    }
+
+    Optional<ShardStatus.Finding> unconfirmedPrimary(Shard group) {
+        if (!context.state().map().isPrimaryUnknown(group)
+                || context.observed(group.primary()).isDown()) {
+            return Optional.empty();
+        }
+        return Optional.of(new ShardStatus.Finding(
+                "PRIMARY_UNCONFIRMED",
+                "No agent confirms that " + group.primary().label() + " is still the primary of group " + group.id()
+                        + ". Sentinel may have promoted another server. Start an agent beside every server."));
     }
 
     Optional<ShardStatus.Finding> foreignSentinels(Shard group) {

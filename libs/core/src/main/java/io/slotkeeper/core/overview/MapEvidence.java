@@ -1,7 +1,10 @@
 package io.slotkeeper.core.overview;
 
+import io.slotkeeper.core.diagnosis.ObservedPrimary;
+import io.slotkeeper.core.diagnosis.ObservedPrimary.Witness;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.overview.ShardEvidence.Verdict;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which parts of its last slot map a coordinator without a leader may serve.
@@ -33,6 +37,7 @@ public final class MapEvidence {
 
     private final Map<String, Long> unknownSince = new HashMap<>();
     private final Map<NodeId, Progress> progress = new HashMap<>();
+    private final Map<String, ObservedPrimary> observedPrimaries = new HashMap<>();
     private MapStanding last = MapStanding.SERVED;
 
     private record Progress(long offset, long sinceMillis) {}
@@ -57,6 +62,10 @@ public final class MapEvidence {
         Set<String> unknown = new HashSet<>();
         for (ShardEvidence evidence : shards) {
             String id = evidence.shard().id();
+            if (evidence.shard().state() == ShardState.OBSERVED && !confirmObserved(evidence, nowMillis)) {
+                unknown.add(id);
+                continue;
+            }
             Verdict own = evidence.verdict();
             Verdict verdict = own == Verdict.UNKNOWN ? gossip : own;
             if (verdict != Verdict.UNKNOWN) {
@@ -74,6 +83,20 @@ public final class MapEvidence {
         boolean servesMap = anyServed && outdated.isEmpty();
         last = new MapStanding(outdated, unknown, servesMap, map.isStandalone() ? anyServed : servesMap);
         return last;
+    }
+
+    private boolean confirmObserved(ShardEvidence evidence, long nowMillis) {
+        Shard group = evidence.shard();
+        List<Witness> witnesses = group.nodes()
+                .flatMap(node -> Stream.ofNullable(evidence.nodes().get(node.id()))
+                        .flatMap(status -> status
+                                .groupReport()
+                                .map(report -> Witness.of(node, status.process(), status.reportedState(), report))
+                                .stream()))
+                .toList();
+        return observedPrimaries
+                .computeIfAbsent(group.id(), id -> new ObservedPrimary())
+                .confirm(group.primary(), witnesses, nowMillis);
     }
 
     /** Returns whether at least half of the writable primaries see the slot owners that the map names. */

@@ -2,6 +2,7 @@ package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.diagnosis.AnalysisCode;
 import io.slotkeeper.core.diagnosis.ConfirmationCheck;
+import io.slotkeeper.core.diagnosis.SavedWrites;
 import io.slotkeeper.core.diagnosis.ShardAnalyzer;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.lease.ShortLeases;
@@ -216,7 +217,7 @@ public final class OverviewBuilder {
         return new ClusterOverview(
                 ready,
                 phase,
-                text + extendedLeaseNotice(shards) + pauseNotice,
+                text + extendedLeaseNotice(shards) + pauseNotice + new LostWritesNotices(context).text(),
                 nodes,
                 shards,
                 paused,
@@ -357,7 +358,8 @@ public final class OverviewBuilder {
                 refusal.or(() -> unconfirmed),
                 view.maxLagBytes(),
                 lease.leaseMillis(),
-                lease.fencedAfterNanos() / 1_000_000);
+                lease.fencedAfterNanos() / 1_000_000,
+                SavedWrites.recordedProcesses(view));
     }
 
     /** A shard that is meant to have no replica has a warning instead, because it could never be ready. */

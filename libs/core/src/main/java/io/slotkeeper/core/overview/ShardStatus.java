@@ -1,7 +1,10 @@
 package io.slotkeeper.core.overview;
 
+import io.slotkeeper.core.diagnosis.SavedWrites;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,6 +16,7 @@ import java.util.Optional;
  * @param maxLagBytes the largest replication lag of its replicas, in bytes; -1 if unknown
  * @param leaseMillis how long the primary may accept writes without renewing its lease
  * @param failoverDelayMillis the time from the last heartbeat until the primary is replaced, if its host becomes unreachable
+ * @param syncsEveryWrite see {@link SavedWrites#recordedProcesses}
  */
 public record ShardStatus(
         Shard shard,
@@ -20,7 +24,8 @@ public record ShardStatus(
         Optional<String> refusal,
         long maxLagBytes,
         long leaseMillis,
-        long failoverDelayMillis) {
+        long failoverDelayMillis,
+        Map<NodeId, Boolean> syncsEveryWrite) {
     /**
      * One diagnosis.
      *

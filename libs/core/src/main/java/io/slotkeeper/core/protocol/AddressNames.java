@@ -1,6 +1,8 @@
 package io.slotkeeper.core.protocol;
 
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The addresses of the messages between agents and coordinators, and the names of Hazelcast member attributes. */
 public final class AddressNames {
@@ -69,6 +71,15 @@ public final class AddressNames {
     /** Returns whether agents receive leases or commands at the address. */
     public static boolean isServedByAgents(String address) {
         return address.startsWith(LEASES) || address.startsWith(AGENT);
+    }
+
+    /** Returns the name of the agent that serves an address; empty if it is not the address of an agent. */
+    static Optional<String> agentAt(String address) {
+        int end = address.lastIndexOf('.');
+        return Stream.of(LEASES, AGENT)
+                .filter(prefix -> address.startsWith(prefix) && end > prefix.length())
+                .map(prefix -> address.substring(prefix.length(), end))
+                .findFirst();
     }
 
     /**

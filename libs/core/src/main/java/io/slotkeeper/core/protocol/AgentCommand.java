@@ -15,6 +15,9 @@ import java.util.TreeMap;
  */
 public sealed interface AgentCommand
         permits AgentCommand.Configure,
+                AgentCommand.DelaySyncs,
+                AgentCommand.SettleLostWrites,
+                AgentCommand.AccessLostWrites,
                 AgentCommand.Meet,
                 AgentCommand.Yield,
                 AgentCommand.Follow,
@@ -300,8 +303,21 @@ public sealed interface AgentCommand
      * earlier heartbeats.
      *
      * @param originalConfig the settings that the node had before Slotkeeper adopted it
+     * @param ownSettings its further settings. Agents of release 0.3 cannot read this field
      */
-    record Release(NodeConfig originalConfig) implements AgentCommand {}
+    record Release(NodeConfig originalConfig, @AddedField Optional<OwnSettings> ownSettings) implements AgentCommand {
+        /** Creates a release that leaves the further settings to the agent's memory. */
+        public Release(NodeConfig originalConfig) {
+            this(originalConfig, Optional.empty());
+        }
+
+        /** Returns all settings to restore. */
+        public Map<String, String> settings() {
+            Map<String, String> all = new TreeMap<>(originalConfig.settings());
+            ownSettings.ifPresent(own -> all.putAll(own.values()));
+            return all;
+        }
+    }
 
     /**
      * Runs {@code CLUSTER RESET SOFT}, so that the node leaves the cluster and forgets all other nodes. A replica loses
@@ -417,4 +433,36 @@ public sealed interface AgentCommand
 
     /** Ends {@link BarReplicas}. Does nothing on a node whose guard is in another state. */
     record LiftBar() implements AgentCommand {}
+
+    /**
+     * Tells the agent of a replica where the shard's stream has forked. If its node was the primary, the agent compares that with what it
+     * has saved, and replies with a sentence for the history. Changes nothing on the node.
+     *
+     * @param previousReplicationId the stream that ended at the successor's fork offset
+     * @param history the text of the successor's history marker
+     */
+    record SettleLostWrites(LostWrites.Successor successor, String previousReplicationId, String history)
+            implements AgentCommand {
+        /** The reply has this number while the agent is still saving. */
+        public static final String PENDING = "pending";
+
+        /** The number of saved writes; absent if it is unknown whether any were lost. */
+        public static final String WRITES = "writes";
+    }
+
+    /**
+     * Reads or removes saved writes.
+     *
+     * @param offset the position in the file from which to read
+     */
+    record AccessLostWrites(String id, LostWritesAction action, long offset) implements AgentCommand {}
+
+    /**
+     * Delays the full syncs of a cluster primary, or ends that delay. Gossip demotes a restarted former primary at once, so only its
+     * successor can give it the time to save its lost writes. A node without an AOF, or whose full syncs are blocked, is not changed.
+     */
+    record DelaySyncs(boolean delayed) implements AgentCommand {
+        /** The server's own {@code repl-diskless-sync-delay} bounds the wait, whatever happens to the agents. */
+        public static final int SECONDS = 10;
+    }
 }

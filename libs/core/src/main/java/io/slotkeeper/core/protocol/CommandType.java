@@ -53,7 +53,10 @@ public enum CommandType {
     CHECK_USER(AgentCommand.CheckUser.class),
     DISCONNECT_CLIENTS(AgentCommand.DisconnectClients.class),
     BAR_REPLICAS(AgentCommand.BarReplicas.class),
-    LIFT_BAR(AgentCommand.LiftBar.class);
+    LIFT_BAR(AgentCommand.LiftBar.class),
+    SETTLE_LOST_WRITES(AgentCommand.SettleLostWrites.class),
+    ACCESS_LOST_WRITES(AgentCommand.AccessLostWrites.class),
+    DELAY_SYNCS(AgentCommand.DelaySyncs.class);
 
     private static final Map<Class<?>, CommandType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.command, Function.identity()));

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.protocol;
 
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,12 @@ public record GroupReport(
      * @param address its {@link NodeId#ofAddress}
      * @param epoch the configuration epoch, which rises with each failover by the Sentinels
      */
-    public record SentinelChoice(NodeId address, long epoch) {}
+    public record SentinelChoice(NodeId address, long epoch) {
+        /** Returns whether this is the node's own address. Sentinels may also know a node by another name. */
+        public boolean isAt(Node node) {
+            return NodeId.ofAddress(node.host(), node.port()).equals(address);
+        }
+    }
 
     /** Creates a section without a primary from a hello. */
     public GroupReport(String group, List<String> sentinels, boolean listened, int connectedReplicas) {

@@ -2,6 +2,7 @@ package io.slotkeeper.core.protocol;
 
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -9,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The {@link Heartbeat} section about write obstacles, ACL users, functions and the managed configuration. Readers
@@ -42,6 +44,11 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String SYNC_REQUESTED = "sync-requested";
     private static final String SOLE_PROCESS = "sole-process:";
     private static final String SETTING = "setting:";
+    private static final String OWN_SETTING = "own-setting:";
+    private static final String LOST_WRITES = "lost-writes:";
+    private static final String ADVISED_BACKLOG = "advised-backlog-mb";
+    private static final String FAILED_CHECK = "failed-check:";
+    private static final String AGENT_HOST = "agent-host";
     private static final String KNOWN_NODES = "known-nodes";
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
 
@@ -235,6 +242,50 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return named(SETTING).orElseGet(TreeMap::new);
     }
 
+    /** Returns a copy with the values that the agent has replaced, or would replace on a managed node. */
+    public NodeCondition withOwnSettings(OwnSettings own) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        put(updated, OWN_SETTING, Optional.of(own.values()));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns the values of {@link #withOwnSettings}. Agents of release 0.3 report none. */
+    public OwnSettings ownSettings() {
+        return named(OWN_SETTING).map(OwnSettings::new).orElse(OwnSettings.NONE);
+    }
+
+    /** Returns a copy with the records of an agent that saves lost writes. */
+    public NodeCondition withLostWrites(List<LostWrites> records) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        put(
+                updated,
+                LOST_WRITES,
+                Optional.of(records.stream().collect(Collectors.toMap(LostWrites::id, LostWrites::toText))));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns a copy with the {@code repl-backlog-size} that the write rate calls for, if the node has less. */
+    public NodeCondition withAdvisedBacklog(OptionalLong bytes) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        bytes.ifPresent(size -> updated.put(ADVISED_BACKLOG, Long.toString(Math.max(1, size >> 20))));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    public OptionalInt advisedBacklogMegabytes() {
+        return count(ADVISED_BACKLOG);
+    }
+
+    /** Returns whether the agent saves lost writes. Those of release 0.3 do not. */
+    public boolean savesLostWrites() {
+        return facts.containsKey(LOST_WRITES);
+    }
+
+    public List<LostWrites> lostWrites() {
+        return named(LOST_WRITES).orElseGet(TreeMap::new).values().stream()
+                .flatMap(text -> LostWrites.ofText(text).stream())
+                .toList();
+    }
+
     /** Returns a copy that states why the agent gets no reply from the server. */
     public NodeCondition withContactLoss(ContactLoss loss) {
         SortedMap<String, String> updated = new TreeMap<>(facts);
@@ -247,6 +298,28 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
                 .filter(loss -> loss.name().equals(facts.get(CONTACT_LOSS)))
                 .findFirst()
                 .orElse(ContactLoss.NONE);
+    }
+
+    /**
+     * Returns a copy with the results of the agent's {@link FailoverCheck}s.
+     *
+     * @param agentHost the address at which the agent itself listens
+     * @param failed what each failed check has found
+     */
+    public NodeCondition withChecks(String agentHost, Map<FailoverCheck, String> failed) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(AGENT_HOST, agentHost);
+        failed.forEach((check, finding) -> updated.put(FAILED_CHECK + check.name(), finding));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns what a check of {@link #withChecks} has found, if it has failed. Agents of release 0.3 run no checks. */
+    public Optional<String> failure(FailoverCheck check) {
+        return Optional.ofNullable(facts.get(FAILED_CHECK + check.name()));
+    }
+
+    public Optional<String> agentHost() {
+        return Optional.ofNullable(facts.get(AGENT_HOST));
     }
 
     private OptionalInt count(String name) {

@@ -125,13 +125,6 @@ public record NodeConfig(
         return SyncGuard.of(syncDelaySeconds) == SyncGuard.OPEN ? this : withSyncDelay(DEFAULTS.syncDelaySeconds);
     }
 
-    /** Describes the {@link #REQUIRED} settings that are not in effect, each with its name, required value and current
-     * value. Returns an empty string if all are in effect.
-     */
-    public String describeRequiredChanges() {
-        return describeChangesTo(REQUIRED);
-    }
-
     /** Describes the settings whose values differ from the given ones, as a list for messages. */
     public String describeChangesTo(Map<String, String> wanted) {
         SortedMap<String, String> current = settings();

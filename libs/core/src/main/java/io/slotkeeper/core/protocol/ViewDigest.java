@@ -33,7 +33,7 @@ public final class ViewDigest {
         return nodes.stream().mapToLong(node -> fnv1a(node.hex())).sum();
     }
 
-    private static long fnv1a(String text) {
+    static long fnv1a(String text) {
         long hash = FNV_OFFSET;
         for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
             hash = (hash ^ (b & 0xff)) * FNV_PRIME;

@@ -9,6 +9,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMapDelta;
+import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.plan.ClusterSettings;
@@ -146,8 +147,7 @@ public record ClusterState(
                 .map(shard -> shard.state() == ShardState.LOST ? shard : shard.withState(settledState))
                 .toList();
         Maintenance next = maintenance
-                .withManagement(
-                        new ManagementState(mode, maintenance.management().originalConfig()))
+                .withManagement(maintenance.management().withMode(mode))
                 .withOperations(operations().ended());
         for (Shard shard : settled) {
             next = next.withUnclaimedSlots(shard.id(), SlotSet.empty());
@@ -425,6 +425,24 @@ public record ClusterState(
     /** Returns the long-running operations, both unfinished and finished. */
     public Operations operations() {
         return maintenance.operations();
+    }
+
+    /** Returns the operations that share a queue with those on this shard: all in a cluster, and else those of the group. */
+    public Operations operationsOf(String shard) {
+        return map.isStandalone() && featureLevel >= FeatureLevel.V0_4
+                ? operations().of(shard)
+                : operations();
+    }
+
+    /** Returns the operation that is in progress, or else next, in each queue. */
+    public List<Operation> firstOperations() {
+        return operations().all().stream()
+                .filter(Operation::isLive)
+                .filter(live -> {
+                    Operations queue = operationsOf(live.plan().shard());
+                    return queue.current().or(queue::nextQueued).orElseThrow().id() == live.id();
+                })
+                .toList();
     }
 
     ClusterState withOperations(Operations next) {

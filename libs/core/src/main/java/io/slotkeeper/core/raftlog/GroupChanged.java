@@ -5,6 +5,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.map.SlotMapDelta;
+import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
@@ -64,11 +65,12 @@ public record GroupChanged(
                 reason.code(),
                 after.stream().toList(),
                 after.isEmpty() ? List.of(group) : List.of());
-        ManagementState management = state.maintenance().management();
-        SortedMap<NodeId, NodeConfig> configs = new TreeMap<>(management.originalConfig());
-        configs.putAll(originalConfig);
+        ManagementState management = state.maintenance().management().withAdopted(originalConfig);
+        Declared declared = state.maintenance().declared();
         ClusterState changed = state.withMap(delta)
-                .withMaintenance(state.maintenance().withManagement(new ManagementState(management.mode(), configs)))
+                .withMaintenance(state.maintenance()
+                        .withManagement(management)
+                        .withDeclared(after.isEmpty() ? declared.afterRemovalOf(group) : declared))
                 .withHistory(atMillis, group, type(), reason.code(), reason.text(), Map.of());
         // A group that returns under the same name must continue with higher epochs.
         return ApplyOutcome.changed(

@@ -29,6 +29,8 @@ import java.util.TreeSet;
  * @param declared the managed users, settings and functions
  * @param sentinelTargets the nodes that Sentinel clients were directed to, and may still be connected to
  * @param replicaRoles the checkpoints of confirmed writes, and the standbys
+ * @param goodBackups when the newest good backup of each group or of the {@link #CLUSTER} began, in milliseconds since 1970; 0 if
+ *     only other backups were reported
  */
 public record Maintenance(
         SortedMap<String, Long> requiredReplicas,
@@ -41,7 +43,8 @@ public record Maintenance(
         SortedMap<String, Long> leases,
         Declared declared,
         SortedSet<NodeId> sentinelTargets,
-        ReplicaRoles replicaRoles) {
+        ReplicaRoles replicaRoles,
+        SortedMap<String, Long> goodBackups) {
     /** The shard key that stands for all shards. */
     public static final String CLUSTER = "";
 
@@ -59,6 +62,7 @@ public record Maintenance(
         unclaimedSlots = Collections.unmodifiableSortedMap(new TreeMap<>(unclaimedSlots));
         drained = Collections.unmodifiableSortedMap(new TreeMap<>(drained));
         leases = Collections.unmodifiableSortedMap(new TreeMap<>(leases));
+        goodBackups = Collections.unmodifiableSortedMap(new TreeMap<>(goodBackups));
         sentinelTargets = Collections.unmodifiableSortedSet(new TreeSet<>(sentinelTargets));
     }
 
@@ -75,7 +79,8 @@ public record Maintenance(
                 new TreeMap<>(),
                 Declared.NONE,
                 new TreeSet<>(),
-                ReplicaRoles.NONE);
+                ReplicaRoles.NONE,
+                new TreeMap<>());
     }
 
     /** Returns how many replicas a write to the shard needs, or empty if Slotkeeper does not control that setting. */
@@ -113,7 +118,8 @@ public record Maintenance(
                 leases,
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     /** Returns the maximum lease duration of a shard's primary in milliseconds, or 0 for the configured duration. */
@@ -133,7 +139,8 @@ public record Maintenance(
                 leases,
                 next,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withSentinelTargets(Collection<NodeId> nodes) {
@@ -148,7 +155,8 @@ public record Maintenance(
                 leases,
                 declared,
                 new TreeSet<>(nodes),
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withLeases(Map<String, Long> all) {
@@ -163,7 +171,8 @@ public record Maintenance(
                 new TreeMap<>(all),
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withLease(String shard, long millis) {
@@ -180,7 +189,8 @@ public record Maintenance(
                 next,
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withPause(String shard, Pause pause) {
@@ -196,7 +206,8 @@ public record Maintenance(
                 leases,
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withoutPause(String shard) {
@@ -212,7 +223,8 @@ public record Maintenance(
                 leases,
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     /** Removes all decisions about a shard, because a new shard may reuse its id. */
@@ -220,6 +232,7 @@ public record Maintenance(
         return withRequiredReplicas(shard, OptionalLong.empty())
                 .withReplicaRoles(replicaRoles.withoutCheckpoint(shard))
                 .withoutPause(shard)
+                .withGoodBackups(SortedMaps.without(goodBackups, shard))
                 .withLease(shard, 0)
                 .withUnclaimedSlots(shard, SlotSet.empty());
     }
@@ -246,7 +259,8 @@ public record Maintenance(
                 leases,
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withDrained(NodeId node, String runId) {
@@ -262,7 +276,8 @@ public record Maintenance(
                 leases,
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withoutDrained(NodeId node) {
@@ -278,7 +293,8 @@ public record Maintenance(
                 leases,
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withMembership(Membership next) {
@@ -293,7 +309,8 @@ public record Maintenance(
                 leases,
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withOperations(Operations next) {
@@ -308,7 +325,8 @@ public record Maintenance(
                 leases,
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withManagement(ManagementState next) {
@@ -323,7 +341,8 @@ public record Maintenance(
                 leases,
                 declared,
                 sentinelTargets,
-                replicaRoles);
+                replicaRoles,
+                goodBackups);
     }
 
     Maintenance withReplicaRoles(ReplicaRoles next) {
@@ -338,6 +357,28 @@ public record Maintenance(
                 leases,
                 declared,
                 sentinelTargets,
+                next,
+                goodBackups);
+    }
+
+    Maintenance withGoodBackup(String group, long beganMillis) {
+        return withGoodBackups(
+                SortedMaps.with(goodBackups, group, Math.max(beganMillis, goodBackups.getOrDefault(group, 0L))));
+    }
+
+    Maintenance withGoodBackups(SortedMap<String, Long> next) {
+        return new Maintenance(
+                requiredReplicas,
+                pauses,
+                unclaimedSlots,
+                drained,
+                management,
+                operations,
+                membership,
+                leases,
+                declared,
+                sentinelTargets,
+                replicaRoles,
                 next);
     }
 }

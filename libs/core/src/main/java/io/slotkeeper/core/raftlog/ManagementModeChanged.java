@@ -85,8 +85,12 @@ public record ManagementModeChanged(
             return ApplyOutcome.rejected(
                     state, RejectReason.UNKNOWN_NODE, "a shard contains a node that is not registered");
         }
-        ManagementState after =
-                new ManagementState(to, to == ManagementMode.TAKING_OVER ? originalConfig : before.originalConfig());
+        ManagementState after = to == ManagementMode.TAKING_OVER
+                ? new ManagementState(
+                        to,
+                        originalConfig,
+                        from == ManagementMode.HANDING_BACK ? before.ownSettings() : new TreeMap<>())
+                : before.withMode(to);
         ClusterState changed =
                 state.withMaintenance(state.maintenance().withManagement(after)).withoutObsoleteDataSets();
         return shards.isEmpty()

@@ -81,7 +81,9 @@ public record OperationChanged(long id, OperationState expected, OperationStatus
             case RUNNING ->
                 expected == OperationState.PAUSED
                         || (expected == OperationState.QUEUED
-                                && state.operations().current().isEmpty());
+                                && state.operationsOf(operation.plan().shard())
+                                        .current()
+                                        .isEmpty());
             case PAUSED ->
                 expected == OperationState.RUNNING
                         || (expected == OperationState.PAUSED

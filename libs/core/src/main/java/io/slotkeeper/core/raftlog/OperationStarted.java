@@ -7,6 +7,7 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
+import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.Map;
 import java.util.Optional;
@@ -78,10 +79,10 @@ public record OperationStarted(long id, OperationPlan plan, MoveSettings setting
         return plan.added().filter(s -> s.id().equals(shard)).isPresent();
     }
 
-    private static OperationStatus initialStatus(ClusterState state) {
-        return state.operations()
-                .current()
-                .or(() -> state.operations().nextQueued())
+    private OperationStatus initialStatus(ClusterState state) {
+        Operations queue = state.operationsOf(plan.shard());
+        return queue.current()
+                .or(queue::nextQueued)
                 .map(before -> new OperationStatus(
                         OperationState.QUEUED,
                         "OPERATION_QUEUED",

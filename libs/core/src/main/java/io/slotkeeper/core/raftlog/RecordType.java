@@ -66,7 +66,9 @@ public enum RecordType {
     STANDBY_CHANGED(67, StandbyChanged.class, FeatureLevel.V0_3),
     FEATURE_LEVEL_RAISED(68, FeatureLevelRaised.class, FeatureLevel.V0_4),
     NODE_RETIRED(69, NodeRetired.class, FeatureLevel.V0_4),
-    DATA_SET_CHANGED(70, DataSetChanged.class, FeatureLevel.V0_4);
+    DATA_SET_CHANGED(70, DataSetChanged.class, FeatureLevel.V0_4),
+    BACKUP_REPORTED(71, BackupReported.class, FeatureLevel.V0_4),
+    SETTINGS_REPLACED(72, SettingsReplaced.class, FeatureLevel.V0_4);
 
     private static final Map<Class<?>, RecordType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));

@@ -7,10 +7,12 @@ package io.slotkeeper.core.raftlog;
  * <p>{@link RecordCodec} encodes the records. A released record type is never changed; add a new type instead.
  */
 public sealed interface SlotMapRecord
-        permits ClusterInitialized,
+        permits BackupReported,
+                ClusterInitialized,
                 NodeRegistered,
                 SizeChanged,
                 ShardsPlanned,
+                SettingsReplaced,
                 ShardFormed,
                 GroupChanged,
                 CheckpointTaken,

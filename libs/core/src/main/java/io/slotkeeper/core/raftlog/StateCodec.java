@@ -20,6 +20,8 @@ import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -55,6 +57,12 @@ public final class StateCodec {
 
     /** Format 8, followed by the {@link AllSafeguards}. Written only if a checkpoint has any. */
     private static final int WITH_SAFEGUARDS = 9;
+
+    /** Format 9, followed by the times of the good backups. Written only if a backup was reported. */
+    private static final int WITH_BACKUPS = 10;
+
+    /** Format 10, followed by the {@link AllOwnSettings}. Written only if a node has any. */
+    private static final int WITH_OWN_SETTINGS = 11;
 
     private StateCodec() {}
 
@@ -93,6 +101,13 @@ public final class StateCodec {
         if (format >= WITH_SAFEGUARDS) {
             FieldCodec.write(out, AllSafeguards.of(state));
         }
+        if (format >= WITH_BACKUPS) {
+            out.putNumbers(state.maintenance().goodBackups());
+        }
+        if (format >= WITH_OWN_SETTINGS) {
+            FieldCodec.write(
+                    out, new AllOwnSettings(state.maintenance().management().ownSettings()));
+        }
         return out.toByteArray();
     }
 
@@ -107,6 +122,12 @@ public final class StateCodec {
 
     /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
+        if (!state.maintenance().management().ownSettings().isEmpty()) {
+            return WITH_OWN_SETTINGS;
+        }
+        if (!state.maintenance().goodBackups().isEmpty()) {
+            return WITH_BACKUPS;
+        }
         if (!AllSafeguards.of(state).byShard().isEmpty()) {
             return WITH_SAFEGUARDS;
         }
@@ -139,7 +160,7 @@ public final class StateCodec {
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
         int format = in.getByte();
-        if (format < FORMAT || format > WITH_SAFEGUARDS) {
+        if (format < FORMAT || format > WITH_OWN_SETTINGS) {
             throw new LaterReleaseException("snapshot format " + format);
         }
         return in.getWhole(i -> {
@@ -162,8 +183,14 @@ public final class StateCodec {
             if (format >= WITH_DATA_SETS) {
                 state = state.withDataSets(FieldCodec.read(i, DataSets.class).byShard());
             }
-            return format >= WITH_SAFEGUARDS
-                    ? FieldCodec.read(i, AllSafeguards.class).addTo(state)
+            if (format >= WITH_SAFEGUARDS) {
+                state = FieldCodec.read(i, AllSafeguards.class).addTo(state);
+            }
+            if (format >= WITH_BACKUPS) {
+                state = state.withMaintenance(state.maintenance().withGoodBackups(new TreeMap<>(i.getNumbers())));
+            }
+            return format >= WITH_OWN_SETTINGS
+                    ? FieldCodec.read(i, AllOwnSettings.class).addTo(state)
                     : state;
         });
     }
@@ -215,6 +242,14 @@ public final class StateCodec {
     }
 
     private record DataSets(SortedMap<String, DataSet> byShard) {}
+
+    private record AllOwnSettings(SortedMap<NodeId, OwnSettings> byNode) {
+        ClusterState addTo(ClusterState state) {
+            Maintenance maintenance = state.maintenance();
+            return state.withMaintenance(
+                    maintenance.withManagement(maintenance.management().withOwnSettings(byNode)));
+        }
+    }
 
     /** The state of confirmed writes and standbys. */
     private record ReplicaState(
@@ -270,7 +305,8 @@ public final class StateCodec {
             SortedMap<String, Maintenance.Pause> pauses,
             SortedMap<String, SlotSet> unclaimedSlots,
             SortedMap<NodeId, String> drained,
-            ManagementState management,
+            ManagementMode mode,
+            SortedMap<NodeId, NodeConfig> originalConfig,
             List<Operation> operations,
             long nextOperation,
             Membership membership) {
@@ -289,7 +325,8 @@ public final class StateCodec {
                     maintenance.pauses(),
                     maintenance.unclaimedSlots(),
                     maintenance.drained(),
-                    maintenance.management(),
+                    maintenance.management().mode(),
+                    maintenance.management().originalConfig(),
                     maintenance.operations().all(),
                     maintenance.operations().nextId(),
                     maintenance.membership());
@@ -314,13 +351,14 @@ public final class StateCodec {
                             pauses,
                             unclaimedSlots,
                             drained,
-                            management,
+                            new ManagementState(mode, originalConfig, new TreeMap<>()),
                             new Operations(operations, nextOperation, List.of()),
                             membership,
                             new TreeMap<>(),
                             Declared.NONE,
                             new TreeSet<>(),
-                            ReplicaRoles.NONE),
+                            ReplicaRoles.NONE,
+                            new TreeMap<>()),
                     0,
                     new TreeMap<>());
         }

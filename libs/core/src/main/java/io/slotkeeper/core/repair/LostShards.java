@@ -7,6 +7,7 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.loop.SilentNodeProbe;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.plan.SlotPlanner;
@@ -128,11 +129,13 @@ public final class LostShards {
 
     private void reassignWhenDue(ShardView view) {
         Shard shard = view.shard();
-        boolean due = context.options().policies().shardLoss().reassign()
-                && !shard.isStandalone()
-                && !shard.slots().isEmpty()
-                && view.nodes().allMatch(ObservedNode::isDown)
-                && !context.state().maintenance().isPaused(shard.id());
+        Policies policies = context.options().policies();
+        boolean due =
+                (policies.shardLoss().reassign() || policies.disposableData().includes(shard.id()))
+                        && !shard.isStandalone()
+                        && !shard.slots().isEmpty()
+                        && view.nodes().allMatch(ObservedNode::isDown)
+                        && !context.state().maintenance().isPaused(shard.id());
         if (!due) {
             downSince.remove(shard.id());
             return;

@@ -53,7 +53,7 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
         return isForming()
                 || (reported.isStandalone()
                         && context.state()
-                                .operations()
+                                .operationsOf(shard.shard().id())
                                 .current()
                                 .filter(operation -> operation.plan().kind() == OperationKind.ADD_REPLICA
                                         && operation.plan().nodes().contains(observed.node()))

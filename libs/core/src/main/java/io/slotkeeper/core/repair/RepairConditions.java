@@ -307,8 +307,12 @@ final class RepairConditions {
     }
 
     static AgentCommand configure(RepairCase c) {
-        Map<String, String> declared =
-                c.context().state().maintenance().declared().values();
+        Map<String, String> declared = c.context()
+                .state()
+                .maintenance()
+                .declared()
+                .ofGroup(c.shard().shard().id())
+                .values();
         Map<String, String> settings = new TreeMap<>(NodeConfig.RECOMMENDED);
         settings.keySet().removeIf(name -> declared.containsKey(Declared.SETTING + name));
         settings.putAll(NodeConfig.REQUIRED);

@@ -98,7 +98,8 @@ public final class RepairDispatcher {
      */
     private boolean isNeededByOperation(RepairRule rule, Node node) {
         Optional<OperationPlan> changesNodes = context.state()
-                .operations()
+                .operationsOf(
+                        context.state().map().shardOf(node.id()).map(Shard::id).orElse(""))
                 .current()
                 .map(Operation::plan)
                 .filter(plan -> plan.kind().changesNodes());

@@ -1,6 +1,8 @@
 package io.slotkeeper.core.request;
 
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.LostWrites;
+import io.slotkeeper.core.protocol.LostWritesAction;
 import io.slotkeeper.core.raftlog.Maintenance;
 import java.util.Objects;
 import java.util.Optional;
@@ -126,10 +128,43 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
             this(name, value, keepPasswords, false, false);
         }
 
+        /** Returns the same change of another entry. */
+        public Declare withName(String other) {
+            return new Declare(other, value, keepPasswords, force, dryRun);
+        }
+
         /** Omits the value, which may contain a password hash. */
         @Override
         public String toString() {
             return "Declare[name=" + name + "]";
+        }
+    }
+
+    /**
+     * Reports the outcome of a backup.
+     *
+     * @param group the group, not validated yet; {@link Maintenance#CLUSTER} for a cluster
+     * @param ageMillis how long ago the backup began. The leader uses its own clock, because that of the sender may differ
+     * @param text what is wrong with a backup that is not good; it is cut to one short line
+     */
+    record ReportBackup(String group, Outcome outcome, long ageMillis, String text) implements MaintenanceRequest {
+        private static final int MAX_TEXT_LENGTH = 500;
+
+        /** How a backup has ended. */
+        public enum Outcome {
+            GOOD,
+            /** It is complete, but may lack data. */
+            SUSPECT,
+            FAILED
+        }
+
+        public ReportBackup {
+            Objects.requireNonNull(group);
+            Objects.requireNonNull(outcome);
+            if (ageMillis < 0) {
+                throw new IllegalArgumentException("ageMillis is " + ageMillis + "; it must not be negative");
+            }
+            text = text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)).replaceAll("\\p{Cntrl}", " ");
         }
     }
 
@@ -143,4 +178,27 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
             Objects.requireNonNull(node);
         }
     }
+
+    /**
+     * Passes an action on saved lost writes to the agent that has them.
+     *
+     * @param id the ID of the record, not validated yet
+     * @param offset the position in its file from which to read
+     */
+    record AccessLostWrites(String id, LostWritesAction action, long offset) implements MaintenanceRequest {
+        public AccessLostWrites {
+            Objects.requireNonNull(id);
+            Objects.requireNonNull(action);
+        }
+    }
+
+    /**
+     * Adds the origin of an earlier request to the history. Only coordinators send this request.
+     *
+     * @param shard the shard that the request has changed; empty if it concerns no single one
+     */
+    record RecordCaller(String shard, String text) implements MaintenanceRequest {}
+
+    /** Lists the saved lost writes of a shard, or of all if it is empty. The text of the result has one {@link LostWrites#toText} per line. */
+    record ListLostWrites(String shard) implements MaintenanceRequest {}
 }

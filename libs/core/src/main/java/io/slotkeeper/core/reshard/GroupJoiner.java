@@ -10,7 +10,7 @@ import io.slotkeeper.core.raftlog.OperationStarted;
 
 /**
  * Adds nodes to the active group that their agents name, as replicas; {@link GroupMembership} decides which may join.
- * It starts one operation at a time, and only for a group whose primary is up.
+ * It starts one operation at a time in each group, and only while its primary is up.
  */
 public final class GroupJoiner {
     private final LoopContext context;
@@ -23,7 +23,7 @@ public final class GroupJoiner {
 
     public void tick() {
         ClusterState state = context.state();
-        if (state.operations().hasLive() || state.nodes().size() == state.map().nodeCount()) {
+        if (state.nodes().size() == state.map().nodeCount()) {
             return;
         }
         state.map().shards().stream()
@@ -39,6 +39,7 @@ public final class GroupJoiner {
 
     private boolean acceptsNodes(Shard group) {
         return group.state() == ShardState.ACTIVE
+                && !context.state().operationsOf(group.id()).hasLive()
                 && !context.state().maintenance().isPaused(group.id())
                 && context.observed(group.primary()).isUpAs(NodeRole.PRIMARY);
     }

@@ -168,6 +168,42 @@ class FencingTest extends LeaseKeeperFixture {
         assertThat(tick(20_150)).contains(new LeaseEffect.Kill("x", KillReason.LEASE_OVER));
     }
 
+    /** The kernel records a wait only when it ends. */
+    @Test
+    void aProcessThatRanBrieflyAndIsStillWaitingIsNotKilled() {
+        probePrimary("x", 0);
+        grant(1, "x", 0, 10);
+        tick(1000);
+        runnable = true;
+        cpuRanMillis += 1;
+        run(1050, 5000);
+
+        runnable = false;
+        assertThat(tick(5050)).contains(new LeaseEffect.Kill("x", KillReason.LEASE_OVER));
+    }
+
+    @Test
+    void aProcessThatSpinsIsKilledWithoutDelay() {
+        probePrimary("x", 0);
+        grant(1, "x", 0, 10);
+        runnable = true;
+        tick(1000);
+        cpuRanMillis += 120;
+
+        assertThat(tick(1125)).contains(new LeaseEffect.Kill("x", KillReason.LEASE_OVER));
+    }
+
+    @Test
+    void aRunnableProcessIsKilledIfTheKernelRecordsNoTimes() {
+        probePrimary("x", 0);
+        grant(1, "x", 0, 10);
+        runnable = true;
+        cpuRanMillis = 0;
+        tick(1000);
+
+        assertThat(tick(1125)).contains(new LeaseEffect.Kill("x", KillReason.LEASE_OVER));
+    }
+
     /** The node's reply may have arrived without being read yet. */
     @Test
     void anAgentStallDoesNotCountAgainstTheNode() {

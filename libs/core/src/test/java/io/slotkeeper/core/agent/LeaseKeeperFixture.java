@@ -22,6 +22,9 @@ abstract class LeaseKeeperFixture {
     /** The total time for which the node's process has waited for a CPU since its start. */
     long cpuWaitMillis = 5000;
 
+    long cpuRanMillis = 7000;
+    boolean runnable;
+
     List<LeaseEffect> probePrimary(String run, long millis) {
         return step(new LeaseEvent.NodeProbed(Samples.id(1), run, true, false, false), millis);
     }
@@ -63,7 +66,9 @@ abstract class LeaseKeeperFixture {
                 .filter(LeaseEffect.MeasureCpuWait.class::isInstance)
                 .map(measure -> ((LeaseEffect.MeasureCpuWait) measure).runId())
                 .forEach(run -> effects.addAll(keeper.step(
-                        new LeaseEvent.CpuWaitMeasured(run, cpuWaitMillis * 1_000_000), millis * 1_000_000)));
+                        new LeaseEvent.CpuWaitMeasured(
+                                run, new CpuTimes(cpuRanMillis * 1_000_000, cpuWaitMillis * 1_000_000, runnable)),
+                        millis * 1_000_000)));
         return effects;
     }
 }

@@ -161,6 +161,25 @@ class ConfirmedWritesTest {
     }
 
     @Test
+    void writesOfThePreviousPrimaryDoNotMakeUpForThoseOfTheNewOne() {
+        Checkpoint provisional = new Checkpoint(
+                "run1",
+                "new",
+                900,
+                1,
+                List.of(),
+                List.of(SECOND, THIRD),
+                0,
+                Safeguards.NONE.withPredecessor("history", List.of(id(2))));
+        ObservedNode follower = replica(3, "new", 950);
+        ShardView view = view(provisional, Views.down(1), Views.up(2), follower);
+
+        assertThat(ConfirmedWrites.doubt(view, Views.up(2)))
+                .contains(follower.name() + " may have acknowledged writes that it lacks");
+        assertThat(ConfirmedWrites.doubt(view, follower)).isEmpty();
+    }
+
+    @Test
     void aShardWithoutACheckpointHasNoDoubts() {
         assertThat(ConfirmedWrites.doubt(Views.shard(Views.down(1), Views.up(2), Views.silent(3, false)), Views.up(2)))
                 .isEmpty();

@@ -115,7 +115,8 @@ class GroupOverviewTest {
         assertThat(groups.overview().ready()).isFalse();
         assertThat(groups.overview().phase()).isEqualTo("gathering");
         assertThat(groups.overview().text())
-                .contains("Group few is not formed yet: 1 of 2 servers", "it has 2 primaries", "runs beside a primary")
+                .contains(
+                        "Group few is not formed yet: 1 of 2 servers", "it has 2 primaries", "runs beside its primary")
                 .doesNotContain("shard");
         assertThat(groups.warnings()).containsOnlyKeys("GROUP_CONFLICT");
     }

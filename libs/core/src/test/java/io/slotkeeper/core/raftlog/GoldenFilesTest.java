@@ -21,6 +21,7 @@ import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.HeartbeatReader;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.LostWrites;
 import io.slotkeeper.core.protocol.PeerViewReport;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.SampleHeartbeats;
@@ -28,6 +29,7 @@ import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -150,6 +152,22 @@ class GoldenFilesTest {
                         Samples.after(Samples.formed(), new FeatureLevelRaised(3), GoldenSamples.dataSetChanged()),
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
+                new Golden(
+                        "state-backups",
+                        Samples.after(Samples.formed(), new FeatureLevelRaised(3), GoldenSamples.backupReported()),
+                        v -> StateCodec.encode((ClusterState) v),
+                        StateCodec::decode),
+                new Golden(
+                        "state-own-settings",
+                        Samples.after(Samples.formed(), new FeatureLevelRaised(3), GoldenSamples.settingsReplaced()),
+                        v -> StateCodec.encode((ClusterState) v),
+                        StateCodec::decode),
+                new Golden(
+                        "LostWrites",
+                        GoldenSamples.lostWrites(),
+                        v -> ((LostWrites) v).toText().getBytes(StandardCharsets.US_ASCII),
+                        bytes -> LostWrites.ofText(new String(bytes, StandardCharsets.US_ASCII))
+                                .orElseThrow(() -> new MalformedEncodingException("not a record of lost writes"))),
                 new Golden(
                         "state-safeguards",
                         Samples.after(

@@ -27,9 +27,12 @@ import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.LostWrites;
+import io.slotkeeper.core.protocol.LostWritesAction;
 import io.slotkeeper.core.protocol.MeasuringMethod;
 import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.NodeConfig;
+import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
@@ -114,6 +117,8 @@ final class GoldenSamples {
                 new StandbyChanged(id(3), true, AT),
                 new FeatureLevelRaised(3),
                 dataSetChanged(),
+                backupReported(),
+                settingsReplaced(),
                 new NodeRetired(id(9)),
                 new GroupChanged(
                         "jobs",
@@ -220,7 +225,33 @@ final class GoldenSamples {
                 new AgentCommand.StopScript(),
                 new AgentCommand.DisconnectClients(),
                 new AgentCommand.BarReplicas(),
-                new AgentCommand.LiftBar());
+                new AgentCommand.LiftBar(),
+                new AgentCommand.SettleLostWrites(lostWrites().successor(), "1".repeat(40), "111111111111:4000:1"),
+                new AgentCommand.AccessLostWrites("a1-20270115-080000", LostWritesAction.READ, 196_608),
+                new AgentCommand.DelaySyncs(true));
+    }
+
+    static LostWrites lostWrites() {
+        return new LostWrites(
+                "a1-20270115-080000",
+                1_800_000_000_000L,
+                214,
+                87,
+                true,
+                List.of("the backlog was too small"),
+                4711,
+                new LostWrites.Successor("s1", "2".repeat(40), 4711, 5),
+                false);
+    }
+
+    static SettingsReplaced settingsReplaced() {
+        OwnSettings own = new OwnSettings(new TreeMap<>(Map.of("replica-read-only", "no")));
+        return new SettingsReplaced(
+                "s1", new TreeMap<>(Map.of(id(2), own)), "Settings are replaced.", 1_800_000_060_000L);
+    }
+
+    static BackupReported backupReported() {
+        return new BackupReported("", 1_800_000_000_000L, "", "", 1_800_000_060_000L);
     }
 
     static DataSetChanged dataSetChanged() {

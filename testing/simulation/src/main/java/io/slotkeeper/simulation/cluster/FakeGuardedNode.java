@@ -1,5 +1,6 @@
 package io.slotkeeper.simulation.cluster;
 
+import io.slotkeeper.core.agent.CpuTimes;
 import io.slotkeeper.core.agent.GuardedNode;
 import io.slotkeeper.core.agent.LeaseEffect;
 import io.slotkeeper.core.agent.NodeState;
@@ -12,7 +13,6 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /** Executes the decisions of the product's {@link NodeGuard} and {@link SyncGuardPolicy} on a simulated server. */
 final class FakeGuardedNode implements GuardedNode {
@@ -98,9 +98,9 @@ final class FakeGuardedNode implements GuardedNode {
     }
 
     @Override
-    public void measureCpuWait(String runId, LongConsumer onResult) {
-        onResult.accept(
-                cluster.has(Flaw.WAITING_NOT_COUNTED) ? 0 : agent.node().cpuWait.waitedNanos(cluster.nanos()));
+    public void measureCpuWait(String runId, Consumer<CpuTimes> onResult) {
+        onResult.accept(CpuTimes.ofWait(
+                cluster.has(Flaw.WAITING_NOT_COUNTED) ? 0 : agent.node().cpuWait.waitedNanos(cluster.nanos())));
     }
 
     @Override

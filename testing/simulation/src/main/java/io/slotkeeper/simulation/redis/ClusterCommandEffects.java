@@ -83,7 +83,10 @@ public final class ClusterCommandEffects {
                     SWITCH_SLOTS,
                     STOP_SCRIPT,
                     BAR_REPLICAS,
-                    LIFT_BAR ->
+                    LIFT_BAR,
+                    SETTLE_LOST_WRITES,
+                    ACCESS_LOST_WRITES,
+                    DELAY_SYNCS ->
                 throw new IllegalArgumentException(command + " is executed by the agent, not on the node");
         };
     }

@@ -26,7 +26,13 @@ public final class StagedGroups {
 
     /** Creates active groups with 100 keys each. */
     public static StagedCluster formed(int replicas, String... groups) {
-        StagedCluster cluster = withoutAgents(replicas);
+        return formed(ControlOptions.of(new ClusterSettings(1, replicas)), groups);
+    }
+
+    /** Creates active groups with 100 keys each, and the number of replicas that the options ask for. */
+    public static StagedCluster formed(ControlOptions options, String... groups) {
+        StagedCluster cluster = StagedCluster.withoutAgents(options);
+        int replicas = options.desiredSize().replicas();
         for (String group : groups) {
             IntStream.rangeClosed(0, replicas).forEach(node -> start(cluster, group));
         }

@@ -39,7 +39,7 @@ class ModelIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"leases.pml", "data.pml"})
+    @ValueSource(strings = {"leases.pml", "data.pml", "succession.pml"})
     void noStateViolatesAnInvariant(String model) throws Exception {
         assertThat(spin.verify(model, "0")).contains("errors: 0").doesNotContain("not completed", "depth too small");
     }
@@ -63,6 +63,7 @@ class ModelIT {
         "data.pml, A17",
         "data.pml, A18",
         "data.pml, A19",
+        "succession.pml, A16",
     })
     void eachAssumptionIsNeeded(String model, String assumption) throws Exception {
         assertThat(spin.verify(model, assumption)).contains("assertion violated");

@@ -61,6 +61,21 @@ class DeclarationScenarioTest {
     }
 
     @Test
+    void aSettingThatIsSetInPartsKeepsItsEarlierParts() {
+        String name = "setting:client-output-buffer-limit";
+        agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
+        submit(new MaintenanceRequest.Declare(name, Optional.of("replica 2gb 1gb 120"), false));
+
+        assertThat(submit(new MaintenanceRequest.Declare(name, Optional.of("pubsub 64mb 16mb 60"), false)))
+                .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
+                        .endsWith("The managed value is now 'replica 2gb 1gb 120 pubsub 64mb 16mb 60'."));
+        assertThat(declared().value(name)).contains("replica 2gb 1gb 120 pubsub 64mb 16mb 60");
+
+        submit(new MaintenanceRequest.Declare(name, Optional.empty(), false));
+        assertThat(declared().value(name)).isEmpty();
+    }
+
+    @Test
     void aSettingReachesAllNodesAndIsReappliedToOutdatedOrChangedOnes() {
         agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
         assertThat(submit(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())

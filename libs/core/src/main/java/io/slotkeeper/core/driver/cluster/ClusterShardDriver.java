@@ -121,6 +121,11 @@ public final class ClusterShardDriver implements ShardDriver {
         return primary.clusterOk();
     }
 
+    @Override
+    public long ownershipEpoch(ReportedNodeState primary) {
+        return primary.configEpoch();
+    }
+
     /** Accepts ownership of one slot of the shard as proof. A repair assigns any other slots later. */
     @Override
     public boolean isPromoted(Shard shard, ReportedNodeState candidate) {

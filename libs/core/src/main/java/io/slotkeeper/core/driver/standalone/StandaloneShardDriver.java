@@ -80,6 +80,11 @@ public final class StandaloneShardDriver implements ShardDriver {
         return true;
     }
 
+    @Override
+    public long ownershipEpoch(ReportedNodeState primary) {
+        return 0;
+    }
+
     /**
      * The role alone proves nothing, because a replica that restarts comes back as a primary, with whatever its disk holds.
      * Such a node counts only if the election records that the old primary already follows it. Its data then stays unverified.

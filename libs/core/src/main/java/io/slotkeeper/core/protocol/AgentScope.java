@@ -1,0 +1,44 @@
+package io.slotkeeper.core.protocol;
+
+import io.slotkeeper.core.map.NodeId;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The limits of an agent certificate that names a group.
+ *
+ * @param name the certificate is valid for the agent of this name, and for those that add a dash and a number, as pods do
+ * @param group the only group that these agents may report
+ */
+public record AgentScope(String name, String group) {
+    /** The start of the organizational unit that names the group. The common name is the {@link #name}. */
+    public static final String UNIT_PREFIX = "slotkeeper-group-";
+
+    /** Returns whether an agent may receive commands or leases at this address. */
+    public boolean mayServe(String address) {
+        return AddressNames.agentAt(address).filter(this::covers).isPresent();
+    }
+
+    /** Returns whether a heartbeat is about an agent and a group of this scope in all its sections. */
+    public boolean maySend(Heartbeat heartbeat) {
+        String agent = heartbeat.report().identity().name();
+        Optional<ReportedNodeState> node = heartbeat.report().nodeState();
+        return covers(agent)
+                && node.map(state -> state.id().equals(NodeId.ofAgent(agent))).orElse(true)
+                && heartbeat.group().map(report -> report.name().equals(group)).orElse(node.isEmpty())
+                && Stream.of(
+                                heartbeat.leaseStatus().map(AgentLeaseStatus::agent),
+                                heartbeat.data().map(DataReport::agent),
+                                heartbeat.condition().map(NodeCondition::agent),
+                                heartbeat.externalAddress().map(ExternalAddressReport::agent),
+                                heartbeat.load().map(NodeLoad::agent))
+                        .flatMap(Optional::stream)
+                        .allMatch(agent::equals);
+    }
+
+    private boolean covers(String agent) {
+        return agent.equals(name)
+                || (agent.startsWith(name + "-")
+                        && agent.substring(name.length() + 1).chars().allMatch(Character::isDigit));
+    }
+}
