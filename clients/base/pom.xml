@@ -24,6 +24,10 @@
       <artifactId>slotkeeper-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>

@@ -25,6 +25,11 @@
       </dependency>
       <dependency>
         <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
         <artifactId>slotkeeper-client</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -26,6 +26,10 @@
       <artifactId>slotkeeper-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>

@@ -23,6 +23,10 @@
       <artifactId>slotkeeper-command-line</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

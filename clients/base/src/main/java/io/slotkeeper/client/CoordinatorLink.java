@@ -1,6 +1,8 @@
 package io.slotkeeper.client;
 
+import io.slotkeeper.net.UrlAuthority;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -66,7 +68,7 @@ final class CoordinatorLink {
     void open(URI coordinator, long since, StreamConnection connection) throws RefusedException, InterruptedException {
         String query = since < 0 ? "" : "?since=" + since;
         // http becomes ws, https becomes wss.
-        URI address = URI.create("ws" + coordinator.toString().substring("http".length()) + "/v1/slots/stream" + query);
+        URI address = URI.create("ws" + baseUrl(coordinator).substring("http".length()) + "/v1/slots/stream" + query);
         var socket = http.newWebSocketBuilder().subprotocols(SUBPROTOCOL).connectTimeout(timeout);
         token(coordinator).ifPresent(token -> socket.header(AUTHORIZATION, token));
         response(coordinator, socket.buildAsync(address, connection));
@@ -74,8 +76,8 @@ final class CoordinatorLink {
 
     /** Fetches the coordinator's current slot map. */
     SlotFrame snapshot(URI coordinator) throws RefusedException, InterruptedException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(coordinator + "/v1/slots")).timeout(timeout);
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(baseUrl(coordinator) + "/v1/slots"))
+                .timeout(timeout);
         token(coordinator).ifPresent(token -> request.header(AUTHORIZATION, token));
         HttpResponse<String> response = response(coordinator, http.sendAsync(request.build(), BodyHandlers.ofString()));
         if (response.statusCode() != 200) {
@@ -85,6 +87,14 @@ final class CoordinatorLink {
             return FrameReader.read(response.body(), coordinators.outside());
         } catch (IOException e) {
             throw new RefusedException(notSlotkeeper(coordinator, e.getMessage()), e);
+        }
+    }
+
+    private static String baseUrl(URI coordinator) throws RefusedException {
+        try {
+            return UrlAuthority.connectable(coordinator).toString();
+        } catch (ConnectException e) {
+            throw new RefusedException(new Trouble(coordinator, Trouble.Kind.UNREACHABLE, e.getMessage()), e);
         }
     }
 

@@ -2,6 +2,8 @@ package io.slotkeeper.client;
 
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.codec.SavedText;
+import io.slotkeeper.net.UnderscoreTrust;
+import io.slotkeeper.net.UrlAuthority;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -89,7 +91,8 @@ public final class Coordinators {
 
     private static void check(URI address) {
         String scheme = address.getScheme() == null ? "" : address.getScheme().toLowerCase(Locale.ROOT);
-        if (!(scheme.equals("http") || scheme.equals("https")) || address.getHost() == null) {
+        if (!(scheme.equals("http") || scheme.equals("https"))
+                || UrlAuthority.of(address).isEmpty()) {
             throw new IllegalArgumentException(
                     "'" + address + "' is not the address of a coordinator; use http://HOST:PORT or https://HOST:PORT");
         }
@@ -128,6 +131,7 @@ public final class Coordinators {
 
     /**
      * Returns a copy that uses the given TLS context for {@code https} addresses instead of the JVM's default context.
+     * With this method, a coordinator whose host name has an underscore needs its IP address in its certificate.
      *
      * @param authorities a context that trusts the CA of the coordinators' certificates
      */
@@ -143,7 +147,7 @@ public final class Coordinators {
      * @throws IOException if the file cannot be read or contains no certificate
      */
     public Coordinators withAuthorities(Path pem) throws IOException {
-        return withTrust(PemAuthorities.read(pem));
+        return withTrust(PemAuthorities.read(pem, addresses));
     }
 
     /**
@@ -166,7 +170,7 @@ public final class Coordinators {
     }
 
     Optional<SSLContext> trust() {
-        return trust;
+        return trust.or(() -> UnderscoreTrust.defaultContext(addresses));
     }
 
     boolean outside() {

@@ -1,13 +1,16 @@
 package io.slotkeeper.client;
 
+import io.slotkeeper.net.UnderscoreTrust;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -23,6 +26,11 @@ public final class PemAuthorities {
      * @throws IOException if the file cannot be read or contains no valid certificate
      */
     public static SSLContext read(Path file) throws IOException {
+        return read(file, List.of());
+    }
+
+    /** Like {@link #read(Path)}, and also verifies those servers whose hosts have an underscore. */
+    static SSLContext read(Path file, List<URI> servers) throws IOException {
         try (InputStream pem = Files.newInputStream(file)) {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
@@ -35,9 +43,7 @@ public final class PemAuthorities {
             }
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+            return UnderscoreTrust.context(trust.getTrustManagers(), servers);
         } catch (GeneralSecurityException e) {
             throw new IOException(file + " does not hold certificates in PEM format: " + e.getMessage(), e);
         }

@@ -4,9 +4,12 @@ import io.slotkeeper.commandline.CaFile;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.SecretFile;
+import io.slotkeeper.net.UnderscoreTrust;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -32,6 +35,11 @@ public record ClientAccess(Optional<String> token, Optional<SSLContext> trust) {
      * @throws CommandFailure if a file is missing or of the wrong type
      */
     public static ClientAccess read(Path tokenFile, String variable, Path caFile) {
+        return read(tokenFile, variable, caFile, List.of());
+    }
+
+    /** Like {@link #read(Path, String, Path)}, and also verifies those coordinators whose hosts have an underscore. */
+    public static ClientAccess read(Path tokenFile, String variable, Path caFile, List<URI> coordinators) {
         Optional<String> token = SecretFile.read("token", "--api-token-file", tokenFile, variable)
                 .map(String::strip);
         if (token.filter(text -> !text.chars().allMatch(each -> each > ' ' && each <= '~'))
@@ -42,14 +50,12 @@ public record ClientAccess(Optional<String> token, Optional<SSLContext> trust) {
                     (tokenFile == null ? VARIABLE : "The token file " + tokenFile)
                             + " must contain exactly one token.");
         }
-        return new ClientAccess(token, Optional.ofNullable(caFile).map(ClientAccess::readTrustedCas));
+        return new ClientAccess(token, Optional.ofNullable(caFile).map(file -> readTrustedCas(file, coordinators)));
     }
 
-    private static SSLContext readTrustedCas(Path caFile) {
+    private static SSLContext readTrustedCas(Path caFile, List<URI> coordinators) {
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, CaFile.read(caFile), null);
-            return context;
+            return UnderscoreTrust.context(CaFile.read(caFile), coordinators);
         } catch (IOException | GeneralSecurityException e) {
             throw new CommandFailure(
                     ExitCode.USAGE,

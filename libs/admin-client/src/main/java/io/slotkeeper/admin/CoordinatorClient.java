@@ -2,6 +2,8 @@ package io.slotkeeper.admin;
 
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.net.UnderscoreTrust;
+import io.slotkeeper.net.UrlAuthority;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -10,14 +12,18 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -35,6 +41,7 @@ import javax.net.ssl.SSLHandshakeException;
 public final class CoordinatorClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration BODY_GRACE = Duration.ofSeconds(2);
     private static final int UNAVAILABLE = 503;
     private static final String AUTHORIZATION = "Authorization";
 
@@ -73,7 +80,7 @@ public final class CoordinatorClient {
 
     private static Optional<SSLContext> trust(List<URI> coordinators, ClientAccess access) {
         boolean plain = coordinators.stream().allMatch(coordinator -> "http".equals(coordinator.getScheme()));
-        return plain ? Optional.of(new NoTls()) : access.trust();
+        return plain ? Optional.of(new NoTls()) : access.trust().or(() -> UnderscoreTrust.defaultContext(coordinators));
     }
 
     /** Returns one client per coordinator. Each contacts only its own coordinator. */
@@ -179,12 +186,27 @@ public final class CoordinatorClient {
 
     private HttpResponse<String> exchange(URI coordinator, Call call) throws IOException, InterruptedException {
         try {
-            var response = http.send(call.to(coordinator, authorization()), BodyHandlers.ofString());
+            var response = fetch(call.to(coordinator, authorization()), call.timeout());
             unreachable.remove(coordinator);
             return response;
         } catch (IOException e) {
             unreachable.add(coordinator);
             throw e;
+        }
+    }
+
+    /** Applies the timeout to the whole response. The HTTP client's own timeout covers only the headers. */
+    private HttpResponse<String> fetch(HttpRequest request, Duration timeout) throws IOException, InterruptedException {
+        CompletableFuture<HttpResponse<String>> response = http.sendAsync(request, BodyHandlers.ofString());
+        try {
+            // Let the HTTP client time out first, because it knows whether the request was sent.
+            return response.get(timeout.plus(BODY_GRACE).toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw (IOException) new HttpTimeoutException("the response is incomplete").initCause(e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        } finally {
+            response.cancel(true);
         }
     }
 
@@ -194,8 +216,6 @@ public final class CoordinatorClient {
             return exchange(coordinator, call);
         } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
             throw e;
-        } catch (UnresolvedAddressException e) {
-            throw new ConnectException("unknown host " + coordinator.getHost());
         } catch (IOException e) {
             if (call.isRetryable()) {
                 throw e;
@@ -217,10 +237,10 @@ public final class CoordinatorClient {
             return method.equals("GET");
         }
 
-        HttpRequest to(URI coordinator, Optional<String> authorization) {
-            HttpRequest.Builder request = HttpRequest.newBuilder(RestPaths.resolve(coordinator, path))
-                    .timeout(timeout)
-                    .header("Accept", "application/json");
+        HttpRequest to(URI coordinator, Optional<String> authorization) throws ConnectException {
+            URI url = UrlAuthority.connectable(RestPaths.resolve(coordinator, path));
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder(url).timeout(timeout).header("Accept", "application/json");
             authorization.ifPresent(token -> request.header(AUTHORIZATION, token));
             if (method.equals("DELETE")) {
                 return request.DELETE().build();

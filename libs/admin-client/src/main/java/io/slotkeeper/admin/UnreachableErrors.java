@@ -4,6 +4,7 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
 import java.util.List;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -27,6 +28,9 @@ public final class UnreachableErrors {
         }
         if (failure instanceof SSLHandshakeException) {
             return "TLS handshake failed: " + failure.getMessage() + "; specify its CA with --api-ca-file";
+        }
+        if (failure.getCause() instanceof UnresolvedAddressException) {
+            return "unknown host";
         }
         if (failure instanceof ConnectException) {
             String text = failure.getMessage();

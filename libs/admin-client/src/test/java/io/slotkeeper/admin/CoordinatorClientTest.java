@@ -1,6 +1,7 @@
 package io.slotkeeper.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class CoordinatorClientTest {
     private final List<HttpServer> servers = new ArrayList<>();
@@ -60,6 +62,19 @@ class CoordinatorClientTest {
         assertThat(client.get("/v1/nodes/new")).isEqualTo("current");
         assertThat(new CoordinatorClient(List.of(cutOff, dead)).get("/v1/status"))
                 .isEqualTo("outdated");
+    }
+
+    @Test
+    @Timeout(60)
+    void aResponseBodyThatStallsTimesOut() throws IOException {
+        URI stalled = serve(exchange -> {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write('{');
+            exchange.getResponseBody().flush();
+        });
+
+        assertThatThrownBy(() -> new CoordinatorClient(List.of(stalled)).post("/v1/pause", "{}", Duration.ofSeconds(2)))
+                .hasMessageContaining("no response arrived (timed out)");
     }
 
     private static void respond(HttpExchange exchange, int status, String body) throws IOException {

@@ -1,6 +1,7 @@
 package io.slotkeeper.bus;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import io.slotkeeper.bus.line.ConnectionManager;
 import io.slotkeeper.bus.line.TimeLimit;
@@ -13,6 +14,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.micrometer.MicrometerMetricsFactory;
 import java.util.HashSet;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class BusStarter {
     private static final Logger LOG = LoggerFactory.getLogger(BusStarter.class);
     private static final long LEAVE_TIMEOUT_MILLIS = 2000;
-    /** How long to retry joining. Hazelcast abandons a merge after 30 s. */
+    /** How long to retry joining after the first failure. Hazelcast abandons a merge after 30 s. */
     private static final long JOIN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(40);
 
     private static final long RETRY_DELAY_MILLIS = 500;
@@ -111,15 +113,17 @@ final class BusStarter {
 
     /**
      * Joins the cluster, with retries. Hazelcast clusters accept no new member while they merge after a split-brain,
-     * and Hazelcast fails a process that tries to join at that moment.
+     * and Hazelcast fails a process that tries to join at that moment. It also fails the start of the event bus while many
+     * members join or leave.
      */
     private Joined join(Config config) throws ExecutionException, InterruptedException {
-        long deadline = System.nanoTime() + JOIN_TIMEOUT_NANOS;
+        OptionalLong firstFailure = OptionalLong.empty();
         while (true) {
             try {
                 return options.identity().isEmpty() ? joinWithClusteredEventBus(config) : joinWithMutualTls(config);
-            } catch (IllegalStateException e) {
-                if (System.nanoTime() - deadline > 0) {
+            } catch (IllegalStateException | HazelcastException e) {
+                firstFailure = OptionalLong.of(firstFailure.orElseGet(System::nanoTime));
+                if (System.nanoTime() - firstFailure.getAsLong() > JOIN_TIMEOUT_NANOS) {
                     throw e;
                 }
                 LOG.info(
@@ -143,8 +147,8 @@ final class BusStarter {
             return new Joined(vertx, member, vertx::close);
         } catch (ExecutionException | InterruptedException e) {
             member.getLifecycleService().terminate();
-            if (e.getCause() instanceof IllegalStateException rejected) {
-                throw rejected;
+            if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
             }
             throw e;
         }

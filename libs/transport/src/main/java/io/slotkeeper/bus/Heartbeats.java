@@ -6,9 +6,11 @@ import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.Series;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.protocol.AddressNames;
+import io.slotkeeper.core.protocol.AgentScope;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.HeartbeatReader;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,11 +42,28 @@ public final class Heartbeats {
 
     /** Receives the heartbeats of all agents on the caller's context. Malformed messages are logged and dropped. */
     public static void listen(MessageTransport transport, Consumer<Heartbeat> listener) {
-        transport.subscribeSeries(AddressNames.HEARTBEATS, () -> {
+        transport.subscribeSeries(AddressNames.HEARTBEATS, scope -> {
             HeartbeatReader reader = new HeartbeatReader();
-            return lenient(message -> listener.accept(reader.read(message)));
+            Consumer<Heartbeat> checked =
+                    scope.map(own -> within(own, listener)).orElse(listener);
+            return lenient(message -> checked.accept(reader.read(message)));
         });
         LegacyReceiver.listen(transport, listener, Heartbeats::lenient);
+    }
+
+    private static Consumer<Heartbeat> within(AgentScope scope, Consumer<Heartbeat> listener) {
+        AtomicBoolean logged = new AtomicBoolean();
+        return heartbeat -> {
+            if (scope.maySend(heartbeat)) {
+                listener.accept(heartbeat);
+            } else if (!logged.getAndSet(true)) {
+                LOG.warn(
+                        "Ignoring the heartbeats of agent {}: its certificate is only for agent {} of group {}.",
+                        heartbeat.report().identity().name(),
+                        scope.name(),
+                        scope.group());
+            }
+        };
     }
 
     private static Consumer<byte[]> lenient(Consumer<byte[]> listener) {

@@ -3,14 +3,17 @@ package io.slotkeeper.client.vertx;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.net.UrlAuthority;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisClientType;
 import io.vertx.redis.client.RedisOptions;
+import io.vertx.redis.client.RedisStandaloneConnectOptions;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -32,6 +35,7 @@ final class NodeClients {
     private static final long GRACE_MILLIS = 100;
 
     private static final int DEFAULT_PORT = 6379;
+    private static final UrlAuthority DEFAULT_SEED = new UrlAuthority(Optional.empty(), "localhost", DEFAULT_PORT);
 
     private final Vertx vertx;
     private final SlotMapSubscription slots;
@@ -94,13 +98,28 @@ final class NodeClients {
 
     /** Returns the address of the first seed node. */
     String seedAddress() {
-        return seedUri.getHost() + ":" + (seedUri.getPort() < 0 ? DEFAULT_PORT : seedUri.getPort());
+        UrlAuthority seed = UrlAuthority.of(seedUri).orElse(DEFAULT_SEED);
+        return seed.host() + ":" + (seed.port() < 0 ? DEFAULT_PORT : seed.port());
     }
 
     /** Creates a separate client for work that occupies a connection. The caller must close it. */
     Redis create(String address) {
-        return Redis.createClient(
-                vertx, new RedisOptions(options).setEndpoints(List.of(endpoint(seedUri, address, database))));
+        String endpoint = endpoint(seedUri, address, database);
+        if (!address.contains("_")) {
+            return Redis.createClient(vertx, optionsFor(endpoint));
+        }
+        // Vert.x rejects a host name with an underscore, so each connection gets the current IP address.
+        return Redis.createStandaloneClient(
+                vertx,
+                options,
+                () -> vertx.executeBlocking(
+                        () -> new RedisStandaloneConnectOptions(optionsFor(
+                                UrlAuthority.connectable(URI.create(endpoint)).toString())),
+                        false));
+    }
+
+    private RedisOptions optionsFor(String endpoint) {
+        return new RedisOptions(options).setEndpoints(List.of(endpoint));
     }
 
     /**
@@ -111,7 +130,10 @@ final class NodeClients {
         int colon = address.lastIndexOf(':');
         boolean bare = address.indexOf(':') < colon && !address.startsWith("[");
         String hostAndPort = bare ? "[" + address.substring(0, colon) + "]" + address.substring(colon) : address;
-        String user = seedUri.getRawUserInfo() == null ? "" : seedUri.getRawUserInfo() + "@";
+        String user = UrlAuthority.of(seedUri)
+                .flatMap(UrlAuthority::rawLogin)
+                .map(login -> login + "@")
+                .orElse("");
         String query = seedUri.getRawQuery() == null ? "" : "?" + seedUri.getRawQuery();
         return seedUri.getScheme() + "://" + user + hostAndPort + database + query;
     }

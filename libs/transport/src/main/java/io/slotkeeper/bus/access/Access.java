@@ -134,7 +134,10 @@ public final class Access {
         if (tokens.isEmpty()) {
             return Verdict.ALLOWED;
         }
-        Optional<Role> role = authorization.flatMap(Access::bearer).flatMap(tokens.get()::roleOf);
+        Optional<Role> role = authorization
+                .flatMap(Access::bearer)
+                .flatMap(tokens.get()::grantOf)
+                .map(Grant::role);
         if (required == Role.READ && tokens.get().allowsAnonymousRead()) {
             return Verdict.ALLOWED;
         }
@@ -142,6 +145,15 @@ public final class Access {
             return Verdict.UNAUTHENTICATED;
         }
         return role.get().includes(required) ? Verdict.ALLOWED : Verdict.FORBIDDEN;
+    }
+
+    /** Returns the grant of an {@code Authorization} header. Only {@link #check} tells whether the caller may read. */
+    public Grant grantOf(Optional<String> authorization) {
+        return tokens.map(known -> authorization
+                        .flatMap(Access::bearer)
+                        .flatMap(known::grantOf)
+                        .orElse(Grant.ANONYMOUS))
+                .orElse(Grant.ALL);
     }
 
     /** Returns whether clients that use the Redis protocol must authenticate. */
@@ -158,7 +170,7 @@ public final class Access {
         return passwords
                 .map(known -> known.contains(password))
                 .orElseGet(
-                        () -> tokens.isEmpty() || tokens.get().roleOf(password).isPresent());
+                        () -> tokens.isEmpty() || tokens.get().grantOf(password).isPresent());
     }
 
     private static Optional<String> bearer(String authorization) {

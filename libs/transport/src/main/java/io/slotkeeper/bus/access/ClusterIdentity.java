@@ -3,6 +3,7 @@ package io.slotkeeper.bus.access;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.slotkeeper.core.protocol.AgentScope;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.NetClientOptions;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLException;
@@ -52,6 +54,7 @@ public final class ClusterIdentity implements AutoCloseable {
     private final ReloadableKeyManager own;
     private volatile X509TrustManager caTrust;
     private volatile Instant expiresAt;
+    private volatile Optional<String> group;
     private volatile boolean closed;
     /** The modification times of the files at the last load. Only one thread accesses this field at a time. */
     private List<FileTime> loadedTimes;
@@ -110,6 +113,7 @@ public final class ClusterIdentity implements AutoCloseable {
                     e);
         }
         caTrust = trusted;
+        group = ClusterRole.scopeOf(chain[0]).map(AgentScope::group);
         expiresAt = chain[0].getNotAfter().toInstant();
         return pair;
     }
@@ -216,6 +220,23 @@ public final class ClusterIdentity implements AutoCloseable {
             return ClusterRole.of(chain[0]).orElseThrow();
         } catch (CertificateException e) {
             throw new SSLException(e);
+        }
+    }
+
+    /** Returns the limits of a client's certificate, if it names a group. */
+    public static Optional<AgentScope> scopeOf(NetSocket client) throws SSLException {
+        return ClusterRole.scopeOf((X509Certificate) client.peerCertificates().get(0));
+    }
+
+    /** Returns whether a client's certificate names a group, and this process's certificate names another. */
+    public boolean isOfOtherGroup(NetSocket client) {
+        try {
+            return scopeOf(client)
+                    .filter(other ->
+                            group.filter(name -> !name.equals(other.group())).isPresent())
+                    .isPresent();
+        } catch (SSLException unverified) {
+            return true;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.slotkeeper.bus.access;
 
+import io.slotkeeper.core.protocol.AgentScope;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Collections;
@@ -51,24 +52,37 @@ public enum ClusterRole {
      * for another purpose.
      */
     public static Optional<ClusterRole> of(X509Certificate certificate) {
+        return subject(certificate, UNIT)
+                .flatMap(named -> Arrays.stream(values()).filter(role -> role.unit.equalsIgnoreCase(named)))
+                .max(ClusterRole::compareTo);
+    }
+
+    /** Returns the limits of an agent certificate that has {@code OU=slotkeeper-group-NAME}. */
+    static Optional<AgentScope> scopeOf(X509Certificate certificate) {
+        return subject(certificate, UNIT)
+                .filter(unit -> unit.startsWith(AgentScope.UNIT_PREFIX))
+                .findFirst()
+                .map(unit -> new AgentScope(
+                        subject(certificate, "CN").findFirst().orElse(""),
+                        unit.substring(AgentScope.UNIT_PREFIX.length())));
+    }
+
+    private static Stream<String> subject(X509Certificate certificate, String type) {
         try {
             return new LdapName(certificate.getSubjectX500Principal().getName())
-                    .getRdns().stream()
-                            .flatMap(ClusterRole::units)
-                            .flatMap(named -> Arrays.stream(values()).filter(role -> role.unit.equalsIgnoreCase(named)))
-                            .max(ClusterRole::compareTo);
+                    .getRdns().stream().flatMap(part -> valuesOf(part, type));
         } catch (InvalidNameException e) {
-            return Optional.empty();
+            return Stream.empty();
         }
     }
 
-    /** Returns the OUs in one part of a distinguished name. Some CAs put several OUs into the same part. */
-    private static Stream<String> units(Rdn part) {
-        Attribute units = part.toAttributes().get(UNIT);
+    /** Returns the values in one part of a distinguished name. Some CAs put several OUs into the same part. */
+    private static Stream<String> valuesOf(Rdn part, String type) {
+        Attribute values = part.toAttributes().get(type);
         try {
-            return units == null
+            return values == null
                     ? Stream.empty()
-                    : Collections.list(units.getAll()).stream().map(String::valueOf);
+                    : Collections.list(values.getAll()).stream().map(String::valueOf);
         } catch (NamingException e) {
             return Stream.empty();
         }

@@ -53,7 +53,7 @@ public final class LegacyReceiver {
                 lenient.apply(store(receiver.outside, ExternalAddressReport::decode, ExternalAddressReport::agent)));
         transport.subscribe(
                 AddressNames.LOADS, lenient.apply(store(receiver.loads, NodeLoad::decode, NodeLoad::agent)));
-        transport.subscribeSeries(AddressNames.REPORTS, () -> {
+        transport.subscribeSeries(AddressNames.REPORTS, scope -> {
             ReportReader reader = new ReportReader();
             return lenient.apply(message -> listener.accept(receiver.assemble(reader.read(message))));
         });

@@ -117,7 +117,7 @@ public final class ConnectionManager {
             boolean agent = identity.isPresent() && identity.get().roleOf(socket) == ClusterRole.AGENT;
             router.addConnection(
                     socket,
-                    agent ? RemotePermissions.AGENT : RemotePermissions.ALL,
+                    agent ? new RemotePermissions(true, ClusterIdentity.scopeOf(socket)) : RemotePermissions.ALL,
                     IDLE_TIMEOUT_TICKS,
                     other -> !other.equals(processId),
                     () -> {});

@@ -1,6 +1,7 @@
 package io.slotkeeper.bus.line;
 
 import io.slotkeeper.bus.line.ControlFrame.Kind;
+import io.slotkeeper.core.protocol.AgentScope;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +59,10 @@ final class ControlConnection {
     /** Returns the ID of the remote process, or an empty string until its greeting has arrived. */
     String processId() {
         return processId;
+    }
+
+    Optional<AgentScope> scope() {
+        return permissions.scope();
     }
 
     void onGreeting(String id) {

@@ -1,16 +1,17 @@
 package io.slotkeeper.bus.line;
 
+import io.slotkeeper.core.protocol.AgentScope;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Keeps a separate handler for each {@link Series} on each connection, until that connection closes. Runs on the
  * context of the {@link MessageRouter}.
  */
 final class IncomingSeries {
-    private final Map<String, Supplier<MessageHandler>> byAddress = new HashMap<>();
+    private final Map<String, Function<Optional<AgentScope>, MessageHandler>> byAddress = new HashMap<>();
     private final Map<ControlConnection, Map<Long, MessageHandler>> byConnection = new HashMap<>();
 
     /**
@@ -21,7 +22,7 @@ final class IncomingSeries {
         return address + ".brief";
     }
 
-    void subscribe(String address, Supplier<MessageHandler> listeners) {
+    void subscribe(String address, Function<Optional<AgentScope>, MessageHandler> listeners) {
         byAddress.put(address, listeners);
     }
 
@@ -30,13 +31,14 @@ final class IncomingSeries {
      * subscribed for single messages only.
      */
     Optional<MessageHandler> handlerFor(ControlConnection connection, ControlFrame message) {
-        Supplier<MessageHandler> listeners = message.number() == 0 ? null : byAddress.get(message.address());
+        Function<Optional<AgentScope>, MessageHandler> listeners =
+                message.number() == 0 ? null : byAddress.get(message.address());
         if (listeners == null) {
             return Optional.empty();
         }
         return Optional.of(byConnection
                 .computeIfAbsent(connection, first -> new HashMap<>())
-                .computeIfAbsent(message.number(), first -> listeners.get()));
+                .computeIfAbsent(message.number(), first -> listeners.apply(connection.scope())));
     }
 
     void onClosed(ControlConnection connection) {

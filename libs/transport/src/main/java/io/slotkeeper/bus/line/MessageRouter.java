@@ -3,6 +3,7 @@ package io.slotkeeper.bus.line;
 import io.slotkeeper.bus.line.ControlFrame.Kind;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.membership.Registration;
+import io.slotkeeper.core.protocol.AgentScope;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -73,11 +74,12 @@ final class MessageRouter implements MessageTransport {
     }
 
     @Override
-    public void subscribeSeries(String address, Supplier<Consumer<byte[]>> listeners) {
+    public void subscribeSeries(String address, Function<Optional<AgentScope>, Consumer<byte[]>> listeners) {
         Context callerContext = callerContext();
-        onContext(() -> incoming.subscribe(address, () -> MessageHandler.ofListener(callerContext, listeners.get())));
+        onContext(() ->
+                incoming.subscribe(address, scope -> MessageHandler.ofListener(callerContext, listeners.apply(scope))));
         subscribe(IncomingSeries.deltaMarker(address), nothing -> {});
-        subscribe(address, listeners.get());
+        subscribe(address, listeners.apply(Optional.empty()));
     }
 
     @Override

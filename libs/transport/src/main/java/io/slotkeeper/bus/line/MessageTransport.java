@@ -1,9 +1,10 @@
 package io.slotkeeper.bus.line;
 
+import io.slotkeeper.core.protocol.AgentScope;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Sends messages between the processes of one cluster over dedicated TCP connections, the control connections. Every
@@ -27,9 +28,9 @@ public interface MessageTransport {
      * as long as the process. Call this method only once per address.
      *
      * @param listeners creates one listener for each series and connection, whose first message is always a full one,
-     *     and one more listener for all other messages
+     *     and one more listener for all other messages. It gets the limits of the sender's certificate, and must enforce them
      */
-    void subscribeSeries(String address, Supplier<Consumer<byte[]>> listeners);
+    void subscribeSeries(String address, Function<Optional<AgentScope>, Consumer<byte[]>> listeners);
 
     /**
      * Registers the handler for requests to an address.

@@ -50,7 +50,7 @@ class SeriesTest {
 
     @Test
     void twoSeriesOnOneConnectionHaveSeparateListeners() {
-        coordinator(0).transport().subscribeSeries(ADDRESS, this::listener);
+        coordinator(0).transport().subscribeSeries(ADDRESS, scope -> listener());
         MessageTransport agent = agent();
         Map<String, Series> both = Map.of("one", agent.series(ADDRESS), "other", agent.series(ADDRESS));
 
@@ -68,7 +68,7 @@ class SeriesTest {
     void aPlainSubscriberGetsOnlyFullMessages() {
         List<String> single = new CopyOnWriteArrayList<>();
         coordinator(0).transport().subscribe(ADDRESS, message -> single.add(new String(message, UTF_8)));
-        coordinator(0).transport().subscribeSeries(ADDRESS, this::listener);
+        coordinator(0).transport().subscribeSeries(ADDRESS, scope -> listener());
 
         repeatUntil(agent().series(ADDRESS), "up", () -> single.size() > 3 && isReceived(delta("up")));
 
@@ -77,7 +77,7 @@ class SeriesTest {
 
     @Test
     void aSeriesSubscriberAlsoGetsPlainMessages() {
-        coordinator(0).transport().subscribeSeries(ADDRESS, this::listener);
+        coordinator(0).transport().subscribeSeries(ADDRESS, scope -> listener());
         MessageTransport agent = agent();
 
         Awaitility.await().untilAsserted(() -> {
@@ -89,13 +89,13 @@ class SeriesTest {
     @Test
     void aNewConnectionStartsWithAFullMessage() {
         ConnectionManager first = coordinator(0);
-        first.transport().subscribeSeries(ADDRESS, this::listener);
+        first.transport().subscribeSeries(ADDRESS, scope -> listener());
         Series series = agent().series(ADDRESS);
         repeatUntilDeltaReceived(series, "up");
 
         first.vertx().close().await();
         listeners.clear();
-        coordinator(coordinators.iterator().next().port()).transport().subscribeSeries(ADDRESS, this::listener);
+        coordinator(coordinators.iterator().next().port()).transport().subscribeSeries(ADDRESS, scope -> listener());
 
         repeatUntilDeltaReceived(series, "up");
     }
@@ -103,7 +103,7 @@ class SeriesTest {
     @Test
     void aDroppedFullMessageIsSentAgain() {
         ConnectionManager slow = coordinator(0);
-        slow.transport().subscribeSeries(ADDRESS, this::listener);
+        slow.transport().subscribeSeries(ADDRESS, scope -> listener());
         MessageTransport agent = agent();
         Series series = agent.series(ADDRESS);
         repeatUntilDeltaReceived(series, "up");
