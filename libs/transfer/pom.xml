@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-command-line</artifactId>
     </dependency>
     <dependency>

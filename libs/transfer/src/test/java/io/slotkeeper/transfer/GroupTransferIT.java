@@ -142,8 +142,8 @@ class GroupTransferIT {
 
     private RestoreResult restore(Path backup, Flag... flags) throws IOException {
         RestoreOptions options = new RestoreOptions(Optional.empty(), Optional.empty(), Set.of(flags), Set.of());
-        try (Storage storage = new Storage(new StorageOptions(Map.of(), Optional.empty(), Optional.empty()));
-                BackupOpener opener = new BackupOpener(storage, InputStream.nullInputStream(), temporary)) {
+        try (Storage storage = new Storage(StorageOptions.of(Map.of()), message -> {});
+                BackupOpener opener = new BackupOpener(storage, InputStream.nullInputStream(), series -> {})) {
             return new Restore(coordinator.select("new"), OPEN, options, messages::add)
                     .run(opener.open(List.of(backup.toString())));
         }

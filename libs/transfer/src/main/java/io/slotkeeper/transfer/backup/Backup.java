@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
@@ -48,6 +49,7 @@ public final class Backup {
     private final Throttle throttle;
     private final Consumer<String> listener;
     private final AtomicLong receivedBytes = new AtomicLong();
+    private final AtomicLong reportedBytes = new AtomicLong();
     private final AtomicInteger completedShards = new AtomicInteger();
 
     /** A complete backup. */
@@ -107,7 +109,9 @@ public final class Backup {
     }
 
     private void reportProgress() {
-        listener.accept("Received " + receivedBytes.get() / MEBIBYTE + " MiB"
+        long received = receivedBytes.get();
+        boolean stalled = reportedBytes.getAndSet(received) == received;
+        listener.accept((stalled ? "Waiting; no further data after " : "Received ") + received / MEBIBYTE + " MiB"
                 + (data.isGroup() ? "." : "; " + completedShards + " shards are complete."));
     }
 
@@ -115,6 +119,7 @@ public final class Backup {
         receivedBytes.set(0);
         completedShards.set(0);
         ShardMap map = data.map();
+        Map<String, List<String>> identities = data.identities(map);
         Queue<ShardSnapshot> openSnapshots = new ConcurrentLinkedQueue<>();
         try {
             List<ShardSnapshot> prepared = workers.runAll(map.shards().stream()
@@ -140,7 +145,10 @@ public final class Backup {
                     map.version(),
                     text(startTime),
                     text(Instant.now()),
-                    saved.stream().map(SavedRdb::entry).toList(),
+                    saved.stream()
+                            .map(SavedRdb::entry)
+                            .map(dump -> dump.withIdentity(identities.get(dump.shard())))
+                            .toList(),
                     declared);
             target.finish(manifest);
             return new Result(
@@ -154,7 +162,7 @@ public final class Backup {
     private Declarations declarations(ShardMap atStart) throws IOException {
         // The primary of a group may have failed while a replica sent the RDB.
         ShardMap map = data.isGroup() ? data.map() : atStart;
-        return Declarations.of(data.client(), map.shards().get(0).primary(), access, listener);
+        return Declarations.of(data, map.shards().get(0).primary(), access, listener);
     }
 
     private static String text(Instant time) {
@@ -248,9 +256,11 @@ public final class Backup {
             Selection owned = new Selection(snapshot.shard().slots(), Optional.empty(), data.isGroup());
             RdbSummary contents =
                     RdbSummary.of(rdb, file, owned, System.currentTimeMillis(), RdbSummary.KeyVisitor.NONE);
+            // The storage may take long, and the node need not wait for it.
+            snapshot.close();
             List<String> files = file.commit();
             completedShards.incrementAndGet();
-            return new SavedRdb(snapshot.describe(files, contents.bytes(), contents.sha256()), contents);
+            return new SavedRdb(snapshot.describe(files, contents), contents);
         } catch (RdbFormatException e) {
             throw new IOException(
                     "the RDB of " + data.describe(snapshot.shard()) + " from " + snapshot

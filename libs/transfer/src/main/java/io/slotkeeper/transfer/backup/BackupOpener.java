@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.zip.ZipException;
@@ -36,14 +35,20 @@ public final class BackupOpener implements Closeable {
 
     private final Storage storage;
     private final InputStream standardInput;
-    private final Path bufferDirectory;
+    private final Choice choice;
     private final Deque<Closeable> resources = new ArrayDeque<>();
 
-    /** @param bufferDirectory holds a copy of piped input, because a restore reads its input twice */
-    public BackupOpener(Storage storage, InputStream standardInput, Path bufferDirectory) {
+    /** Learns which backup of a series is about to be opened. */
+    public interface Choice {
+        /** Called with the series, whose newest backup is used. It may throw to refuse that. */
+        void onNewestOf(Catalog series);
+    }
+
+    /** Piped input is copied to the storage's buffer directory, because a restore reads its input twice. */
+    public BackupOpener(Storage storage, InputStream standardInput, Choice choice) {
         this.storage = storage;
         this.standardInput = standardInput;
-        this.bufferDirectory = bufferDirectory;
+        this.choice = choice;
     }
 
     /** Like {@link #open(List, Supplier)}, for a cluster. */
@@ -69,7 +74,7 @@ public final class BackupOpener implements Closeable {
                         file.get().folder());
                 continue;
             }
-            BackupSource backup = file.isPresent() ? openArchive(file.get(), label) : openFolder(location, group);
+            BackupSource backup = file.isPresent() ? openFile(file.get(), label) : openFolder(location, group);
             if (locations.size() > 1) {
                 throw new CommandFailure(
                         ExitCode.USAGE, label + " is a backup. Name one backup, or any number of RDB files.");
@@ -85,11 +90,12 @@ public final class BackupOpener implements Closeable {
 
     private Optional<Storage.StoredFile> file(String location) throws IOException {
         if (location.equals(STANDARD_INPUT)) {
-            return Optional.of(Storage.file(buffer(standardInput)));
+            return Optional.of(storage.file(buffer(standardInput)));
         }
-        if (!Storage.isUrl(location) && isPipe(Path.of(location))) {
-            try (InputStream pipe = Files.newInputStream(Path.of(location))) {
-                return Optional.of(Storage.file(buffer(pipe)));
+        Optional<Path> path = storage.path(location);
+        if (path.isPresent() && storage.watchdog().call(location, () -> isPipe(path.get()))) {
+            try (InputStream pipe = Files.newInputStream(path.get())) {
+                return Optional.of(storage.file(buffer(pipe)));
             }
         }
         return storage.file(location);
@@ -100,6 +106,7 @@ public final class BackupOpener implements Closeable {
     }
 
     private Path buffer(InputStream in) throws IOException {
+        Path bufferDirectory = storage.bufferDirectory();
         try {
             Path copy = Files.createTempFile(bufferDirectory, "slotkeeper-restore", ".tmp");
             // Covers SIGINT and SIGTERM.
@@ -117,7 +124,10 @@ public final class BackupOpener implements Closeable {
         }
     }
 
-    private BackupSource openArchive(Storage.StoredFile file, String label) throws IOException {
+    private BackupSource openFile(Storage.StoredFile file, String label) throws IOException {
+        if (file.name().equals(Manifest.NAME)) {
+            return openBackup(file.folder(), file.folder().toString());
+        }
         switch (FileKind.of(file)) {
             case AOF -> throw aof(label);
             case COMPRESSED -> throw failure(label + " is compressed. Decompress it into `slotkeeper restore -`.");
@@ -136,8 +146,8 @@ public final class BackupOpener implements Closeable {
     }
 
     private Path localCopy(Storage.StoredFile file) throws IOException {
-        if (file.folder() instanceof LocalFolder local) {
-            return local.directory().resolve(file.name());
+        if (file.localPath().isPresent()) {
+            return file.localPath().get();
         }
         try (InputStream in = file.open()) {
             return buffer(in);
@@ -153,7 +163,8 @@ public final class BackupOpener implements Closeable {
         if (listing.files().containsKey(Manifest.NAME)) {
             return openBackup(folder, location);
         }
-        Optional<Folder> newest = newest(folder, group);
+        Optional<BackupSeries> series = series(folder, group);
+        Optional<Folder> newest = series.isPresent() ? newest(series.get()) : Optional.empty();
         if (newest.isEmpty()
                 && (listing.folders().contains("appendonlydir")
                         || listing.files().keySet().stream().anyMatch(name -> name.endsWith(".aof")))) {
@@ -162,15 +173,23 @@ public final class BackupOpener implements Closeable {
         return openBackup(newest.orElse(folder), newest.map(Folder::toString).orElse(location));
     }
 
-    private static Optional<Folder> newest(Folder folder, Supplier<Optional<String>> group) throws IOException {
+    private Optional<Folder> newest(BackupSeries series) throws IOException {
+        Catalog catalog = series.catalog(DropRule.DEFAULT);
+        Optional<Folder> newest =
+                catalog.entries().stream().map(entry -> entry.backup().folder()).findFirst();
+        newest.ifPresent(found -> choice.onNewestOf(catalog));
+        return newest;
+    }
+
+    private static Optional<BackupSeries> series(Folder folder, Supplier<Optional<String>> group) throws IOException {
         List<BackupSeries> all = BackupSeries.allIn(folder);
         if (all.size() < 2) {
-            return all.isEmpty() ? Optional.empty() : all.get(0).newest();
+            return all.stream().findFirst();
         }
         Optional<String> wanted = group.get();
         for (BackupSeries series : all) {
             if (series.group().equals(wanted)) {
-                return series.newest();
+                return Optional.of(series);
             }
         }
         String owners = all.stream()
@@ -197,8 +216,7 @@ public final class BackupOpener implements Closeable {
         }
         try {
             Manifest manifest = Manifest.parse(json);
-            if (!Set.of(Manifest.FORMAT, Manifest.GROUP_FORMAT).contains(manifest.format())
-                    || manifest.dumps() == null) {
+            if (!manifest.hasKnownFormat()) {
                 throw failure(label + " is a backup of format " + manifest.format() + ", and this release reads format "
                         + Manifest.FORMAT + " and " + Manifest.GROUP_FORMAT
                         + ". Restore it with the release that wrote it, or a later one.");

@@ -1,5 +1,6 @@
 package io.slotkeeper.transfer.backup;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
@@ -10,22 +11,28 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Restores the managed users, settings and functions of a backup into a cluster or a group. */
-record DeclarationRestorer(DataSet data, Consumer<String> listener) {
+/**
+ * Restores the managed users, settings and functions of a backup into a cluster or a group.
+ *
+ * @param group the group whose own entries they become; empty if they apply to all nodes
+ */
+record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String> listener) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final int MAX_ATTEMPTS = 10;
     /** The error codes of a cluster whose coordinators or agents run release 0.2, which has no check endpoint. */
     private static final Set<String> CANNOT_CHECK = Set.of("UNKNOWN_PATH", "WRONG_STATE");
 
     private record Item(String kind, String name, String field, String value) {
-        String request(boolean force) {
+        String request(Optional<String> group, boolean force) {
             Map<String, Object> request = new HashMap<>(Map.of(kind, name, field, value));
+            group.ifPresent(own -> request.put("group", own));
             if (force && kind.equals("setting")) {
                 request.put("force", true);
             }
@@ -38,12 +45,27 @@ record DeclarationRestorer(DataSet data, Consumer<String> listener) {
         }
     }
 
+    /** Creates a restorer that leaves other groups alone, unless the user asks otherwise or the coordinators run release 0.3. */
+    static DeclarationRestorer of(DataSet data, RestoreOptions options, Consumer<String> listener) {
+        Optional<String> group = data.group()
+                .filter(name -> !options.has(RestoreOptions.Flag.CHANGE_OTHER_GROUPS))
+                .filter(name -> {
+                    JsonNode declared = Json.parse(Declarations.query(data));
+                    return declared.has("group")
+                            && (!data.otherGroups().isEmpty()
+                                    || declared.path("hasOwnEntries").asBoolean());
+                });
+        return new DeclarationRestorer(data, group, listener);
+    }
+
+    boolean changesOtherGroups() {
+        return group.isEmpty() && !data.otherGroups().isEmpty();
+    }
+
     /** Returns the saved entries whose names the cluster does not manage yet. */
     Declarations notYetDeclared(Declarations saved) {
-        if (saved.equals(Declarations.NONE)) {
-            return saved;
-        }
-        Declarations missing = saved.minus(Declarations.parse(data.client().get(Declarations.PATH)));
+
+        Declarations missing = saved.minus(Declarations.parse(Declarations.query(data)));
         List<Item> kept = items(saved.minus(missing));
         if (!kept.isEmpty()) {
             listener.accept("Already managed" + (data.isGroup() ? "" : " by the cluster")
@@ -57,7 +79,7 @@ record DeclarationRestorer(DataSet data, Consumer<String> listener) {
         List<String> refused = new ArrayList<>();
         for (Item item : items(wanted)) {
             try {
-                post(Declarations.PATH + "/check", item.request(false));
+                post(Declarations.PATH + "/check", item.request(group, false));
             } catch (ProblemException e) {
                 if (CANNOT_CHECK.contains(e.code())) {
                     listener.accept("Warning: users and settings cannot be checked in advance: " + e.getMessage());
@@ -79,14 +101,14 @@ record DeclarationRestorer(DataSet data, Consumer<String> listener) {
         List<Item> declared = new ArrayList<>();
         for (Item item : items(wanted)) {
             try {
-                post(Declarations.PATH, item.request(force && data.otherGroups().isEmpty()));
+                post(Declarations.PATH, item.request(group, force && !changesOtherGroups()));
                 declared.add(item);
             } catch (CommandFailure e) {
                 problems.add("The " + item + " was not restored: " + e.getMessage() + ".");
             }
         }
         if (!declared.isEmpty()) {
-            listener.accept("Restored " + names(declared) + (data.otherGroups().isEmpty() ? "." : " for all groups."));
+            listener.accept("Restored " + names(declared) + (changesOtherGroups() ? " for all groups." : "."));
         }
         return problems;
     }

@@ -1,10 +1,10 @@
 package io.slotkeeper.transfer.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.core.declare.MemoryRules;
 import io.slotkeeper.resp.ServerReply;
+import io.slotkeeper.transfer.node.DataSet;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;
@@ -42,9 +42,9 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
      * Reads the managed users, settings and functions of a cluster. Coordinators never reveal password hashes, so the
      * users come from a node.
      */
-    static Declarations of(CoordinatorClient client, ShardNode node, NodeAccess access, Consumer<String> listener)
+    static Declarations of(DataSet data, ShardNode node, NodeAccess access, Consumer<String> listener)
             throws IOException {
-        Declarations declared = parse(client.get(PATH));
+        Declarations declared = parse(query(data));
         if (declared.users.isEmpty()) {
             return declared;
         }
@@ -64,6 +64,12 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
             }
         }
         return new Declarations(users, declared.settings, declared.functions);
+    }
+
+    /** Asks for the entries that apply to a cluster or group. Release 0.3 ignores the group, and has the same for all. */
+    static String query(DataSet data) {
+        return data.client()
+                .get(PATH + data.group().map(group -> "?group=" + group).orElse(""));
     }
 
     /** Parses the response of {@value #PATH}. The text is kept exactly, including the line breaks of libraries. */

@@ -5,14 +5,17 @@ import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.transfer.storage.Folder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A directory or S3 prefix with one RDB file per shard and the manifest. The files of an unfinished earlier backup are replaced. */
 public final class FolderTarget implements BackupTarget {
-    /** The marker file that exists until the manifest is written. */
+    /** The marker file that exists until the manifest is written and the {@link Housekeeping} has seen it. */
     static final String UNFINISHED = "unfinished";
 
     private static final Logger LOG = LoggerFactory.getLogger(FolderTarget.class);
@@ -49,13 +52,34 @@ public final class FolderTarget implements BackupTarget {
      * @throws CommandFailure if it holds a backup or unrelated files
      */
     public static FolderTarget open(Folder folder) throws IOException {
-        Folder.Listing listing = folder.list();
+        return open(folder, folder.list());
+    }
+
+    /** Like {@link #open}, for a folder whose name is new. It works without the right to list. */
+    public static FolderTarget openNew(Folder folder) throws IOException {
+        return open(
+                folder, listIfAllowed(folder).orElseGet(() -> new Folder.Listing(new TreeMap<>(), new TreeSet<>())));
+    }
+
+    private static FolderTarget open(Folder folder, Folder.Listing listing) throws IOException {
         requireUsable(folder, listing);
         FolderTarget target = new FolderTarget(folder, folder.claim(UNFINISHED));
-        if (listing.files().containsKey(UNFINISHED)) {
-            target.deleteRdbs();
+        try {
+            if (listing.files().containsKey(UNFINISHED)) {
+                target.deleteRdbs();
+            }
+        } catch (AccessDeniedException e) {
+            LOG.debug("The files of an unfinished backup remain in {} until they are overwritten", folder, e);
         }
         return target;
+    }
+
+    private static Optional<Folder.Listing> listIfAllowed(Folder folder) throws IOException {
+        try {
+            return Optional.of(folder.list());
+        } catch (AccessDeniedException e) {
+            return Optional.empty();
+        }
     }
 
     private static CommandFailure refused(Folder folder, String contents) {
@@ -100,19 +124,26 @@ public final class FolderTarget implements BackupTarget {
 
     @Override
     public void finish(Manifest manifest) throws IOException {
-        Map<String, Long> stored = folder.list().files();
+        Optional<Folder.Listing> stored = listIfAllowed(folder);
         for (Manifest.Dump dump : manifest.dumps()) {
-            long size = stored.getOrDefault(dump.shard() + SUFFIX, 0L);
-            if (size != dump.bytes()) {
-                throw new IOException(
-                        folder + " holds " + size + " of the " + dump.bytes() + " bytes of shard " + dump.shard());
+            if (stored.isPresent()) {
+                requireStored(dump, stored.get().files().get(dump.shard() + SUFFIX));
             }
         }
         claim.requireHeld();
         // If the write fails, the manifest may exist anyway, so the RDB files must stay.
         finished = true;
         folder.write(Manifest.NAME, manifest.json().getBytes(StandardCharsets.UTF_8));
-        folder.delete(UNFINISHED);
+    }
+
+    private void requireStored(Manifest.Dump dump, Long listedBytes) throws IOException {
+        if (listedBytes == null) {
+            // The listings of some servers lag behind.
+            folder.read(dump.shard() + SUFFIX).close();
+        } else if (listedBytes != dump.bytes()) {
+            throw new IOException(
+                    folder + " holds " + listedBytes + " of the " + dump.bytes() + " bytes of shard " + dump.shard());
+        }
     }
 
     /** Frees the space of a failed backup. The marker stays, so that the next backup may use or remove the folder. */

@@ -101,7 +101,7 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
         }
         return target.withRetries(() -> {
             try {
-                return Declarations.parse(target.data().client().get(Declarations.PATH))
+                return Declarations.parse(Declarations.query(target.data()))
                         .functions()
                         .keySet();
             } catch (CommandFailure e) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.safety.StreamOffset;
 import io.slotkeeper.core.slot.SlotSet;
 import java.io.IOException;
 import java.util.List;
@@ -54,6 +55,8 @@ public record Manifest(
      * @param server the server's name and version
      * @param history the replication ID at the time of the snapshot
      * @param offset the replication offset of the snapshot
+     * @param keys the number of keys; null before release 0.4
+     * @param identity names of the shard's data, of which the first never changes; null before release 0.4. See {@link Catalog}
      */
     public record Dump(
             String shard,
@@ -65,14 +68,41 @@ public record Manifest(
             String role,
             String server,
             String history,
-            long offset) {
+            long offset,
+            Long keys,
+            List<String> identity) {
         /** Describes an RDB file without a manifest. */
         static Dump ofFile(String label, String name, long bytes) {
-            return new Dump(label, SlotSet.all().toString(), List.of(name), bytes, "", "", "", "", "", 0);
+            return new Dump(label, SlotSet.all().toString(), List.of(name), bytes, "", "", "", "", "", 0, null, null);
         }
 
         private Dump withAllSlots() {
-            return new Dump(shard, SlotSet.all().toString(), files, bytes, sha256, node, role, server, history, offset);
+            return new Dump(
+                    shard,
+                    SlotSet.all().toString(),
+                    files,
+                    bytes,
+                    sha256,
+                    node,
+                    role,
+                    server,
+                    history,
+                    offset,
+                    keys,
+                    identity);
+        }
+
+        Dump withIdentity(List<String> names) {
+            return new Dump(shard, slots, files, bytes, sha256, node, role, server, history, offset, keys, names);
+        }
+
+        /** Returns all names of the data. Without a recorded identity, that is only the replication stream of the snapshot. */
+        List<String> dataNames() {
+            return Stream.concat(
+                            Stream.ofNullable(identity).flatMap(List::stream),
+                            Stream.ofNullable(history).map(StreamOffset::streamOf))
+                    .filter(name -> name != null && !name.isEmpty())
+                    .toList();
         }
     }
 
@@ -169,5 +199,20 @@ public record Manifest(
     /** Returns the total size of all RDBs. */
     public long bytes() {
         return dumps.stream().mapToLong(Dump::bytes).sum();
+    }
+
+    /** Returns the number of keys; empty before release 0.4. */
+    public Optional<Long> keys() {
+        return dumps.stream().anyMatch(dump -> dump.keys() == null)
+                ? Optional.empty()
+                : Optional.of(dumps.stream().mapToLong(Dump::keys).sum());
+    }
+
+    boolean hasKnownFormat() {
+        return (format == FORMAT || format == GROUP_FORMAT) && dumps != null;
+    }
+
+    Optional<Dump> dumpOf(String shard) {
+        return dumps.stream().filter(dump -> dump.shard().equals(shard)).findFirst();
     }
 }

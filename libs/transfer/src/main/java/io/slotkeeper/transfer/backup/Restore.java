@@ -130,7 +130,10 @@ public final class Restore {
             if (plan.full()) {
                 checkKeyCount(plan, target, lossDetector);
                 problems.addAll(
-                        new DeclarationRestorer(data, listener).declare(plan.declarations(), options.has(Flag.FORCE)));
+                        plan.declarations().equals(Declarations.NONE)
+                                ? List.of()
+                                : DeclarationRestorer.of(data, options, listener)
+                                        .declare(plan.declarations(), options.has(Flag.FORCE)));
                 try {
                     repairLosses(plan, target, lossDetector);
                 } catch (RestoreFailure e) {

@@ -133,9 +133,12 @@ final class RestorePlanner {
         if (options.has(Flag.SKIP_MANAGED)) {
             return Declarations.NONE;
         }
-        DeclarationRestorer restorer = new DeclarationRestorer(data, listener);
+        if (saved.equals(Declarations.NONE)) {
+            return saved;
+        }
+        DeclarationRestorer restorer = DeclarationRestorer.of(data, options, listener);
         Declarations wanted = options.has(Flag.REPLACE) ? saved : restorer.notYetDeclared(saved);
-        if (!data.otherGroups().isEmpty() && !wanted.equals(Declarations.NONE)) {
+        if (restorer.changesOtherGroups() && !wanted.equals(Declarations.NONE)) {
             wanted = changesToAllGroups(wanted);
         }
         forceableProblems.addAll(restorer.check(wanted));
@@ -144,8 +147,8 @@ final class RestorePlanner {
 
     /** Returns the entries that would change anything. They apply to every group, so the user must ask for that. */
     private Declarations changesToAllGroups(Declarations wanted) throws IOException {
-        Declarations changes = wanted.differingFrom(target.withRetries(() ->
-                Declarations.of(data.client(), target.shards().get(0).primary(), target.access(), warning -> {})));
+        Declarations changes = wanted.differingFrom(target.withRetries(
+                () -> Declarations.of(data, target.shards().get(0).primary(), target.access(), warning -> {})));
         if (!changes.equals(Declarations.NONE) && !options.has(Flag.CHANGE_OTHER_GROUPS)) {
             throw new RestoreFailure("managed values apply to all groups, so the backup's "
                     + DeclarationRestorer.names(changes) + " would also change " + String.join(", ", data.otherGroups())

@@ -146,18 +146,20 @@ final class ShardSnapshot implements Closeable {
     }
 
     /** Returns the manifest entry for this RDB. */
-    Manifest.Dump describe(List<String> files, long bytes, String sha256) {
+    Manifest.Dump describe(List<String> files, RdbSummary contents) {
         return new Manifest.Dump(
                 shard.id(),
                 shard.slots().toString(),
                 files,
-                bytes,
-                sha256,
+                contents.bytes(),
+                contents.sha256(),
                 link.node().toString(),
                 fromReplica ? "replica" : "primary",
                 server,
                 fullSync.replicationId(),
-                fullSync.offset());
+                fullSync.offset(),
+                contents.keys(),
+                null);
     }
 
     /** Returns the role and address of the node, for messages. */

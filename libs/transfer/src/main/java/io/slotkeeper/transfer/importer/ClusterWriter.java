@@ -33,6 +33,7 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
     private final LargeKeys large;
     private final KeyedPipeline<PendingWrite> pipeline;
     private final AtomicLong keys;
+    private final StalledNodes stalls = new StalledNodes(System::nanoTime);
     private Set<SourceKey> uncertain = new LinkedHashSet<>();
     private Optional<byte[]> popped = Optional.empty();
     private String lastError = "";
@@ -62,7 +63,7 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
         }
     }
 
-    record PendingWrite(SourceKey key, Kind kind) {}
+    record PendingWrite(SourceKey key, Kind kind, ShardNode node) {}
 
     ClusterWriter(ImportContext context, LargeKeys large) {
         this.target = context.target();
@@ -86,16 +87,16 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
         }
         byte[] name = databases.targetName(key);
         changes.onChange(key);
-        PendingWrite sent = new PendingWrite(key, Kind.VALUE);
         if (state.isAbsent()) {
-            send(name, sent, name.length, UNLINK, name);
+            send(name, key, Kind.VALUE, name.length, UNLINK, name);
             return;
         }
         byte[] payload = target.dialect().adapt(state.payload());
         target.requireWithinBulkLimit(name, payload.length);
         send(
                 name,
-                sent,
+                key,
+                Kind.VALUE,
                 payload.length,
                 RESTORE,
                 name,
@@ -105,8 +106,11 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
                 REPLACE);
     }
 
-    private void send(byte[] name, PendingWrite write, long size, byte[]... words) throws IOException {
-        pipeline.send(databases.targetDatabase(write.key().database()), KeySlot.of(name), write, size, words);
+    private void send(byte[] name, SourceKey key, Kind kind, long size, byte[]... words) throws IOException {
+        int slot = KeySlot.of(name);
+        ShardNode node = target.owner(slot);
+        stalls.requireProgress(node);
+        pipeline.send(databases.targetDatabase(key.database()), slot, new PendingWrite(key, kind, node), size, words);
     }
 
     /** Replays a command of the source. If the cluster rejects or does not know the command, the key is read again. */
@@ -115,9 +119,9 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
         byte[] name = databases.targetName(key);
         changes.onChange(key);
         popped = Optional.empty();
-        send(name, new PendingWrite(key, Kind.of(replay)), replay.bytes(), replay.renamed(name));
+        send(name, key, Kind.of(replay), replay.bytes(), replay.renamed(name));
         if (replay.expires()) {
-            send(name, new PendingWrite(key, Kind.TTL_CHECK), name.length, PTTL, name);
+            send(name, key, Kind.TTL_CHECK, name.length, PTTL, name);
         }
         if (replay.push().isPresent()) {
             pipeline.drain();
@@ -163,6 +167,7 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
 
     @Override
     public void onReply(ShardNode node, PendingWrite sent, ServerReply reply) throws IOException {
+        stalls.onReply(node);
         if (sent.kind() != Kind.VALUE) {
             onReplayed(sent, reply);
         } else if (!reply.isError()) {
@@ -208,6 +213,7 @@ final class ClusterWriter implements KeyedPipeline.Listener<ClusterWriter.Pendin
 
     @Override
     public void onLost(PendingWrite pending, boolean sent, IOException cause) {
+        stalls.onLost(pending.node(), cause);
         lastError = cause.getMessage();
         uncertain.add(pending.key());
     }

@@ -5,6 +5,7 @@ import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.transfer.backup.KeyLossDetector;
 import io.slotkeeper.transfer.backup.RestoreTarget;
+import io.slotkeeper.transfer.node.Waits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -71,8 +72,11 @@ public final class Import {
     /** Creates an import that starts with {@link #run}. */
     public Import(ImportOptions options, RestoreTarget target) {
         this.context = new ImportContext(options, target, new AtomicLong(), new ChangeWatch());
-        this.marker =
-                new ImportMarker(target, options.address(), options.databases().pattern());
+        this.marker = new ImportMarker(
+                target,
+                options.address(),
+                options.databases().pattern(),
+                options.access().waits());
         this.finder = new SourceFinder(options);
         this.source = new SourceTopologyMonitor(finder);
         this.cutOver = new ImportCutover(context, marker);
@@ -285,7 +289,7 @@ public final class Import {
 
     /** Schedules another copy of slots that may have lost keys. Returns true if there are none. */
     private boolean checkNothingLost() throws IOException {
-        SlotSet lost = lossDetector.pollLostSlots();
+        SlotSet lost = pollLostSlots();
         if (!lost.isEmpty()) {
             recopies++;
             context.report(
@@ -297,6 +301,18 @@ public final class Import {
             followers.copyAgain(lost);
         }
         return lost.isEmpty();
+    }
+
+    private SlotSet pollLostSlots() throws IOException {
+        Waits.Wait wait = context.options()
+                .access()
+                .waits()
+                .begin("a working primary for all keys of " + context.target().data());
+        try {
+            return lossDetector.pollLostSlots();
+        } finally {
+            wait.end();
+        }
     }
 
     private boolean checkUnchanged() throws IOException {

@@ -8,6 +8,7 @@ import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
+import io.slotkeeper.transfer.node.Waits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -38,6 +39,7 @@ public final class ImportMarker {
     private static final Logger LOG = LoggerFactory.getLogger(ImportMarker.class);
 
     private final RestoreTarget target;
+    private final Waits waits;
     private final String source;
     private final Optional<String> match;
     private Map<String, String> fence = Map.of();
@@ -47,8 +49,9 @@ public final class ImportMarker {
     private long storedNanos;
     private long writeCount;
 
-    ImportMarker(RestoreTarget target, SourceAddress source, Optional<String> match) {
+    ImportMarker(RestoreTarget target, SourceAddress source, Optional<String> match, Waits waits) {
         this.match = match;
+        this.waits = waits;
         this.target = target;
         this.source = source.toString();
     }
@@ -142,7 +145,12 @@ public final class ImportMarker {
     /** Writes the marker. It is called about once a second, which shows that the import is alive. */
     void write() throws IOException {
         String text = nextValue();
-        target.withRetries(() -> ask("SET", NAME, text));
+        Waits.Wait wait = waits.begin(target.data() + " to accept writes");
+        try {
+            target.withRetries(() -> ask("SET", NAME, text));
+        } finally {
+            wait.end();
+        }
     }
 
     /** Keeps the stored positions recent between two regular writes. */

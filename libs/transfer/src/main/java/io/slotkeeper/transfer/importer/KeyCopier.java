@@ -7,6 +7,7 @@ import io.slotkeeper.transfer.backup.RestoreFailure;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardMap;
+import io.slotkeeper.transfer.node.Waits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
     private final KeyReader reader;
     private final LargeKeys large;
     private final ClusterWriter writer;
+    private final Waits waits;
     private volatile Set<SourceKey> stale = Set.of();
 
     KeyCopier(ImportContext context, SourceReader source, LargeKeys large) {
@@ -34,6 +36,7 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
         this.source = source;
         this.reader = new KeyReader(source);
         this.large = large;
+        this.waits = context.options().access().waits();
         this.writer = new ClusterWriter(context, large);
     }
 
@@ -80,19 +83,22 @@ final class KeyCopier implements KeyReader.Receiver, Closeable {
     void drain() throws IOException, InterruptedException {
         writer.drain();
         long progressNanos = System.nanoTime();
-        while (writer.hasUncertain()) {
-            if (System.nanoTime() - progressNanos > RETRY_TIMEOUT_NANOS) {
-                throw new RestoreFailure(
-                        target.data() + " has refused keys for a minute; the last error was: " + writer.lastError());
-            }
-            // Wait for a transient cause, such as a failover, to pass.
-            TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
-            target.refresh();
-            Set<SourceKey> retries = writer.takeUncertain();
-            copy(retries);
-            writer.drain();
-            if (writer.uncertainCount() < retries.size()) {
-                progressNanos = System.nanoTime();
+        try (Waits.Retries wait = waits.retries(target.data())) {
+            while (writer.hasUncertain()) {
+                if (System.nanoTime() - progressNanos > RETRY_TIMEOUT_NANOS) {
+                    throw new RestoreFailure(target.data() + " has refused keys for a minute; the last error was: "
+                            + writer.lastError());
+                }
+                wait.onFailure(writer.lastError());
+                // Wait for a transient cause, such as a failover, to pass.
+                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
+                target.refresh();
+                Set<SourceKey> retries = writer.takeUncertain();
+                copy(retries);
+                writer.drain();
+                if (writer.uncertainCount() < retries.size()) {
+                    progressNanos = System.nanoTime();
+                }
             }
         }
     }

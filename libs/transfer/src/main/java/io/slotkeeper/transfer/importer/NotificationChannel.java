@@ -50,6 +50,7 @@ final class NotificationChannel implements Closeable {
                 link.send(RespWriter.bytes("SUBSCRIBE"), RespWriter.bytes("__redis__:invalidate"));
                 link.flush();
             }
+            link.expectIdleReads();
             return new NotificationChannel(link, tracks);
         } catch (IOException e) {
             link.close();

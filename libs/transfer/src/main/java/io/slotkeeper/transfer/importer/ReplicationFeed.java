@@ -5,6 +5,7 @@ import io.slotkeeper.transfer.backup.LostNodeException;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;
+import io.slotkeeper.transfer.node.Waits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -57,7 +58,7 @@ final class ReplicationFeed implements Closeable {
             if (EXPIRING_FIELDS.matcher(link.ask("INFO", "keyspace").text()).find()) {
                 FullSync.acceptValkeyFormat(link);
             }
-            this.fullSync = FullSync.start(link);
+            this.fullSync = startFullSync();
         } catch (IOException | RuntimeException e) {
             link.close();
             throw e;
@@ -65,6 +66,19 @@ final class ReplicationFeed implements Closeable {
         this.receivedOffset = fullSync.offset();
         this.currentReplicationId = fullSync.replicationId();
         imported.onFullSync(fullSync.replicationId(), fullSync.offset());
+    }
+
+    /**
+     * Requests the snapshot. A server that sends keepalives may take any time for it and for the RDB, because a large
+     * save can take an hour. Both waits are therefore reported instead of limited.
+     */
+    private FullSync startFullSync() throws IOException {
+        Waits.Wait wait = access.waits().begin(node + " to start a full sync");
+        try {
+            return FullSync.start(link);
+        } finally {
+            wait.end();
+        }
     }
 
     /**
@@ -105,8 +119,9 @@ final class ReplicationFeed implements Closeable {
     }
 
     private void run() {
+        Waits.Wait saving = access.waits().begin(node + " to send its RDB");
         try {
-            fullSync.copyTo(rdb.output(), count -> {});
+            fullSync.copyTo(rdb.output(), count -> saving.end());
             rdb.end(null);
         } catch (LostNodeException e) {
             rdb.end(new FullSyncRequiredException(e.getMessage()));
@@ -117,6 +132,8 @@ final class ReplicationFeed implements Closeable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return;
+        } finally {
+            saving.end();
         }
         try {
             // After a diskless sync, the server waits for an acknowledgement before it sends the stream.
@@ -162,6 +179,7 @@ final class ReplicationFeed implements Closeable {
 
     /** Copies the stream until the connection is lost. */
     private void copyStream(OutputStream into) throws IOException {
+        link.expectIdleReads();
         byte[] chunk = new byte[CHUNK];
         while (true) {
             int count;
@@ -187,19 +205,22 @@ final class ReplicationFeed implements Closeable {
             // The buffered commands will still be applied, so the server must not have lost them.
             imported.advanceTo(receivedOffset);
         }
-        while (!closed && !online) {
-            try {
-                link = imported.connect(node, access);
-                online = requestPartialResync();
-            } catch (FullSyncRequiredException | SourceHistory.DivergedException e) {
-                throw e;
-            } catch (IOException e) {
-                link.close();
-                if (System.nanoTime() - deadline > 0) {
+        try (Waits.Retries retries = access.waits().retries(node)) {
+            while (!closed && !online) {
+                try {
+                    link = imported.connect(node, access);
+                    online = requestPartialResync();
+                } catch (FullSyncRequiredException | SourceHistory.DivergedException e) {
                     throw e;
+                } catch (IOException e) {
+                    link.close();
+                    if (System.nanoTime() - deadline > 0) {
+                        throw e;
+                    }
+                    retries.onFailure(e.getMessage());
+                    // Give the source time to become available.
+                    TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
                 }
-                // Give the source time to become available.
-                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
+import io.slotkeeper.net.UrlAuthority;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,10 +36,13 @@ public record SourceAddress(String host, int port, boolean tls, Optional<Integer
             URI url = new URI(given.contains("://") ? given : "redis://" + given);
             String scheme = url.getScheme().toLowerCase(Locale.ROOT);
             String path = Optional.ofNullable(url.getPath()).orElse("").replaceFirst("^/", "");
-            if (url.getHost() != null && scheme.matches("rediss?") && path.matches("[0-9]{0,5}")) {
+            Optional<UrlAuthority> authority = UrlAuthority.of(url);
+            if (authority.isPresent() && scheme.matches("rediss?") && path.matches("[0-9]{0,5}")) {
                 return new SourceAddress(
-                        url.getHost().replaceAll("^\\[|]$", ""),
-                        url.getPort() < 0 ? DEFAULT_PORT : url.getPort(),
+                        authority.get().host().replaceAll("^\\[|]$", ""),
+                        authority.get().port() < 0
+                                ? DEFAULT_PORT
+                                : authority.get().port(),
                         scheme.equals("rediss"),
                         path.isEmpty() ? Optional.empty() : Optional.of(Integer.valueOf(path)));
             }

@@ -9,6 +9,7 @@ import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -73,7 +74,7 @@ final class SourceFinder {
                 }
             };
         } catch (IOException e) {
-            if (options.access().login().password().isEmpty()) {
+            if (options.access().login().password().isEmpty() || e instanceof SocketTimeoutException) {
                 throw e;
             }
             return List.of(single(querySentinelWithoutAuth(seedAddress, e)));
@@ -92,7 +93,10 @@ final class SourceFinder {
      */
     private ShardNode querySentinelWithoutAuth(ShardNode seedAddress, IOException refusal) throws IOException {
         NodeAccess open = new NodeAccess(
-                RedisAccess.none(), options.access().tls(), options.access().verifyHostname());
+                RedisAccess.none(),
+                options.access().tls(),
+                options.access().verifyHostname(),
+                options.access().waits());
         try (NodeLink link = NodeLink.open(seedAddress, open)) {
             if (mode(link.ask("INFO", "server")).equals("sentinel")) {
                 return group(link);

@@ -10,6 +10,7 @@ import io.slotkeeper.transfer.node.KeyText;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
+import io.slotkeeper.transfer.node.Waits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -200,19 +201,22 @@ final class SourceReader implements Closeable {
     /** Runs a request, and retries it for up to a minute while the server or the network fails. */
     <T> T withRetries(Request<T> request) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + RETRY_TIMEOUT_NANOS;
-        while (true) {
-            try {
-                return request.run();
-            } catch (MovedException | SourceHistory.DivergedException | RestoreFailure e) {
-                throw e;
-            } catch (IOException e) {
-                close();
-                boolean permanent = e instanceof RefusedByNodeException refused && refused.isAuthError();
-                if (permanent || System.nanoTime() - deadline > 0) {
+        try (Waits.Retries retries = access.waits().retries(node.address())) {
+            while (true) {
+                try {
+                    return request.run();
+                } catch (MovedException | SourceHistory.DivergedException | RestoreFailure e) {
                     throw e;
+                } catch (IOException e) {
+                    close();
+                    boolean permanent = e instanceof RefusedByNodeException refused && refused.isAuthError();
+                    if (permanent || System.nanoTime() - deadline > 0) {
+                        throw e;
+                    }
+                    retries.onFailure(e.getMessage());
+                    // Give the source time to become available.
+                    TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
                 }
-                // Give the source time to become available.
-                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
             }
         }
     }

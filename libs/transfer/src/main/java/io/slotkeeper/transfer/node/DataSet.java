@@ -3,12 +3,16 @@ package io.slotkeeper.transfer.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
+import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.map.ShardState;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -129,6 +133,33 @@ public final class DataSet {
     private static boolean hasLiveNodeAt(JsonNode group, ShardNode address) {
         return Stream.concat(Stream.of(group.path("primary")), Json.elements(group.path("replicas")))
                 .anyMatch(node -> !ShardNode.isDown(node) && Json.address(node).equals(address.toString()));
+    }
+
+    /**
+     * Returns the names of each shard's data. Where the coordinators record none, as for a group that they only observe, their own
+     * ID stands for the data.
+     */
+    public Map<String, List<String>> identities(ShardMap map) {
+        JsonNode known = dataSets();
+        String fallback = "coordinators-" + Json.text(known.path("clusterId"));
+        return map.shards().stream().collect(Collectors.toMap(ShardMap.Shard::id, shard -> {
+            List<String> streams = Json.elements(known.path("streams").path(shard.id()))
+                    .map(Json::text)
+                    .toList();
+            return streams.isEmpty() ? List.of(fallback) : streams;
+        }));
+    }
+
+    private JsonNode dataSets() {
+        try {
+            return Json.parse(client.get("/v1/data-sets"));
+        } catch (ProblemException e) {
+            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+            // Release 0.3 has only the ID.
+            return Json.parse(client.get("/v1/status"));
+        }
     }
 
     /** Returns the client for the coordinators. */

@@ -1,6 +1,7 @@
 package io.slotkeeper.transfer.node;
 
 import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.net.UnderscoreTrust;
 import io.slotkeeper.resp.RespReader;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.ServerReply;
@@ -12,6 +13,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -28,17 +32,19 @@ public final class NodeLink implements Closeable {
 
     private final ShardNode node;
     private final Socket socket;
+    private final WatchedSocket watch;
     private final InputStream in;
     private final RespReader replies;
     private final OutputStream out;
 
-    private NodeLink(ShardNode node, Socket socket, Socket plain) throws IOException {
+    private NodeLink(ShardNode node, Socket socket, Socket plain, WatchedSocket watch) throws IOException {
         this.node = node;
         this.socket = socket;
-        this.in = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
+        this.watch = watch;
+        this.in = new BufferedInputStream(watch.input(socket), BUFFER_BYTES);
         this.replies = new RespReader(in, node.toString());
         this.out = new BufferedOutputStream(
-                new TimedOutput(socket.getOutputStream(), plain, REPLY_TIMEOUT_MILLIS), BUFFER_BYTES);
+                watch.output(new TimedOutput(socket.getOutputStream(), plain, REPLY_TIMEOUT_MILLIS)), BUFFER_BYTES);
     }
 
     /**
@@ -55,7 +61,9 @@ public final class NodeLink implements Closeable {
             plain.setSoLinger(true, 0);
             plain.setSoTimeout(REPLY_TIMEOUT_MILLIS);
             plain.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_TIMEOUT_MILLIS);
-            NodeLink link = new NodeLink(node, access.tls().isPresent() ? secured(access, node, plain) : plain, plain);
+            WatchedSocket watch = new WatchedSocket(node, access.waits());
+            Socket socket = access.tls().isPresent() ? watch.handshake(() -> secured(access, node, plain)) : plain;
+            NodeLink link = new NodeLink(node, socket, plain, watch);
             link.logIn(access.login());
             return link;
         } catch (IOException | RuntimeException e) {
@@ -67,12 +75,28 @@ public final class NodeLink implements Closeable {
     private static Socket secured(NodeAccess access, ShardNode node, Socket plain) throws IOException {
         SSLSocket secured = (SSLSocket)
                 access.tls().orElseThrow().getSocketFactory().createSocket(plain, node.host(), node.port(), true);
-        if (access.verifyHostname()) {
+        // The JDK's check rejects every name with an underscore.
+        boolean hasUnderscore = node.host().contains("_");
+        if (access.verifyHostname() && !hasUnderscore) {
             SSLParameters parameters = secured.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             secured.setSSLParameters(parameters);
         }
+        secured.startHandshake();
+        if (access.verifyHostname() && hasUnderscore) {
+            requireIssuedFor((X509Certificate) secured.getSession().getPeerCertificates()[0], node.host());
+        }
         return secured;
+    }
+
+    private static void requireIssuedFor(X509Certificate certificate, String host) throws IOException {
+        try {
+            if (!UnderscoreTrust.isIssuedFor(certificate, host)) {
+                throw new SSLHandshakeException("the certificate is not issued for " + host);
+            }
+        } catch (CertificateParsingException e) {
+            throw new IOException("the certificate of " + host + " is malformed", e);
+        }
     }
 
     private void logIn(RedisAccess login) throws IOException {
@@ -148,6 +172,11 @@ public final class NodeLink implements Closeable {
     /** Reads a line, without its line break. */
     public byte[] readLine() throws IOException {
         return replies.readLine();
+    }
+
+    /** Stops reporting reads as {@link Waits}, for a subscription that is silent while nothing changes. */
+    public void expectIdleReads() {
+        watch.expectIdleReads();
     }
 
     /** Sets the timeout for all later reads. */

@@ -30,6 +30,8 @@ final class PayloadConverter {
             PayloadConverter converter = new PayloadConverter(header.value(payload), out);
             if (source.isStream()) {
                 converter.stream(source, target);
+            } else if (source.hasTemplate()) {
+                new HashTemplates().read(converter.in, source.shape()).writeTo(out);
             } else {
                 converter.collection(source, target, earliestExpiry);
             }

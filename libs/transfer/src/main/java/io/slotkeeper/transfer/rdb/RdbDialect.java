@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * stream                       the newest encoding the server loads    entries were released with XNACK
  * hash with field TTLs         the other product's encoding            the server has no field TTLs
  * such a hash, no TTL left     a plain hash
+ * hash with a template         a plain hash
  * listpack, quicklist          a plain set, hash, sorted set or list
  * array, key metadata          (no conversion)
  * </pre>
@@ -37,6 +38,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
 
     /** The releases that changed the format, newest first. */
     private static final List<Release> REDIS_RELEASES = List.of(
+            new Release(8, 10, 15, ListpackPadding.COMPACT),
             new Release(8, 8, 14, ListpackPadding.COMPACT),
             new Release(8, 6, 13, ListpackPadding.UNKNOWN),
             new Release(7, 4, 12, ListpackPadding.UNKNOWN),
@@ -192,7 +194,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
                         features.contains(ValueFeature.FIELD_TTL)
                                 ? List.of(ValueType.HASH_METADATA, ValueType.HASH_WITH_TIMES)
                                 : List.of(ValueType.HASH);
-                    case HASH_LISTPACK -> List.of(ValueType.HASH);
+                    case HASH_LISTPACK, HASH_TEMPLATE_LISTPACK, HASH_TEMPLATE_ARRAY -> List.of(ValueType.HASH);
                     case SET_LISTPACK -> List.of(ValueType.SET);
                     case ZSET_LISTPACK -> List.of(ValueType.ZSET);
                     case LIST_QUICKLIST_2 -> List.of(ValueType.LIST);

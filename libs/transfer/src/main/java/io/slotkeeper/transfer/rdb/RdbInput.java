@@ -3,7 +3,9 @@ package io.slotkeeper.transfer.rdb;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Decodes the lengths and strings of an RDB, computes its checksum, and records the bytes of a value on request.
@@ -21,6 +23,8 @@ final class RdbInput {
     private static final int SIX_BITS = 0x3f;
     private static final int ENCODED = 3;
     private static final int LZF = 3;
+    /** The heap that an array in a list needs beyond its content. */
+    private static final int ARRAY_OVERHEAD = 24;
     /**
      * The size limit of a value. Joining chunks needs twice their size, so a larger value would cause an
      * OutOfMemoryError.
@@ -242,6 +246,21 @@ final class RdbInput {
         int length = textLength(length());
         return Lzf.decompress(read(compressed), length)
                 .orElseThrow(() -> damaged("a string that cannot be decompressed"));
+    }
+
+    /** Reads and decodes several strings, which together have the size limit of one. */
+    List<byte[]> texts(long count) throws IOException {
+        List<byte[]> texts = new ArrayList<>();
+        long size = 0;
+        for (long left = count; left > 0; left--) {
+            byte[] text = text();
+            size += text.length + ARRAY_OVERHEAD;
+            if (size > MAX_TEXT) {
+                throw tooLarge("a value", MAX_TEXT);
+            }
+            texts.add(text);
+        }
+        return texts;
     }
 
     private int textLength(long length) throws RdbFormatException {

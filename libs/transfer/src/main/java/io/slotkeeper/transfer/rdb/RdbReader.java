@@ -47,6 +47,7 @@ public final class RdbReader {
     private final int version;
     private final List<byte[]> libraries = new ArrayList<>();
     private final ByteChunks recorded = new ByteChunks();
+    private final HashTemplates templates = new HashTemplates();
     private int database;
     private boolean aofBase;
     private boolean finished;
@@ -99,6 +100,7 @@ public final class RdbReader {
                 case DATABASE -> selectDatabase();
                 case LIBRARY -> libraries.add(in.text());
                 case AUX -> auxiliaryField();
+                case HashTemplates.OPCODE -> defineTemplate();
                 case END -> end();
                 default -> skip(opcode);
             }
@@ -134,6 +136,13 @@ public final class RdbReader {
             throw in.damaged("database " + number);
         }
         database = (int) number;
+    }
+
+    private void defineTemplate() throws IOException {
+        if (version < HashTemplates.SINCE || ValueType.isOfValkey(version)) {
+            throw unsupported("opcode " + HashTemplates.OPCODE);
+        }
+        templates.define(in);
     }
 
     private void auxiliaryField() throws IOException {
@@ -192,6 +201,10 @@ public final class RdbReader {
             throw unsupported("a value of type " + tag);
         }
         byte[] name = in.text();
+        if (type.hasTemplate()) {
+            byte[] plain = plainHash(type, hasMetadata);
+            return new RdbKey(database, name, expires, in.position() - begin, ValueType.HASH, features, plain);
+        }
         recordFrom(tag);
         type.shape().scan(in, features);
         in.stopRecording();
@@ -201,6 +214,20 @@ public final class RdbReader {
             DumpPayload.seal(payload, DumpPayload.earliestVersion(type, hasMetadata));
         }
         return new RdbKey(database, name, expires, in.position() - begin, type, features, payload);
+    }
+
+    /** Returns the payload of a hash without its template, because {@code RESTORE} cannot refer to one. */
+    private byte[] plainHash(ValueType type, boolean hasMetadata) throws IOException {
+        HashTemplates.Hash hash = templates.read(in, type.shape());
+        if (!payloads) {
+            return NO_PAYLOAD;
+        }
+        byte[] metadata = recorded.drain(0);
+        return PayloadWriter.write(metadata, DumpPayload.earliestVersion(ValueType.HASH, hasMetadata), out -> {
+            out.put(metadata);
+            out.put(ValueType.HASH.tag());
+            hash.writeTo(out);
+        });
     }
 
     private int typeAfterMetadata(Set<ValueFeature> features) throws IOException {

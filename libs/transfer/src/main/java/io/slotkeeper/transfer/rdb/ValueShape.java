@@ -24,6 +24,10 @@ enum ValueShape {
     TTL_LISTPACK,
     TTL_LISTPACK_PRE_GA,
     VALKEY_TTL_TABLE,
+    TEMPLATE_LISTPACK,
+    TEMPLATE_LISTPACK_REF,
+    TEMPLATE_ARRAY,
+    TEMPLATE_ARRAY_REF,
     MODULE;
 
     /** The container kind of a list node that holds one element as a string instead of a listpack. */
@@ -61,6 +65,8 @@ enum ValueShape {
             case ARRAY -> array(in);
             case TTL_TABLE, TTL_TABLE_PRE_GA, TTL_LISTPACK, TTL_LISTPACK_PRE_GA, VALKEY_TTL_TABLE ->
                 HashFields.scan(in, this, HashFields.collecting(found));
+            case TEMPLATE_LISTPACK, TEMPLATE_LISTPACK_REF, TEMPLATE_ARRAY, TEMPLATE_ARRAY_REF ->
+                new HashTemplates().read(in, this);
             case MODULE -> {
                 in.number();
                 module(in);

@@ -38,7 +38,11 @@ enum ValueType {
     HASH_LISTPACK_EX(25, 12, ValueShape.TTL_LISTPACK),
     STREAM_4(26, 13, ValueShape.STREAM_4),
     STREAM_5(27, 14, ValueShape.STREAM_5),
-    ARRAY(28, 14, ValueShape.ARRAY);
+    ARRAY(28, 14, ValueShape.ARRAY),
+    HASH_TEMPLATE_LISTPACK(29, HashTemplates.SINCE, ValueShape.TEMPLATE_LISTPACK),
+    HASH_TEMPLATE_LISTPACK_REF(30, HashTemplates.SINCE, ValueShape.TEMPLATE_LISTPACK_REF),
+    HASH_TEMPLATE_ARRAY(31, HashTemplates.SINCE, ValueShape.TEMPLATE_ARRAY),
+    HASH_TEMPLATE_ARRAY_REF(32, HashTemplates.SINCE, ValueShape.TEMPLATE_ARRAY_REF);
 
     /** The RDB versions at which the formats of Redis and Valkey diverge. */
     static final class Dialect {
@@ -92,6 +96,13 @@ enum ValueType {
 
     boolean isStream() {
         return shape.streamEncoding() > 0;
+    }
+
+    boolean hasTemplate() {
+        return switch (shape) {
+            case TEMPLATE_LISTPACK, TEMPLATE_LISTPACK_REF, TEMPLATE_ARRAY, TEMPLATE_ARRAY_REF -> true;
+            default -> false;
+        };
     }
 
     ValueShape shape() {

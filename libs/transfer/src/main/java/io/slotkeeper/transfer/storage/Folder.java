@@ -54,7 +54,7 @@ public interface Folder {
     /** Returns a subfolder, which need not exist. */
     Folder child(String name);
 
-    /** Lists the folder. A folder that does not exist is empty. */
+    /** Lists the folder. A folder that does not exist is empty. All methods throw {@link java.nio.file.AccessDeniedException} without the right. */
     Listing list() throws IOException;
 
     /** Opens a file. Throws {@link java.nio.file.NoSuchFileException} if it does not exist. */
@@ -85,6 +85,9 @@ public interface Folder {
      * @throws IOException if the claim of another process is {@link ClaimState#HELD}
      */
     Claim claim(String marker) throws IOException;
+
+    /** Returns false if {@link #claimState} is always unknown. */
+    boolean hasLocks();
 
     /** Returns the state of an existing marker file. */
     ClaimState claimState(String marker) throws IOException;

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /** A directory. Backups hold data and password hashes, so only the owner can read what this class creates. */
 public record LocalFolder(Path directory) implements Folder {
+    /** A file is synced in steps of this size, so that no single sync takes long enough to look like a hang. */
+    private static final long SYNC_BYTES = 1L << 30;
+
     private static final Logger LOG = LoggerFactory.getLogger(LocalFolder.class);
 
     @Override
@@ -81,11 +84,18 @@ public record LocalFolder(Path directory) implements Folder {
         delete(name);
         FileChannel file = openForWriting(name, StandardOpenOption.CREATE_NEW);
         return new Upload() {
+            private long unsynced;
+
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
                 ByteBuffer remaining = ByteBuffer.wrap(bytes, offset, length);
                 while (remaining.hasRemaining()) {
                     file.write(remaining);
+                }
+                unsynced += length;
+                if (unsynced >= SYNC_BYTES) {
+                    file.force(false);
+                    unsynced = 0;
                 }
             }
 
@@ -137,9 +147,7 @@ public record LocalFolder(Path directory) implements Folder {
     @Override
     public Claim claim(String marker) throws IOException {
         Files.createDirectories(directory);
-        if (isPosix()) {
-            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-        }
+        restrictToOwner();
         FileChannel file = openForWriting(marker, StandardOpenOption.CREATE);
         if (tryLock(file) == ClaimState.HELD) {
             file.close();
@@ -158,6 +166,22 @@ public record LocalFolder(Path directory) implements Folder {
                 file.close();
             }
         };
+    }
+
+    /** Network file systems and other owners' directories may refuse this. The files have their own permissions. */
+    private void restrictToOwner() {
+        try {
+            if (isPosix()) {
+                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+            }
+        } catch (IOException e) {
+            LOG.debug("{} keeps its permissions", directory, e);
+        }
+    }
+
+    @Override
+    public boolean hasLocks() {
+        return true;
     }
 
     @Override

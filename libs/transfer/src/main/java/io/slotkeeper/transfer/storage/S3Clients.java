@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -20,9 +23,14 @@ import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvide
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
@@ -32,7 +40,12 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 /** Configures the S3 client from the variables that the AWS CLI uses. */
 final class S3Clients {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
+
+    /** The SDK refuses host names with an underscore, so it gets this name, and each request gets the real one. */
+    private static final String STAND_IN_HOST = "endpoint.invalid";
+
+    private static final Pattern ENDPOINT =
+            Pattern.compile("(?i)(https?)://([\\w.-]+|\\[[\\p{XDigit}:.]+])((?::\\d{1,5})?(?:/[\\w./-]*?)?)/*");
 
     private final StorageOptions options;
 
@@ -41,17 +54,26 @@ final class S3Clients {
     }
 
     /** Creates a client. Throws a {@link CommandFailure} if the settings are invalid or there are no credentials. */
-    static S3Client create(StorageOptions options) {
+    static S3Service create(StorageOptions options) {
         return new S3Clients(options).build();
     }
 
-    private S3Client build() {
-        Optional<URI> endpoint = options.endpoint()
+    private S3Service build() {
+        Optional<Matcher> endpoint = options.endpoint()
+                .map(String::strip)
                 .or(() -> variable("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"))
                 .map(S3Clients::endpoint);
+        Optional<Region> configuredRegion = region();
+        // AWS redirects to the bucket's region, and most other servers ignore the region.
+        Region region = configuredRegion.orElse(Region.US_EAST_1);
         S3ClientBuilder builder = S3Client.builder()
                 .credentialsProvider(credentials())
-                .region(region())
+                .region(region)
+                .overrideConfiguration(client -> {
+                    // S3Bucket repeats requests itself.
+                    client.retryStrategy(AwsRetryStrategy.doNotRetry());
+                    endpoint.ifPresent(url -> client.addExecutionInterceptor(realHost(url.group(2))));
+                })
                 .httpClientBuilder(http())
                 .crossRegionAccessEnabled(endpoint.isEmpty())
                 .forcePathStyle(options.pathStyle().orElse(endpoint.isPresent()))
@@ -59,8 +81,27 @@ final class S3Clients {
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
-        endpoint.ifPresent(builder::endpointOverride);
-        return builder.build();
+        endpoint.ifPresent(
+                url -> builder.endpointOverride(URI.create(url.group(1).toLowerCase(Locale.ROOT) + "://"
+                        + (url.group(2).contains("_") ? STAND_IN_HOST : url.group(2)) + url.group(3))));
+        return new S3Service(
+                builder.build(),
+                endpoint.map(Matcher::group),
+                region.id(),
+                endpoint.isPresent() || configuredRegion.isPresent(),
+                variable("AWS_ACCESS_KEY_ID").isPresent()
+                        ? "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
+                        : "the AWS profile or role");
+    }
+
+    private static ExecutionInterceptor realHost(String host) {
+        return new ExecutionInterceptor() {
+            @Override
+            public SdkHttpRequest modifyHttpRequest(Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
+                SdkHttpRequest request = context.httpRequest();
+                return request.copy(copy -> copy.host(request.host().replace(STAND_IN_HOST, host)));
+            }
+        };
     }
 
     /** Returns the first of these variables that is set. Values from files often end with a line break. */
@@ -71,25 +112,35 @@ final class S3Clients {
                 .findFirst();
     }
 
-    private static URI endpoint(String url) {
-        if (!url.matches("(?i)https?://[\\w.\\[\\]:-]+(/[\\w./-]*)?")) {
+    /** An endpoint without a scheme uses HTTPS. */
+    private static Matcher endpoint(String text) {
+        Matcher url = ENDPOINT.matcher(text.contains("://") ? text : "https://" + text);
+        if (!url.matches()) {
             // The URL is not repeated because it may contain a password.
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "The S3 endpoint must be a URL such as https://storage.example.com:9000, without a user name or password.");
         }
-        return URI.create(url);
+        return url;
     }
 
-    private Region region() {
-        return variable("AWS_REGION", "AWS_DEFAULT_REGION").map(Region::of).orElseGet(() -> {
-            try {
-                return new AwsProfileRegionProvider().getRegion();
-            } catch (SdkException e) {
-                // AWS redirects to the bucket's region, and most other servers ignore the region.
-                return Region.US_EAST_1;
-            }
-        });
+    private Optional<Region> region() {
+        return variable("AWS_REGION", "AWS_DEFAULT_REGION")
+                .map(S3Clients::region)
+                .or(() -> {
+                    try {
+                        return Optional.of(new AwsProfileRegionProvider().getRegion());
+                    } catch (SdkException e) {
+                        return Optional.empty();
+                    }
+                });
+    }
+
+    private static Region region(String name) {
+        if (!name.matches("[A-Za-z0-9][A-Za-z0-9-]{0,62}")) {
+            throw new CommandFailure(ExitCode.USAGE, "AWS_REGION must be the code of a region, such as eu-west-1.");
+        }
+        return Region.of(name);
     }
 
     private AwsCredentialsProvider credentials() {
@@ -106,9 +157,10 @@ final class S3Clients {
                 .addCredentialsProvider(ContainerCredentialsProvider.create());
         // Outside EC2 the metadata address belongs to something else or drops packets, so it is contacted only on
         // request.
-        if (variable("AWS_EC2_METADATA_DISABLED")
+        boolean instanceRole = variable("AWS_EC2_METADATA_DISABLED")
                 .filter("false"::equalsIgnoreCase)
-                .isPresent()) {
+                .isPresent();
+        if (instanceRole) {
             chain.addCredentialsProvider(InstanceProfileCredentialsProvider.create());
         }
         AwsCredentialsProvider provider = chain.build();
@@ -118,8 +170,15 @@ final class S3Clients {
         } catch (SdkException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "No usable S3 credentials were found. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE; for the role of an"
-                            + " EC2 instance set AWS_EC2_METADATA_DISABLED=false. For other storage, use a pipe: `backup --to -` and `restore -`.",
+                    "No usable S3 credentials were found. Tried: AWS_ACCESS_KEY_ID"
+                            + (id.isPresent() ? "" : " (not set)")
+                            + " with AWS_SECRET_ACCESS_KEY" + (secret.isPresent() ? "" : " (not set)")
+                            + ", AWS_WEB_IDENTITY_TOKEN_FILE, the profile '"
+                            + variable("AWS_PROFILE").orElse("default") + "' in ~/.aws, container credentials"
+                            + (instanceRole
+                                    ? ", and the EC2 instance role."
+                                    : ". The role of an EC2 instance needs AWS_EC2_METADATA_DISABLED=false.")
+                            + " For other storage, use a pipe: `backup --to -` and `restore -`.",
                     e);
         }
     }
@@ -127,7 +186,7 @@ final class S3Clients {
     private UrlConnectionHttpClient.Builder http() {
         UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder()
                 .connectionTimeout(CONNECT_TIMEOUT)
-                .socketTimeout(READ_TIMEOUT);
+                .socketTimeout(S3Bucket.ATTEMPT_TIMEOUT);
         variable("AWS_CA_BUNDLE")
                 .map(Path::of)
                 .map(S3Clients::trust)

@@ -3,15 +3,13 @@ package io.slotkeeper.transfer.storage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
 /**
@@ -29,18 +27,11 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
 
     @Override
     public Listing list() throws IOException {
-        return bucket.call(prefix, s3 -> {
-            Listing listing = new Listing(new TreeMap<>(), new TreeSet<>());
-            for (ListObjectsV2Response page : s3.listObjectsV2Paginator(
-                    list -> list.bucket(bucket.name()).prefix(prefix).delimiter("/"))) {
-                page.contents().forEach(object -> listing.files().put(relative(object.key()), object.size()));
-                page.commonPrefixes().forEach(folder -> listing.folders()
-                        .add(relative(folder.prefix()).replace("/", "")));
-            }
-            // Web consoles represent a folder by an empty object with the name of the prefix.
-            listing.files().remove("");
-            return listing;
-        });
+        Listing listing = S3Listing.of(bucket, prefix);
+        // Web consoles and some servers list a folder as an entry with the name of the prefix.
+        listing.files().remove("");
+        listing.folders().remove("");
+        return listing;
     }
 
     private String relative(String key) {
@@ -54,7 +45,10 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
 
     @Override
     public void write(String name, byte[] content) throws IOException {
-        bucket.put(prefix + name, content, content.length);
+        try (S3Part part = S3Part.inMemory(content.length, () -> {})) {
+            part.append(content, 0, content.length);
+            new S3Writer(bucket, prefix + name).put(part);
+        }
     }
 
     @Override
@@ -65,9 +59,17 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
     @Override
     public void delete(String name) throws IOException {
         String key = prefix + name;
-        bucket.call(
-                key,
-                s3 -> s3.deleteObject(delete -> delete.bucket(bucket.name()).key(key)));
+        try {
+            bucket.cleanUp(
+                    "s3:DeleteObject",
+                    key,
+                    s3 -> s3.deleteObject(delete -> delete.bucket(bucket.name()).key(key)));
+        } catch (IOException e) {
+            // Amazon S3 reports success for a missing object, but other servers do not.
+            if (!S3Failure.isNotFound(e)) {
+                throw e;
+            }
+        }
     }
 
     /**
@@ -78,8 +80,8 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
     public void abortUploads() {
         try {
             List<MultipartUpload> uploads =
-                    bucket.call(
-                            prefix, s3 -> s3
+                    bucket.cleanUp(
+                            "s3:ListBucketMultipartUploads", prefix, s3 -> s3
                                     .listMultipartUploadsPaginator(
                                             list -> list.bucket(bucket.name()).prefix(prefix))
                                     .uploads()
@@ -87,7 +89,7 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
                                     .toList());
             for (MultipartUpload upload : uploads) {
                 if (upload.key().startsWith(prefix) && !relative(upload.key()).contains("/")) {
-                    S3Upload.abort(bucket, upload.key(), upload.uploadId());
+                    S3Writer.abort(bucket, upload.key(), upload.uploadId());
                 }
             }
         } catch (IOException e) {
@@ -98,8 +100,12 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
     /** Deletes the entry for the prefix, which servers that store objects in a file system keep. */
     @Override
     public void removeIfEmpty() throws IOException {
-        if (!prefix.isEmpty() && list().isEmpty()) {
-            delete("");
+        try {
+            if (!prefix.isEmpty() && list().isEmpty()) {
+                delete("");
+            }
+        } catch (S3Failure e) {
+            LOG.debug("The server refuses to delete the entry for {}", this, e);
         }
     }
 
@@ -117,6 +123,8 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
                     }
                 } catch (NoSuchFileException e) {
                     throw new IOException("another process has removed the files in " + S3Folder.this, e);
+                } catch (AccessDeniedException e) {
+                    LOG.debug("The credentials may only write, so the claim on {} is not checked", S3Folder.this, e);
                 }
             }
 
@@ -125,6 +133,11 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
                 // There is no lock to release.
             }
         };
+    }
+
+    @Override
+    public boolean hasLocks() {
+        return false;
     }
 
     @Override

@@ -41,6 +41,10 @@ class BackupSeriesTest {
         return folder;
     }
 
+    private Path complete(int hours) throws IOException {
+        return Backups.write(series(), hour(hours), Backups.shard("s1", "a", 100));
+    }
+
     private List<Path> contents() throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.toList();
@@ -62,28 +66,27 @@ class BackupSeriesTest {
 
     @Test
     void pruningKeepsTheNewestBackupsAndUnrelatedFiles() throws IOException {
-        backup(0, Manifest.NAME);
+        complete(0);
         backup(1, "s2.rdb");
-        Path second = backup(2, Manifest.NAME);
+        Path second = complete(2);
         backup(3, FolderTarget.UNFINISHED);
-        Path newest = backup(4, Manifest.NAME);
+        Path newest = complete(4);
         Path later = backup(5, FolderTarget.UNFINISHED);
         Path other = Files.createFile(directory.resolve("notes.txt"));
 
         assertThat(newest).hasFileName("2026-12-20T16-00-00Z");
-        assertThat(series().newest()).contains(new LocalFolder(newest));
-        assertThat(series().prune(hour(4), 9)).isEqualTo(3);
-        assertThat(series().prune(hour(4), 2)).isEqualTo(2);
+        assertThat(Backups.prune(series(), hour(4), 9)).isEqualTo(3);
+        assertThat(Backups.prune(series(), hour(4), 2)).isEqualTo(2);
 
         assertThat(contents()).containsExactlyInAnyOrder(second, newest, later, other);
     }
 
     @Test
     void newBackupSurvivesAClockThatWasSetBack() throws IOException {
-        Path beforeClockChange = backup(9, Manifest.NAME);
-        Path justTaken = backup(1, Manifest.NAME);
+        Path beforeClockChange = complete(9);
+        Path justTaken = complete(1);
 
-        assertThat(series().prune(hour(1), 1)).isEqualTo(2);
+        assertThat(Backups.prune(series(), hour(1), 1)).isEqualTo(2);
 
         assertThat(contents()).containsExactlyInAnyOrder(beforeClockChange, justTaken);
     }
@@ -91,13 +94,13 @@ class BackupSeriesTest {
     @Test
     void killedBackupIsRemovedAndRunningOneIsNot() throws IOException {
         backup(0, FolderTarget.UNFINISHED);
-        Path complete = backup(2, Manifest.NAME);
+        Path complete = complete(2);
         Folder running = series().folderFor(hour(1));
         try (Folder.Claim claim = running.claim(FolderTarget.UNFINISHED)) {
             series().removeAbandoned();
             assertThat(contents()).containsExactlyInAnyOrder(complete, Path.of(running.toString()));
 
-            series().prune(hour(2), 1);
+            Backups.prune(series(), hour(2), 1);
             claim.requireHeld();
             assertThatThrownBy(() -> FolderTarget.open(running)).hasMessageContaining("another backup is writing");
         }

@@ -24,6 +24,9 @@ class GroupSeriesTest {
     }
 
     private Path backup(String group, int seconds, String file) throws IOException {
+        if (file.equals(Manifest.NAME)) {
+            return Backups.write(series(group), NOON.plusSeconds(seconds), Backups.shard("s1", "a", 100));
+        }
         Path folder = Path.of(series(group).folderFor(NOON.plusSeconds(seconds)).toString());
         return Files.createFile(Files.createDirectories(folder).resolve(file)).getParent();
     }
@@ -37,8 +40,8 @@ class GroupSeriesTest {
         Path old = backup("a", 0, Manifest.NAME);
         Path newest = backup("a", 1, Manifest.NAME);
         series("a").removeAbandoned();
-        assertThat(series("a").prune(NOON.plusSeconds(1), 1)).isEqualTo(1);
-        assertThat(series(null).prune(NOON.plusSeconds(1), 1)).isEqualTo(1);
+        assertThat(Backups.prune(series("a"), NOON.plusSeconds(1), 1)).isEqualTo(1);
+        assertThat(Backups.prune(series(null), NOON, 1)).isEqualTo(1);
         assertThat(old).doesNotExist();
         assertThat(newest).exists().hasFileName("2026-12-20T12-00-01Z-a");
         assertThat(foreign).allMatch(Files::exists);

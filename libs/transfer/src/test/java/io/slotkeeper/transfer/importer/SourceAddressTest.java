@@ -14,6 +14,8 @@ class SourceAddressTest {
         "redis://old:7000, redis://old:7000",
         "' REDIS://old ', redis://old:6379",
         "rediss://old:7000/, rediss://old:7000",
+        "rediss://shop_redis_1:7000/2, rediss://shop_redis_1:7000",
+        "shop_redis_1, redis://shop_redis_1:6379",
         "old:7000, redis://old:7000",
         "10.0.0.1, redis://10.0.0.1:6379",
         "redis://[::1]:7000, redis://[::1]:7000"
