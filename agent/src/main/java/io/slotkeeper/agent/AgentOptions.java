@@ -1,6 +1,5 @@
 package io.slotkeeper.agent;
 
-import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.protocol.GroupReport;
 import java.util.Objects;
@@ -15,7 +14,7 @@ import java.util.regex.Pattern;
  * @param redis the address at which the agent connects to its node
  * @param announce the node's address for clients and other nodes; if empty, they use {@code redis}, which must then be
  *     a TCP address
- * @param outside the node's address for external clients, if it differs; if empty, they use the host name that the node
+ * @param outside the node's address for external clients, if it differs; without one, they use the host name that the node
  *     announces, if any
  * @param zone the failure domain; empty if unknown
  * @param credentials the login for the node; empty if the node has no password
@@ -27,12 +26,14 @@ import java.util.regex.Pattern;
  *     the server's mode
  * @param roleHook the program to run when the node's role changes
  * @param priority the promotion priority, 0 to {@link #MAX_PRIORITY}; if empty, the server's {@code replica-priority}
+ * @param renamed the commands that have other names on the servers
+ * @param lostWrites where and how much to save of the writes that a failover loses
  */
 public record AgentOptions(
         String name,
         RedisAddress redis,
         Optional<Announce> announce,
-        Optional<Address> outside,
+        OutsideAddress outside,
         String zone,
         Optional<Credentials> credentials,
         Optional<RedisTls> tls,
@@ -41,7 +42,9 @@ public record AgentOptions(
         DrillPermission drills,
         Optional<String> group,
         Optional<RoleHook> roleHook,
-        OptionalInt priority) {
+        OptionalInt priority,
+        RenamedCommands renamed,
+        LostWritesOptions lostWrites) {
     /** The highest number for a priority, which is the least preferred one. */
     public static final int MAX_PRIORITY = 999_999_999;
 
@@ -103,7 +106,7 @@ public record AgentOptions(
                 name,
                 redis,
                 Optional.empty(),
-                Optional.empty(),
+                OutsideAddress.NONE,
                 "",
                 Optional.empty(),
                 Optional.empty(),
@@ -112,7 +115,9 @@ public record AgentOptions(
                 DrillPermission.NONE,
                 Optional.empty(),
                 Optional.empty(),
-                OptionalInt.empty());
+                OptionalInt.empty(),
+                RenamedCommands.NONE,
+                LostWritesOptions.DEFAULTS);
     }
 
     /** Same as {@link #of(String, RedisAddress)}, but with a separate address for clients and other nodes. */
@@ -121,7 +126,7 @@ public record AgentOptions(
                 name,
                 redis,
                 Optional.of(announce),
-                Optional.empty(),
+                OutsideAddress.NONE,
                 "",
                 Optional.empty(),
                 Optional.empty(),
@@ -130,7 +135,9 @@ public record AgentOptions(
                 DrillPermission.NONE,
                 Optional.empty(),
                 Optional.empty(),
-                OptionalInt.empty());
+                OptionalInt.empty(),
+                RenamedCommands.NONE,
+                LostWritesOptions.DEFAULTS);
     }
 
     /** Returns the address at which clients and other nodes reach the node. */
@@ -158,7 +165,9 @@ public record AgentOptions(
                 drills,
                 group,
                 roleHook,
-                priority);
+                priority,
+                renamed,
+                lostWrites);
     }
 
     /** Returns a copy that uses TLS for connections to nodes. */
@@ -176,7 +185,9 @@ public record AgentOptions(
                 drills,
                 group,
                 roleHook,
-                priority);
+                priority,
+                renamed,
+                lostWrites);
     }
 
     /** Returns a copy that serves HTTP on the given port. */
@@ -194,7 +205,9 @@ public record AgentOptions(
                 drills,
                 group,
                 roleHook,
-                priority);
+                priority,
+                renamed,
+                lostWrites);
     }
 
     /** Returns a copy with the given intervals and timeouts. */
@@ -212,7 +225,9 @@ public record AgentOptions(
                 drills,
                 group,
                 roleHook,
-                priority);
+                priority,
+                renamed,
+                lostWrites);
     }
 
     /** Returns a copy with the given drill permission. */
@@ -230,7 +245,9 @@ public record AgentOptions(
                 other,
                 group,
                 roleHook,
-                priority);
+                priority,
+                renamed,
+                lostWrites);
     }
 
     /** Returns a copy for a server without cluster mode in the given group. */
@@ -248,7 +265,9 @@ public record AgentOptions(
                 drills,
                 Optional.of(other),
                 roleHook,
-                priority);
+                priority,
+                renamed,
+                lostWrites);
     }
 
     /** Returns a copy that runs the given hook when the node's role changes. */
@@ -266,7 +285,9 @@ public record AgentOptions(
                 drills,
                 group,
                 Optional.of(other),
-                priority);
+                priority,
+                renamed,
+                lostWrites);
     }
 
     /** Returns a copy with a priority that overrides the server's {@code replica-priority}. */
@@ -284,6 +305,28 @@ public record AgentOptions(
                 drills,
                 group,
                 roleHook,
-                OptionalInt.of(other));
+                OptionalInt.of(other),
+                renamed,
+                lostWrites);
+    }
+
+    /** Returns a copy for servers with renamed commands. */
+    public AgentOptions withRenamed(RenamedCommands other) {
+        return new AgentOptions(
+                name,
+                redis,
+                announce,
+                outside,
+                zone,
+                credentials,
+                tls,
+                timing,
+                endpoints,
+                drills,
+                group,
+                roleHook,
+                priority,
+                other,
+                lostWrites);
     }
 }

@@ -12,10 +12,12 @@ import io.slotkeeper.agent.gate.ImportGate;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.health.AgentMetrics;
 import io.slotkeeper.agent.health.ConditionReporter;
+import io.slotkeeper.agent.health.FailoverChecks;
 import io.slotkeeper.agent.health.HealthServer;
 import io.slotkeeper.agent.health.LoadReporter;
 import io.slotkeeper.agent.health.ServingRole;
 import io.slotkeeper.agent.history.ReplicationHistoryWatch;
+import io.slotkeeper.agent.lostwrites.LostWritesSaver;
 import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.InitialSyncAck;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -65,6 +67,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private Optional<PasswordRenewal> passwordRenewal = Optional.empty();
     private CommandExecutor executor;
     private LeaseGuard guard;
+    private LostWritesSaver lostWrites;
     private ImportGate gate;
     private Optional<RoleHookRunner> roleHook = Optional.empty();
     private Optional<HealthServer> health = Optional.empty();
@@ -92,10 +95,12 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 watch -> new ClusterDriver(vertx, options, settings, watch),
                 watch -> new StandaloneDriver(vertx, options, settings, watch));
         node = driver.node();
-        data = new ReplicationHistoryWatch(vertx, options, node, report -> heartbeats.onData(report));
+        data = new ReplicationHistoryWatch(vertx, options, node, settings, report -> heartbeats.onData(report));
         acks = new ReplicaAckRequester(new SideConnection(vertx, options), settings);
         firstAck = new InitialSyncAck(new SideConnection(vertx, options));
         guard = new LeaseGuard(vertx, options.endpoints(), driver, settings, data.dataTracker());
+        lostWrites = new LostWritesSaver(vertx, options, node, this::isConfirmedPrimary);
+        metrics.trackLostWrites(lostWrites.records()::unreviewedWrites);
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guardStatus);
         heartbeats = new HeartbeatSender(vertx, transport, driver, reporter, options, guard, this::onHeartbeatSent);
@@ -103,7 +108,14 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         client = new ClientConnection(vertx, options);
         declared = new DeclaredReconciler(client, new SideConnection(vertx, options), options.credentials());
         conditions = new ConditionReporter(
-                vertx, heartbeats::onCondition, options, node, settings, this::identity, declared);
+                vertx,
+                condition -> heartbeats.onCondition(lostWrites.records().addTo(condition)),
+                options,
+                node,
+                settings,
+                this::identity,
+                declared,
+                new FailoverChecks(options, node, node.process(), () -> roleHook.flatMap(RoleHookRunner::failure)));
         channel = new SlotChannel(vertx, transport, new SideConnection(vertx, options), options.name());
         load = new LoadReporter(vertx, node, client, heartbeats::onLoad);
         executor = new CommandExecutor(
@@ -112,7 +124,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 driver,
                 settings,
                 new CommandExecutor.Dependencies(
-                        reporter, metrics, guard.decisions(), declared, data::onCommand, dismissed));
+                        reporter, metrics, guard.decisions(), declared, lostWrites, data::onCommand, dismissed));
         certificateRenewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
         passwordRenewal = options.credentials().map(login -> new PasswordRenewal(vertx, node, settings, login));
         roleHook = options.roleHook().map(hook -> new RoleHookRunner(vertx, hook, options.name(), this::groupName));
@@ -147,6 +159,9 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         load.stop();
         client.close();
         executor.stop();
+        lostWrites.stop();
+        // Closed first, because it would report the stopped components as a lost role.
+        Future<Void> healthStopped = health.map(HealthServer::stop).orElse(Future.succeededFuture());
         driver.stop();
         return guard.stop()
                 .eventually(conditions::stop)
@@ -155,7 +170,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 .eventually(acks::stop)
                 .eventually(firstAck::stop)
                 .eventually(node::stop)
-                .eventually(() -> health.map(HealthServer::stop).orElse(Future.succeededFuture()));
+                .eventually(() -> healthStopped);
     }
 
     @Override
@@ -170,6 +185,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         guard.decisions().onStateRead();
         heartbeats.onStateRead();
         executor.onStateRead();
+        lostWrites.onStateRead(lastState);
         acks.onStateRead(lastState);
         firstAck.onStateRead(lastState);
         driver.onState(lastState);
@@ -202,6 +218,12 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 node.state(), guard.decisions().isLeased() && !guard.decisions().isFenced());
     }
 
+    /** An agent that has had no lease since its start cannot tell a managed primary from an observed one. */
+    private Optional<ServingRole> knownRole() {
+        boolean pending = !guard.decisions().enforcesLease() && ServingRole.mayBePrimary(node.state());
+        return pending ? Optional.empty() : Optional.of(servingRole());
+    }
+
     private String groupName() {
         return driver.groupReport().map(GroupReport::name).orElse("");
     }
@@ -226,7 +248,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         }
         return Access.open(vertx, options.endpoints().access()).compose(access -> {
             HealthServer server = new HealthServer(
-                    vertx, options.host(), access, this::notReadyReason, this::servingRole, this::scrape);
+                    vertx, options.host(), access, this::notReadyReason, this::knownRole, this::scrape);
             health = Optional.of(server);
             return server.start(options.endpoints().healthPort());
         });

@@ -27,6 +27,7 @@ import io.vertx.core.Vertx;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
@@ -36,6 +37,8 @@ import java.util.function.Supplier;
  * briefly for the reply. An extra heartbeat is sent immediately after any change that could affect a decision.
  */
 final class HeartbeatSender {
+    private static final long OUTSIDE_RELOAD_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
+
     private final Vertx vertx;
     private final Heartbeats sender;
     private final AgentOptions options;
@@ -47,6 +50,7 @@ final class HeartbeatSender {
     private final HeartbeatPacer schedule;
     private final LeaseGuard guard;
     private Optional<PeriodicTimer> ticker = Optional.empty();
+    private Optional<PeriodicTimer> outsideReload = Optional.empty();
     private final SoleProcess soleProcess = new SoleProcess();
     private boolean stopped;
     private int sentApplyErrors;
@@ -87,11 +91,18 @@ final class HeartbeatSender {
                 vertx,
                 () -> schedule.intervalMillis(guard.decisions().timing(), System.nanoTime()),
                 this::probeAndSend));
+        if (options.outside().canChange()) {
+            outsideReload = Optional.of(PeriodicTimer.startAligned(
+                    vertx,
+                    OUTSIDE_RELOAD_MILLIS,
+                    () -> vertx.executeBlocking(Executors.callable(options.outside()::reload), false)));
+        }
     }
 
     void stop() {
         stopped = true;
         ticker.ifPresent(PeriodicTimer::stop);
+        outsideReload.ifPresent(PeriodicTimer::stop);
     }
 
     /** Sends a heartbeat if the node's state has changed significantly since the last heartbeat. */
@@ -202,12 +213,13 @@ final class HeartbeatSender {
      */
     private Optional<ExternalAddressReport> outsideReport() {
         if (node.state().nodeState().filter(ReportedNodeState::isStandalone).isPresent()) {
-            return Optional.of(new ExternalAddressReport(options.name(), options.outside()));
+            return Optional.of(
+                    new ExternalAddressReport(options.name(), options.outside().current()));
         }
         return node.clusterNodes()
                 .map(nodes -> new ExternalAddressReport(
-                        options.name(),
-                        options.outside().or(() -> Optional.of(nodes.myself().hostname())
+                        options.name(), options.outside().current().or(() -> Optional.of(
+                                        nodes.myself().hostname())
                                 .filter(name -> !name.isEmpty())
                                 .map(name ->
                                         new Address(name, options.announced().port())))));

@@ -4,9 +4,11 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.ReplicationLogin;
 import io.slotkeeper.bus.line.PeriodicTimer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,10 +73,11 @@ final class PasswordRenewal {
                         return Future.failedFuture(
                                 "the node rejected the new password, which will be retried: " + reply.error());
                     }
+                    String previous = credentials.password().reveal();
                     credentials.password().update(next);
                     LOG.info("The password has changed; new connections log in with it");
                     if (usesAgentLogin()) {
-                        updateMasterauth();
+                        updateMasterauth(previous);
                     }
                     return Future.succeededFuture();
                 });
@@ -91,11 +94,14 @@ final class PasswordRenewal {
                 .isPresent();
     }
 
-    private void updateMasterauth() {
-        node.run(NodeRequests.configSet("masterauth", credentials.password().reveal()))
-                .onSuccess(this::onMasterauthReply)
-                .onFailure(lost ->
-                        LOG.debug("The node is unreachable; masterauth will be set when the node is configured"));
+    private void updateMasterauth(String previous) {
+        ReplicationLogin.read(node)
+                .compose(login -> login.hasUserOf(credentials) && login.hasPassword(previous)
+                        ? node.run(List.of(ReplicationLogin.renewal(credentials)))
+                        : Future.<List<NodeReply>>succeededFuture(List.of()))
+                .onSuccess(replies -> replies.forEach(this::onMasterauthReply))
+                .onFailure(lost -> LOG.debug(
+                        "The node is unreachable; masterauth will be set when its primary rejects the old one"));
     }
 
     private void onMasterauthReply(NodeReply reply) {

@@ -30,6 +30,7 @@ final class RoleHookRunner {
     private OptionalLong retryNanos = OptionalLong.empty();
     private Future<Void> run = Future.succeededFuture();
     private boolean stopped;
+    private Optional<String> failure = Optional.empty();
 
     RoleHookRunner(Vertx vertx, RoleHook hook, String agent, Supplier<String> group) {
         this.vertx = vertx;
@@ -48,6 +49,11 @@ final class RoleHookRunner {
         }
     }
 
+    /** Returns how the last completed run has failed, as a predicate. */
+    Optional<String> failure() {
+        return failure;
+    }
+
     /** Runs the hook a last time, for no role, because nothing guards the node from now on. Never fails. */
     Future<Void> stop() {
         stopped = true;
@@ -60,8 +66,9 @@ final class RoleHookRunner {
         List<String> command = new ArrayList<>(hook.command());
         command.addAll(List.of(next.label(), group.get(), agent));
         return vertx.executeBlocking(() -> execute(command), false)
-                .otherwise(failure -> "could not be run: " + failure.getMessage())
+                .otherwise(cause -> "could not be run: " + cause.getMessage())
                 .map(problem -> {
+                    failure = Optional.of(problem).filter(text -> !text.isEmpty());
                     if (problem.isEmpty()) {
                         LOG.info("The --on-role-change program has completed for the role {}", next.label());
                     } else {

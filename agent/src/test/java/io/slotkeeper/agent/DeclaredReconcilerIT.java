@@ -96,6 +96,19 @@ class DeclaredReconcilerIT {
     }
 
     @Test
+    void onlyTheManagedClassesOfABufferLimitCanDrift() {
+        String name = "client-output-buffer-limit";
+        Declared limits = Declared.NONE.with(Declared.SETTING + name, Optional.of("REPLICA 2kb 1kb 9 pubsub 3 2 1"));
+        assertThat(call(() -> reconciler.apply(limits, false))).isEmpty();
+
+        command("CONFIG", "SET", name, "normal 1gb 1gb 5");
+        assertThat(manualChanges()).isEmpty();
+
+        command("CONFIG", "SET", name, "pubsub 4 2 1");
+        assertThat(manualChanges()).containsEntry(Declared.SETTING + name, "slave 2048 1024 9 pubsub 4 2 1");
+    }
+
+    @Test
     void anUndetectedRestartIsNotAManualChange() {
         assertThat(call(() -> reconciler.apply(USER, false))).isEmpty();
 

@@ -7,6 +7,7 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DisconnectClientsIT {
@@ -24,15 +25,16 @@ class DisconnectClientsIT {
                 String ordinaryId = "id=" + ordinary.command("CLIENT", "ID");
                 subscriber.command("SUBSCRIBE", "news");
                 reader.command("READONLY");
-                List<String> others = clients(reader).stream()
-                        .filter(id -> !id.equals(ordinaryId))
+                // The agents also open short-lived connections, so only the oldest of each kind is compared.
+                List<String> others = Stream.of("name=slotkeeper-agent", "flags=M", "flags=P", "flags=r")
+                        .map(kind -> clients(reader, " " + kind + " ").get(0))
                         .toList();
 
                 assertThat(harness.execute(0, DISCONNECT).result()).isEqualTo(CommandReply.Result.FAILED);
                 harness.expectDone(1, DISCONNECT);
                 harness.expectDone(1, DISCONNECT);
 
-                assertThat(clients(reader)).doesNotContain(ordinaryId).containsAll(others);
+                assertThat(clients(reader, "")).doesNotContain(ordinaryId).containsAll(others);
             }
         }
     }
@@ -51,9 +53,11 @@ class DisconnectClientsIT {
         }
     }
 
-    private static List<String> clients(RedisProbe probe) {
+    /** Returns the IDs of the clients whose description contains the text, oldest first. */
+    private static List<String> clients(RedisProbe probe, String text) {
         return ((String) probe.command("CLIENT", "LIST"))
                 .lines()
+                .filter(line -> line.contains(text))
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .toList();
     }

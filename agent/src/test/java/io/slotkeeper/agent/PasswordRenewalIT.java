@@ -60,7 +60,7 @@ class PasswordRenewalIT {
     }
 
     @Test
-    void aNodeKeepsItsOwnReplicationLoginUntilItIsConfigured(@TempDir Path dir) throws IOException {
+    void aNodeKeepsItsOwnReplicationUser(@TempDir Path dir) throws IOException {
         Path file = Files.writeString(dir.resolve("password"), OLD);
         Secret password = Secret.ofFile(file);
         try (AgentHarness harness = new AgentHarness(RedisBinary.find(), 1, options -> options.withPassword(OLD));
@@ -69,6 +69,7 @@ class PasswordRenewalIT {
             probe.command("CONFIG", "SET", "masterauth", "own-for-test");
             harness.startAgent(harness.options(0).withCredentials(new Credentials(Optional.empty(), password)));
             harness.awaitState(0, state -> true);
+            harness.expectDone(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
 
             probe.command("ACL", "SETUSER", "default", ">" + NEW);
             Files.writeString(file, NEW);
@@ -77,8 +78,8 @@ class PasswordRenewalIT {
             assertThat(probe.config("masterauth")).isEqualTo("own-for-test");
 
             harness.expectDone(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
-            assertThat(probe.config("masteruser")).isEmpty();
-            assertThat(probe.config("masterauth")).isEqualTo(NEW);
+            assertThat(probe.config("masteruser")).isEqualTo("replicator");
+            assertThat(probe.config("masterauth")).isEqualTo("own-for-test");
         }
     }
 

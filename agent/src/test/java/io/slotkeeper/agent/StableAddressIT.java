@@ -33,7 +33,7 @@ class StableAddressIT {
     private static final Path CONFIG = Path.of("../deploy/haproxy/haproxy.cfg");
     private static final int NODES = 3;
 
-    private final List<Integer> ports = FreePorts.reserve(NODES + 2);
+    private final List<Integer> ports = FreePorts.reserve(NODES + 3);
 
     @TempDir
     Path directory;
@@ -44,7 +44,7 @@ class StableAddressIT {
     }
 
     @Test
-    void haproxyFollowsASwitchoverAndACrash() throws Exception {
+    void haproxyIgnoresAnAgentRestartAndFollowsASwitchoverAndACrash() throws Exception {
         Path program = RedisBinary.onPath("haproxy")
                 .or(() -> Optional.of(Path.of("/usr/sbin/haproxy")).filter(Files::isExecutable))
                 .orElseGet(() -> Assumptions.abort("needs haproxy"));
@@ -61,6 +61,18 @@ class StableAddressIT {
                     .redirectOutput(directory.resolve("haproxy.log").toFile()));
             try {
                 awaitWrite(writer, reader, harness, 0);
+
+                Object connection = writer.command("CLIENT", "ID");
+                harness.grantingLeases = false;
+                AgentHarness.get(harness.agents.get(0).stop());
+                assertServesThroughout(writer, connection);
+                harness.startAgent(harness.options(0).withGroup("jobs").withHealthPort(ports.get(0)));
+                harness.agents.set(0, harness.agents.remove(NODES));
+                assertThat(status("GET", 0, "/primary")).isEqualTo(503);
+                assertServesThroughout(writer, connection);
+                harness.grantingLeases = true;
+                GroupHarness.await(() -> status("GET", 0, "/primary") == 200);
+                assertServesThroughout(writer, connection);
 
                 assertThat(harness.promote(1, group.pause(0)).result()).isEqualTo(CommandReply.Result.DONE);
                 group.replicate(0, 1);
@@ -94,10 +106,22 @@ class StableAddressIT {
                 () -> !reader.role().primary() && reader.get("primary").equals(Optional.of(runId)));
     }
 
+    /** Asserts over many of HAProxy's checks that the connection stays open, and that new ones can write. */
+    private void assertServesThroughout(RedisProbe writer, Object connection) {
+        long end = System.nanoTime() + Duration.ofSeconds(1).toNanos();
+        while (System.nanoTime() - end < 0) {
+            assertThat(writer.command("CLIENT", "ID")).isEqualTo(connection);
+            try (RedisProbe newcomer = new RedisProbe(new HostAndPort("127.0.0.1", ports.get(NODES)))) {
+                assertThat(newcomer.command("SET", "newcomer", "1")).isEqualTo("OK");
+            }
+        }
+    }
+
     /** Writes the shipped file with this test's addresses. */
     private String config(AgentHarness harness) throws IOException {
         String text = Files.readString(CONFIG)
                 .replace("bind :6380", "bind 127.0.0.1:" + ports.get(NODES))
+                .replace(":6382", ":" + ports.get(NODES + 2))
                 .replace("bind :6381", "bind 127.0.0.1:" + ports.get(NODES + 1));
         for (int i = 0; i < NODES; i++) {
             text = text.replace(

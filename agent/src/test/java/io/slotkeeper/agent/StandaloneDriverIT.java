@@ -8,8 +8,10 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -301,11 +303,50 @@ class StandaloneDriverIT {
             assertThatThrownBy(() -> client.command("SET", "a", "1")).hasMessageStartingWith("READONLY");
             harness.awaitHeartbeat(0, beat -> beat.group().orElseThrow().listened());
 
+            OwnSettings own = harness.awaitHeartbeat(0, beat -> beat.condition()
+                            .filter(condition ->
+                                    condition.ownSettings().values().containsKey("replica-read-only"))
+                            .isPresent())
+                    .condition()
+                    .orElseThrow()
+                    .ownSettings();
+            assertThat(own.values()).containsEntry("replica-read-only", "no").containsEntry("masterauth", "");
+
             harness.grantingLeases = false;
             harness.expectDone(0, new AgentCommand.Release(original));
+            assertThat(client.config("replica-read-only")).isEqualTo("no");
 
+            client.command("CONFIG", "SET", "replica-read-only", "yes");
+            harness.expectDone(0, new AgentCommand.Release(original, Optional.of(own)));
             assertThat(client.config("replica-read-only")).isEqualTo("no");
             assertThat(client.config("cluster-node-timeout")).isEqualTo("15000");
+        }
+    }
+
+    @Test
+    void aReplicationPasswordIsReplacedOnlyOnceThePrimaryRejectsIt() {
+        try (GroupHarness group = new GroupHarness(
+                RedisBinary.find(), 2, options -> options.withPassword("secret").withLine("replica-read-only no"))) {
+            AgentHarness harness = group.harness;
+            for (int i = 0; i < 2; i++) {
+                group.client(i).command("ACL", "SETUSER", "default", ">shared");
+                group.client(i).command("CONFIG", "SET", "masterauth", "shared");
+                harness.startAgent(
+                        harness.options(i).withCredentials(new Credentials(Optional.empty(), Secret.of("secret"))));
+            }
+            group.form();
+            Heartbeat heartbeat = harness.awaitHeartbeat(1, beat -> beat.condition()
+                    .filter(condition -> !condition.ownSettings().values().isEmpty())
+                    .isPresent());
+            assertThat(heartbeat.condition().orElseThrow().ownSettings().values())
+                    .doesNotContainKey("masterauth");
+            assertThat(group.client(1).config("masterauth")).isEqualTo("shared");
+
+            group.client(0).command("ACL", "SETUSER", "default", "<shared");
+            group.client(0).command("CLIENT", "KILL", "TYPE", "replica");
+
+            GroupHarness.await(() -> group.client(1).config("masterauth").equals("secret"));
+            harness.awaitState(1, ReportedNodeState::linkUp);
         }
     }
 }

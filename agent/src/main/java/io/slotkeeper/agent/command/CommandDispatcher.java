@@ -8,6 +8,7 @@ import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
+import io.slotkeeper.agent.lostwrites.LostWritesSaver;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -47,11 +48,13 @@ final class CommandDispatcher implements NodeDriver.Registry {
             CommandType.DISCLAIM,
             CommandType.FORGET,
             CommandType.BAR_REPLICAS,
-            CommandType.LIFT_BAR);
+            CommandType.LIFT_BAR,
+            CommandType.DELAY_SYNCS);
 
     private final Handlers handlers = new Handlers();
 
     private final ConfigureHandler configure;
+    private final LostWritesSaver lostWrites;
 
     CommandDispatcher(
             Vertx vertx,
@@ -75,7 +78,11 @@ final class CommandDispatcher implements NodeDriver.Registry {
         on(CommandType.LIFT_BAR, AgentCommand.LiftBar.class, bar::lift);
         on(CommandType.PAUSE_WRITES, AgentCommand.PauseWrites.class, pause::pause);
         on(CommandType.RESUME_WRITES, AgentCommand.ResumeWrites.class, pause::resume);
-        on(CommandType.FENCE, AgentCommand.Fence.class, fence::fence);
+        lostWrites = dependencies.lostWrites();
+        on(CommandType.FENCE, AgentCommand.Fence.class, (command, validity) -> fence.fence(command, validity)
+                .compose(outcome -> driver.isStandalone()
+                        ? Future.succeededFuture(outcome)
+                        : lostWrites.awaitCapture().map(outcome)));
         on(CommandType.UNFENCE, AgentCommand.Unfence.class, fence::unfence);
         on(CommandType.REQUIRE_REPLICAS, AgentCommand.RequireReplicas.class, fence::requireReplicas);
         on(
@@ -109,12 +116,27 @@ final class CommandDispatcher implements NodeDriver.Registry {
                 CommandType.DRILL,
                 AgentCommand.Drill.class,
                 new DrillHandler(vertx, options.name(), options.drills(), node));
+        on(
+                CommandType.SETTLE_LOST_WRITES,
+                AgentCommand.SettleLostWrites.class,
+                (command, validity) ->
+                        Future.succeededFuture(lostWrites.settle(command).markFresh()));
+        on(CommandType.ACCESS_LOST_WRITES, AgentCommand.AccessLostWrites.class, (command, validity) -> lostWrites
+                .records()
+                .access(command));
+        on(
+                CommandType.DELAY_SYNCS,
+                AgentCommand.DelaySyncs.class,
+                (command, validity) -> delaySyncs(node, command.delayed()));
         driver.addHandlers(this, pause, fence::bypass);
     }
 
     /** Executes a command. */
     Future<Outcome> handle(AgentCommand command, Validity validity) {
-        return handlers.handle(command, validity, () -> "the mode of this node does not support " + command.type());
+        return lostWrites
+                .before(command)
+                .compose(ready -> handlers.handle(
+                        command, validity, () -> "the mode of this node does not support " + command.type()));
     }
 
     /** Returns whether the command must wait until all earlier multi-step commands have completed. */
@@ -138,6 +160,19 @@ final class CommandDispatcher implements NodeDriver.Registry {
         }
         return node.runAndRefresh(List.of(NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.OPEN.value())))
                 .map(replies -> Outcome.ofReplies(replies).markFresh());
+    }
+
+    private static Future<Outcome> delaySyncs(NodeWatch node, boolean delayed) {
+        return node.run(List.of(NodeRequests.configGet(SyncGuard.SETTING), NodeRequests.configGet("appendonly")))
+                .compose(replies -> {
+                    boolean open = SyncGuard.parse(replies.get(0).element(1).text()) == SyncGuard.OPEN;
+                    if (!open || (delayed && !replies.get(1).fields().containsValue("yes"))) {
+                        return Future.succeededFuture(Outcome.DONE);
+                    }
+                    String delay = delayed ? Integer.toString(AgentCommand.DelaySyncs.SECONDS) : SyncGuard.OPEN.value();
+                    return node.run(List.of(NodeRequests.configSet(SyncGuard.SETTING, delay)))
+                            .map(Outcome::ofReplies);
+                });
     }
 
     private static Future<Outcome> dismiss(AgentCommand.Dismiss command, Consumer<Dismissal> dismissed) {

@@ -8,6 +8,7 @@ import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.health.AgentMetrics;
+import io.slotkeeper.agent.lostwrites.LostWritesSaver;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -48,6 +49,10 @@ public final class CommandExecutor {
     /** The delay for non-urgent work after a role change. Clients have found the new primary by then. */
     private static final long DEFERRED_WORK_MILLIS = 50;
 
+    /** Frequent commands that change nothing on the node. */
+    private static final Set<CommandType> UNLOGGED =
+            Set.of(CommandType.REPORT, CommandType.SETTLE_LOST_WRITES, CommandType.ACCESS_LOST_WRITES);
+
     private final Vertx vertx;
     private final AgentOptions options;
     private final NodeDriver driver;
@@ -72,6 +77,7 @@ public final class CommandExecutor {
             AgentMetrics metrics,
             NodeGuard nodeGuard,
             DeclaredReconciler declared,
+            LostWritesSaver lostWrites,
             Consumer<GuardedCommand> commandListener,
             Consumer<Dismissal> dismissed) {}
 
@@ -225,7 +231,7 @@ public final class CommandExecutor {
         metrics.recordCommand(command.command().type(), outcome.result(), micros);
         if (outcome.result() != Result.DONE) {
             LOG.info("Command {} did not succeed ({}): {}", command.command().type(), outcome.result(), outcome.text());
-        } else if (command.command().type() != CommandType.REPORT) {
+        } else if (!UNLOGGED.contains(command.command().type())) {
             LOG.info(
                     "Command {} completed in {} us, term {}, shard {}, epoch {}",
                     command.command().type(),

@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.ReplicationLogin;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -41,18 +42,21 @@ final class ConfigureHandler implements CommandHandler<AgentCommand.Configure> {
 
     @Override
     public Future<Outcome> handle(AgentCommand.Configure command, Validity validity) {
-        Map<String, String> wanted = new TreeMap<>(command.settings());
-        credentials.ifPresent(login -> {
-            wanted.put("masterauth", login.password().reveal());
-            // Set this for the default user too, because the password is not valid for any other user.
-            wanted.put("masteruser", login.user().orElse(""));
-        });
+
         Optional<String> runId = node.state().nodeState().map(ReportedNodeState::runId);
-        return apply(wanted).onSuccess(outcome -> {
-            if (outcome.text().isEmpty()) {
-                runId.ifPresent(settings::markConfigured);
-            }
-        });
+        Future<Map<String, String>> login = credentials
+                .map(agent -> ReplicationLogin.read(new ServingNode(node)).map(own -> own.completedWith(agent)))
+                .orElseGet(() -> Future.succeededFuture(Map.of()));
+        return login.compose(loginSettings -> {
+                    Map<String, String> wanted = new TreeMap<>(command.settings());
+                    wanted.putAll(loginSettings);
+                    return apply(wanted);
+                })
+                .onSuccess(outcome -> {
+                    if (outcome.text().isEmpty()) {
+                        runId.ifPresent(settings::markConfigured);
+                    }
+                });
     }
 
     /** Restores the original value of every changed setting. */

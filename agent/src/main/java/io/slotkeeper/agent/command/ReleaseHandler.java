@@ -6,10 +6,12 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.agent.HistoryMarker;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -34,18 +36,24 @@ final class ReleaseHandler implements CommandHandler<AgentCommand.Release> {
         if (refusal.isPresent()) {
             return Future.succeededFuture(Outcome.failed(refusal.get()));
         }
-        // Only this agent remembers the values that are not in the Raft log, such as passwords.
+        // The Raft log lacks the newest values, and all further ones while a coordinator runs release 0.3.
         return configure
                 .restore()
-                .compose(restored ->
-                        configure.applyWithoutSaving(command.originalConfig().settings()))
+                .compose(restored -> configure.applyWithoutSaving(command.settings()))
                 .compose(put -> {
                     if (put.result() == Result.DONE) {
                         settings.clear();
                     }
-                    // A replica rejects this command and receives the deletion from its primary.
-                    return node.runAndRefresh(List.of(NodeRequests.of("FUNCTION", "DELETE", HistoryMarker.LIBRARY)))
-                            .map(read -> put.markFresh());
+                    return node.runAndRefresh(deleteMarker()).map(read -> put.markFresh());
                 });
+    }
+
+    /** A replica receives the deletion from its primary. If it is writable and has deleted the marker itself, that command fails. */
+    private List<Request> deleteMarker() {
+        boolean replica = node.state()
+                .nodeState()
+                .filter(state -> state.role() == NodeRole.REPLICA)
+                .isPresent();
+        return replica ? List.of() : List.of(NodeRequests.of("FUNCTION", "DELETE", HistoryMarker.LIBRARY));
     }
 }

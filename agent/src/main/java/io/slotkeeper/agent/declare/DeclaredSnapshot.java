@@ -5,6 +5,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.declare.AclRules;
+import io.slotkeeper.core.declare.SettingParts;
 import io.slotkeeper.core.protocol.Declared;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,10 +65,12 @@ final class DeclaredSnapshot {
             }
         }
         int next = 2;
-        for (String name : wanted.of(Declared.SETTING).keySet()) {
+        for (Map.Entry<String, String> managed : wanted.of(Declared.SETTING).entrySet()) {
+            String name = Declared.SETTING + managed.getKey();
             NodeReply setting = replies.get(next++);
             if (setting.size() == 2) {
-                rules.put(Declared.SETTING + name, setting.element(1).text());
+                rules.put(
+                        name, SettingParts.managedParts(name, setting.element(1).text(), managed.getValue()));
             } else if (setting.isError()) {
                 unreadable.add(Declared.SETTING);
             }

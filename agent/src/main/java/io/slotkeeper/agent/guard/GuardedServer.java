@@ -5,6 +5,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.core.agent.CpuTimes;
 import io.slotkeeper.core.agent.GuardedNode;
 import io.slotkeeper.core.agent.LeaseEffect;
 import io.slotkeeper.core.agent.NodeState;
@@ -15,7 +16,6 @@ import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,8 +97,8 @@ final class GuardedServer implements GuardedNode {
     }
 
     @Override
-    public void measureCpuWait(String runId, LongConsumer onResult) {
-        node.process().waitedNanos(runId).onSuccess(onResult::accept);
+    public void measureCpuWait(String runId, Consumer<CpuTimes> onResult) {
+        node.process().cpuTimes(runId).onSuccess(onResult::accept);
     }
 
     @Override

@@ -87,7 +87,11 @@ final class PeerLeaseTransport {
                 .onFailure(e -> LOG.debug("The agent did not answer its own warm-up request: {}", e.getMessage()));
     }
 
-    private static void answer(NetSocket socket, byte[] bytes, Function<PeerLeaseRequest, PeerLeaseReply> handler) {
+    private void answer(NetSocket socket, byte[] bytes, Function<PeerLeaseRequest, PeerLeaseReply> handler) {
+        if (endpoints.identity().filter(own -> own.isOfOtherGroup(socket)).isPresent()) {
+            socket.close();
+            return;
+        }
         try {
             Framing.write(socket, handler.apply(PeerLeaseRequest.decode(bytes)).encode());
         } catch (MalformedEncodingException e) {

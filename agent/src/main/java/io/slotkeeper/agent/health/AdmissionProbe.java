@@ -52,8 +52,8 @@ final class AdmissionProbe implements NodeConnection.Listener {
         AgentOptions.Announce announced = options.announced();
         loopbackOnly = !LOOPBACK.matcher(announced.host()).matches()
                 && Arrays.stream(bind.split(" ", -1)).allMatch(LOOPBACK.asMatchPredicate());
-        attempt = Optional.of(new NodeConnection(
-                vertx, RedisAddress.tcp(announced.host(), announced.port()), options.tls(), options.timing(), this));
+        attempt = Optional.of(
+                new NodeConnection(vertx, RedisAddress.tcp(announced.host(), announced.port()), options, this));
         attempt.get().open();
     }
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
 /** The agent's meters. Thread-safe. */
@@ -43,6 +44,13 @@ public final class AgentMetrics {
                 .register(registry);
         Gauge.builder("slotkeeper.agent.node.up", () -> nodeUp.getAsBoolean() ? 1 : 0)
                 .description("1 while the node answers and can be used")
+                .register(registry);
+    }
+
+    /** Exports the number of saved lost writes that the operator has neither applied nor discarded. */
+    public void trackLostWrites(LongSupplier unreviewed) {
+        Gauge.builder("slotkeeper.agent.lost.writes", unreviewed::getAsLong)
+                .description("Saved writes that a failover has lost, until they are applied or discarded")
                 .register(registry);
     }
 

@@ -97,6 +97,11 @@ final class ConditionQueries {
         return policy.startsWith("allkeys-") && Keyspace.parse(keyspace).keys() > 0;
     }
 
+    /** Returns the {@code repl-backlog-size} from the replies to {@link #OBSTACLES}. */
+    static long backlogBytes(List<NodeReply> replies) {
+        return InfoReply.parse(replies.get(3).text()).number("repl_backlog_size", Long.MAX_VALUE);
+    }
+
     /** Returns the {@code bind} setting from the replies to {@link #OBSTACLES}. */
     static String bind(List<NodeReply> replies) {
         return setting(replies.get(7));

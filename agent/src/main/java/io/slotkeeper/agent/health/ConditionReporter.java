@@ -9,6 +9,7 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.core.agent.BacklogAdvice;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -20,6 +21,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -42,9 +44,13 @@ public final class ConditionReporter {
     private final AdmissionProbe admission;
     private final PauseProbe pause;
     private final ImportProbe imports;
+    private final OwnSettingsProbe ownSettings;
     private final BootGuardWatch boot;
     private final Supplier<AgentIdentity> identity;
     private final DeclaredReconciler declared;
+    private final FailoverChecks checks;
+    private final String host;
+    private final BacklogAdvice backlog = new BacklogAdvice();
     private Optional<Map<String, String>> users = Optional.empty();
     private Optional<Map<String, String>> userRules = Optional.empty();
     private List<String> aclLines = List.of();
@@ -60,8 +66,11 @@ public final class ConditionReporter {
             NodeWatch node,
             NodeSettings settings,
             Supplier<AgentIdentity> identity,
-            DeclaredReconciler declared) {
+            DeclaredReconciler declared,
+            FailoverChecks checks) {
         this.declared = declared;
+        this.checks = checks;
+        this.host = options.host();
         this.vertx = vertx;
         this.listener = listener;
         this.node = node;
@@ -69,6 +78,7 @@ public final class ConditionReporter {
         this.admission = new AdmissionProbe(vertx, options);
         this.pause = new PauseProbe(side);
         this.imports = new ImportProbe(node);
+        this.ownSettings = new OwnSettingsProbe(node, settings, options.credentials());
         this.boot = new BootGuardWatch(side, node.process(), settings);
         this.identity = identity;
     }
@@ -102,6 +112,9 @@ public final class ConditionReporter {
             node.run(ConditionQueries.LOCAL_CONFIG).onSuccess(this::onLocalConfig);
         }
         imports.check(now.nodeState())
+                .compose(checked -> now.nodeState()
+                        .map(state -> checks.run(state, aclLines).compose(done -> ownSettings.check(state)))
+                        .orElseGet(Future::succeededFuture))
                 .compose(checked -> node.run(ConditionQueries.OBSTACLES))
                 .onSuccess(replies -> publish(server, replies))
                 .onComplete(done -> checking = false);
@@ -132,7 +145,14 @@ public final class ConditionReporter {
         AgentIdentity self = identity.get();
         listener.accept(declared.addTo(NodeCondition.of(self.name(), self.instance(), obstacle, users, libraries)
                 .withUserRules(userRules)
+                .withChecks(host, checks.failed())
                 .withSettings(ConditionQueries.replicationSettings(replies))
+                .withOwnSettings(ownSettings.found())
+                .withAdvisedBacklog(node.state()
+                        .nodeState()
+                        .map(state -> backlog.check(
+                                state, ConditionQueries.backlogBytes(replies), System.nanoTime() / 1_000_000))
+                        .orElse(OptionalLong.empty()))
                 .withImport(imports.found(System.nanoTime()))
                 .withProcess(server.release(), boot.guard())));
     }

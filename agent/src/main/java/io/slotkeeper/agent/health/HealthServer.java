@@ -18,15 +18,17 @@ import java.util.function.Supplier;
  * means that the node responds and is usable. Metrics require the same read token as the coordinators.
  *
  * <p>{@code /primary} and {@code /replica} are health checks for load balancers. They return 200 while the node has that
- * {@link ServingRole}, and 503 otherwise.
+ * {@link ServingRole}, and 503 otherwise. The header {@value #PENDING} marks the 503 of an agent that does not know yet whether its
+ * node may serve, so that a load balancer can keep its last decision while the agent restarts.
  */
 public final class HealthServer {
+    private static final String PENDING = "Slotkeeper-Pending";
     private static final Set<HttpMethod> CHECK_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
     private final String host;
     private final Access access;
     private final Supplier<Optional<String>> notReady;
-    private final Supplier<ServingRole> role;
+    private final Supplier<Optional<ServingRole>> role;
     private final Supplier<String> scrape;
     private final HttpServer server;
 
@@ -36,7 +38,7 @@ public final class HealthServer {
      * @param host the bind address
      * @param access the access control; closed with the server
      * @param notReady supplies the reason why the agent is not ready; empty if it is ready
-     * @param role supplies the node's current role
+     * @param role supplies the node's current role; empty while it is pending
      * @param scrape supplies all metrics in the Prometheus text format
      */
     public HealthServer(
@@ -44,7 +46,7 @@ public final class HealthServer {
             String host,
             Access access,
             Supplier<Optional<String>> notReady,
-            Supplier<ServingRole> role,
+            Supplier<Optional<ServingRole>> role,
             Supplier<String> scrape) {
         this.host = host;
         this.access = access;
@@ -91,7 +93,11 @@ public final class HealthServer {
 
     private void checkRole(HttpServerRequest request, ServingRole wanted) {
         if (CHECK_METHODS.contains(request.method())) {
-            ServingRole current = role.get();
+            Optional<ServingRole> known = role.get();
+            if (known.isEmpty()) {
+                request.response().putHeader(PENDING, "true");
+            }
+            ServingRole current = known.orElse(ServingRole.NONE);
             request.response().putHeader("Cache-Control", "no-store");
             text(request, current == wanted ? 200 : 503, current.label());
         } else {

@@ -39,6 +39,12 @@ public enum ServingRole {
         return mayWrite && !node.refusesWrites() && !node.slots().isEmpty() ? PRIMARY : NONE;
     }
 
+    /** Returns whether nothing that the agent has read so far would keep the node from being the primary, given a lease. */
+    public static boolean mayBePrimary(NodeState state) {
+        boolean unread = state.process() == ProcessState.UNKNOWN && state.problem() == NodeProblem.NONE;
+        return unread || of(state, true) == PRIMARY;
+    }
+
     /** Returns the name in lower case. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);

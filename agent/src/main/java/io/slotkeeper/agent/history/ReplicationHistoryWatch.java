@@ -5,6 +5,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.SideConnection;
@@ -67,11 +68,15 @@ public final class ReplicationHistoryWatch {
      *     changes
      */
     public ReplicationHistoryWatch(
-            Vertx vertx, AgentOptions options, NodeWatch watched, Consumer<DataReport> listener) {
+            Vertx vertx,
+            AgentOptions options,
+            NodeWatch watched,
+            NodeSettings settings,
+            Consumer<DataReport> listener) {
         this.files = new FileWatch(watched);
         this.agent = options.name();
         this.node = new SideConnection(vertx, options);
-        this.linkDiagnosis = new ReplicationLinkDiagnosis(vertx, options);
+        this.linkDiagnosis = new ReplicationLinkDiagnosis(vertx, options, settings);
         this.listener = listener;
     }
 

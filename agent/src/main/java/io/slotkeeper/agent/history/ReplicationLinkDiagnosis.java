@@ -1,32 +1,41 @@
 package io.slotkeeper.agent.history;
 
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.ReplicationLogin;
 import io.slotkeeper.agent.node.SideConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Diagnoses why a replica's link to its primary is down, by connecting to the primary with the replica's
- * {@code masteruser} and {@code masterauth}. Those values are never logged or reported. Runs on the agent's event loop.
+ * {@code masteruser} and {@code masterauth}. Those values are never logged or reported. An outdated password
+ * is renewed; see {@link ReplicationLogin}. Runs on the agent's event loop.
  */
 final class ReplicationLinkDiagnosis {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicationLinkDiagnosis.class);
     private static final long DOWN_THRESHOLD_SECONDS = 2;
     /** The grace period after startup, during which it is normal that the link has never been up. */
     private static final long STARTUP_GRACE_SECONDS = 10;
 
     private final Vertx vertx;
     private final AgentOptions options;
+    private final NodeSettings settings;
 
-    ReplicationLinkDiagnosis(Vertx vertx, AgentOptions options) {
+    ReplicationLinkDiagnosis(Vertx vertx, AgentOptions options, NodeSettings settings) {
+        this.settings = settings;
         this.vertx = vertx;
         this.options = options;
     }
@@ -49,9 +58,12 @@ final class ReplicationLinkDiagnosis {
         RedisAddress address =
                 RedisAddress.tcp(replication.text("master_host"), (int) replication.number("master_port", 0));
         SideConnection primaryConnection = new SideConnection(vertx, options, address);
-        return node.run(List.of(NodeRequests.configGet("masteruser"), NodeRequests.configGet("masterauth")))
-                .compose(login -> primaryConnection.run(replicaLogin(value(login.get(0)), value(login.get(1)))))
-                .map(replies -> explain(replies, primary))
+        return ReplicationLogin.read(node)
+                .compose(login -> primaryConnection
+                        .run(Stream.concat(login.auth().stream(), Stream.of(NodeRequests.of("PING")))
+                                .toList())
+                        .compose(replies -> renewIfOutdated(node, primaryConnection, login, isRejected(replies))
+                                .map(explain(replies, primary))))
                 .recover(failure -> failure instanceof NodeLostException
                         ? Future.succeededFuture("the replica's agent cannot reach " + primary + ": check the network"
                                 + " between the two nodes and, with TLS, the certificates")
@@ -59,17 +71,27 @@ final class ReplicationLinkDiagnosis {
                 .eventually(primaryConnection::close);
     }
 
-    private static List<Request> replicaLogin(String user, String password) {
-        List<Request> requests = new ArrayList<>();
-        if (!password.isEmpty()) {
-            requests.add(user.isEmpty() ? NodeRequests.of("AUTH", password) : NodeRequests.of("AUTH", user, password));
+    private Future<?> renewIfOutdated(
+            NodeCommands node, NodeCommands primary, ReplicationLogin login, boolean rejected) {
+        Optional<Credentials> agent = options.credentials().filter(login::hasUserOf);
+        if (!rejected || !settings.isManaged() || agent.isEmpty()) {
+            return Future.succeededFuture();
         }
-        requests.add(NodeRequests.of("PING"));
-        return requests;
+        return primary.run(List.of(NodeRequests.login(agent.get()))).compose(replies -> {
+            if (replies.get(0).isError()) {
+                return Future.succeededFuture();
+            }
+            LOG.warn("The primary rejects the node's masterauth, so it is replaced with the agent's password");
+            return node.run(List.of(ReplicationLogin.renewal(agent.get())));
+        });
+    }
+
+    private static boolean isRejected(List<NodeReply> replies) {
+        return replies.size() > 1 && replies.get(0).isError();
     }
 
     private static String explain(List<NodeReply> replies, String primary) {
-        if (replies.size() > 1 && replies.get(0).isError()) {
+        if (isRejected(replies)) {
             return primary
                     + " rejects the replica's user and password: set the replica's masteruser and masterauth to credentials that "
                     + primary + " accepts";
@@ -80,9 +102,5 @@ final class ReplicationLinkDiagnosis {
         return primary
                 + " accepts the replica's login, but the sync fails: check both server logs; common causes are the primary's"
                 + " client-output-buffer-limit for replicas, a full disk, or a permission that the masteruser lacks";
-    }
-
-    private static String value(NodeReply setting) {
-        return setting.size() > 1 ? setting.element(1).text() : "";
     }
 }

@@ -4,6 +4,7 @@ import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.ServerRelease;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -142,6 +143,14 @@ public final class InfoReply {
     public boolean isConfirmed(long offset) {
         return online().map(ACKED_OFFSET::matcher)
                 .anyMatch(matcher -> matcher.find() && Long.parseLong(matcher.group(1)) >= offset);
+    }
+
+    /** Returns the lowest offset that an online replica has acknowledged; empty if none is online. */
+    public OptionalLong lowestAcknowledgedOffset() {
+        return online().map(ACKED_OFFSET::matcher)
+                .filter(Matcher::find)
+                .mapToLong(matcher -> Long.parseLong(matcher.group(1)))
+                .min();
     }
 
     private Stream<String> online() {

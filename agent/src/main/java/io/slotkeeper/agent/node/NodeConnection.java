@@ -1,8 +1,10 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.AgentTiming;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.RedisTls;
+import io.slotkeeper.agent.RenamedCommands;
 import io.slotkeeper.core.agent.ConnectFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -70,6 +72,7 @@ public final class NodeConnection implements NodeCommands {
     private final RedisAddress address;
     private final Optional<RedisTls> tls;
     private final AgentTiming timing;
+    private final RenamedCommands renamed;
     private final Listener listener;
     private NetClient client;
     private Pipeline connection;
@@ -87,17 +90,13 @@ public final class NodeConnection implements NodeCommands {
 
     private boolean closed;
 
-    /**
-     * Creates the instance without connecting.
-     *
-     * @param tls applies to TCP connections only
-     */
-    public NodeConnection(
-            Vertx vertx, RedisAddress address, Optional<RedisTls> tls, AgentTiming timing, Listener listener) {
+    /** Creates the instance without connecting. TLS applies to TCP connections only. */
+    public NodeConnection(Vertx vertx, RedisAddress address, AgentOptions options, Listener listener) {
         this.vertx = vertx;
         this.address = address;
-        this.tls = tls.filter(files -> !address.isUnix());
-        this.timing = timing;
+        this.tls = options.tls().filter(files -> !address.isUnix());
+        this.timing = options.timing();
+        this.renamed = options.renamed();
         this.listener = listener;
         this.client = newClient();
     }
@@ -171,7 +170,7 @@ public final class NodeConnection implements NodeCommands {
             }
         });
         client.connect(address.toSocketAddress())
-                .map(socket -> new Pipeline(socket, address))
+                .map(socket -> new Pipeline(socket, address, renamed))
                 .compose(fresh -> fresh.run(PING).map(reply -> new PingResult(fresh, reply)))
                 .onComplete(result -> {
                     vertx.cancelTimer(timer);

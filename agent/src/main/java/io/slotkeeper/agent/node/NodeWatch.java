@@ -87,7 +87,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.shutdown = new ShutdownFence(this, settings, mode::fence, osProcess, this::server);
         this.exitWatch = new ProcessExitWatch(vertx, shutdown::checkLiveness, this::onProcessExit);
         this.port = new ServerPort(options.redis(), options.announced());
-        this.connection = new NodeConnection(vertx, options.redis(), options.tls(), timing, this);
+        this.connection = new NodeConnection(vertx, options.redis(), options, this);
     }
 
     /** Starts connecting to the node, and retries indefinitely. */

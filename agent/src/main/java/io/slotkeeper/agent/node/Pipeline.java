@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.agent.RenamedCommands;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -34,6 +35,7 @@ final class Pipeline implements NodeCommands {
     private final Context context = Vertx.currentContext();
     private final NetSocket socket;
     private final RedisAddress address;
+    private final RenamedCommands renamed;
     private final ReplyDecoder decoder = new ReplyDecoder(MAX_BULK_BYTES, this::keptBytes, this::onReply);
     private final Deque<Batch> unanswered = new ArrayDeque<>();
 
@@ -62,7 +64,8 @@ final class Pipeline implements NodeCommands {
         }
     }
 
-    Pipeline(NetSocket socket, RedisAddress address) {
+    Pipeline(NetSocket socket, RedisAddress address, RenamedCommands renamed) {
+        this.renamed = renamed;
         this.socket = socket;
         this.address = address;
         socket.handler(this::onData);
@@ -109,7 +112,7 @@ final class Pipeline implements NodeCommands {
         int index = 0;
         for (Request request : requests) {
             batch.keptBytes[index++] = request.keptBytes();
-            append(request, out);
+            append(request.as(renamed), out);
         }
         write(out);
     }

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.agent.RenamedCommands;
 import io.slotkeeper.resp.RespReader;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.buffer.Buffer;
@@ -56,6 +57,17 @@ public final class Request {
     public Request truncateReplyAfter(long bytes) {
         keptBytes = bytes;
         return this;
+    }
+
+    /** Returns this request with the name under which the server knows the command. */
+    Request as(RenamedCommands renamed) {
+        String name = renamed.of(command);
+        if (name.equals(command)) {
+            return this;
+        }
+        Request copy = new Request(command).arg(name).truncateReplyAfter(keptBytes);
+        arguments().forEach(copy::arg);
+        return copy;
     }
 
     boolean isLogin() {

@@ -1,10 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.AgentTiming;
-import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.agent.RedisTls;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.agent.ConnectFailure;
 import io.vertx.core.Future;
@@ -22,9 +19,7 @@ import java.util.concurrent.TimeoutException;
 public final class SideConnection implements NodeCommands, NodeConnection.Listener {
     private final Vertx vertx;
     private final RedisAddress address;
-    private final Optional<RedisTls> tls;
-    private final AgentTiming timing;
-    private final Optional<Credentials> credentials;
+    private final AgentOptions options;
     private Optional<NodeConnection> connection = Optional.empty();
     private Promise<Void> ready = Promise.promise();
     private int waitingCallers;
@@ -39,9 +34,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     public SideConnection(Vertx vertx, AgentOptions options, RedisAddress address) {
         this.vertx = vertx;
         this.address = address;
-        this.tls = options.tls();
-        this.timing = options.timing();
-        this.credentials = options.credentials();
+        this.options = options;
     }
 
     @Override
@@ -64,11 +57,11 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
             return Future.succeededFuture(connection.orElseThrow());
         }
         if (connection.isEmpty()) {
-            connection = Optional.of(new NodeConnection(vertx, address, tls, timing, this));
+            connection = Optional.of(new NodeConnection(vertx, address, options, this));
         }
         waitingCallers++;
         connection.get().open();
-        long timeoutMillis = timing.connectTimeout().toMillis();
+        long timeoutMillis = options.timing().connectTimeout().toMillis();
         return TimeLimit.within(vertx, timeoutMillis, ready.future())
                 .andThen(ended -> waitingCallers--)
                 .map(v -> connection.orElseThrow())
@@ -99,7 +92,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     }
 
     private Future<?> logIn() {
-        return NodeRequests.login(credentials)
+        return NodeRequests.login(options.credentials())
                 .map(login -> connection
                         .orElseThrow()
                         .run(List.of(login))

@@ -86,7 +86,8 @@ public final class Subscription {
         requests.add(NodeRequests.of("SUBSCRIBE", channel));
         loginReplies = requests.size() - 1;
         RespWriter out = new RespWriter();
-        for (Request request : requests) {
+        for (Request original : requests) {
+            Request request = original.as(options.renamed());
             out.arrayHeader(request.size());
             out.raw(request.words().array(), 0, request.words().length());
         }

@@ -31,6 +31,17 @@ final class ListeningSockets {
      * @throws IOException if the process's files are not readable or the process has exited
      */
     static boolean isListening(Path process, int port) throws IOException {
+        Set<String> sockets = inNamespaceOf(process, port);
+        if (sockets.isEmpty()) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(process.resolve("fd"))) {
+            return files.anyMatch(file -> sockets.contains(target(file)));
+        }
+    }
+
+    /** Returns the sockets that listen on the port in the network namespace of a process, whoever holds them. */
+    static Set<String> inNamespaceOf(Path process, int port) throws IOException {
         Set<String> sockets = new HashSet<>();
         for (String table : TABLES) {
             Path file = process.resolve(table);
@@ -43,12 +54,7 @@ final class ListeningSockets {
                 }
             }
         }
-        if (sockets.isEmpty()) {
-            return false;
-        }
-        try (Stream<Path> files = Files.list(process.resolve("fd"))) {
-            return files.anyMatch(file -> sockets.contains(target(file)));
-        }
+        return sockets;
     }
 
     /** Returns the target of a file descriptor link; empty if the descriptor was closed after it was listed. */

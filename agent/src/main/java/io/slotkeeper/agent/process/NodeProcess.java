@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.process;
 
 import io.slotkeeper.agent.AgentTiming;
+import io.slotkeeper.core.agent.CpuTimes;
 import io.slotkeeper.core.detect.ProcessEvidence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Context;
@@ -18,16 +19,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The node's operating system process, which the agent can see only on the same machine and in the same PID namespace.
  *
- * <p>The process is looked up by the PID that the node reported. It is accepted only if it has a server's name and
- * passes one of two checks: its title contains the node's port and its start time matches the reported uptime, or it
- * listens on that port. The second check is needed because the title can be disabled, and the uptime is wrong after the
- * wall clock has been set.
+ * <p>The process is looked up by the PID that the node reported. It is accepted only if it has a server's name and passes one of two
+ * checks. Either its start time matches the reported uptime, and the node's port is in its title or, without a title, open in its
+ * network namespace. Or it holds the listening socket. Both are needed: the uptime is wrong after the wall clock has been set, and
+ * systemd's {@code PrivateUsers}, as in Debian's unit, hides the sockets of a process.
  *
  * <p>Runs on the agent's event loop and reads files on a worker thread, except in {@link #checkEvidence}.
  */
@@ -37,6 +39,7 @@ public final class NodeProcess {
     private static final long KILL_TIMEOUT_NANOS = 1_500_000_000L;
     private static final long SUSPEND_TIMEOUT_NANOS = 500_000_000L;
     private static final long POLL_MILLIS = 2;
+    private static final Pattern TITLE_PORT = Pattern.compile(":[0-9]{2,5}\\b");
     private static final Path PROC = Path.of("/proc");
 
     private final Vertx vertx;
@@ -87,13 +90,15 @@ public final class NodeProcess {
         }
         found = Optional.empty();
         lookup = vertx.executeBlocking(() -> find(node), false)
-                .onSuccess(process -> {
+                // Unlike a listener, this step has run by the time that the lookup counts as complete.
+                .map(process -> {
                     found = process;
                     process.filter(seen -> !closed).ifPresent(this::setAlarm);
                     LOG.debug(
                             "The process of the node on port {} is {}",
                             node.port(),
                             process.isPresent() ? "visible to the agent" : "not visible to the agent");
+                    return process;
                 })
                 .onFailure(e -> LOG.warn("The process of the node on port {} cannot be looked up", node.port(), e));
     }
@@ -128,7 +133,9 @@ public final class NodeProcess {
         String name = read(node.pid(), "comm").strip().toLowerCase(Locale.ROOT);
         String command = read(node.pid(), "cmdline");
         boolean server = name.contains("redis") || name.contains("valkey");
-        boolean port = command.contains(":" + node.port());
+        // With set-proc-title no, or a title template without the address, the command line names no port.
+        boolean port = command.contains(":" + node.port())
+                || (!TITLE_PORT.matcher(command).find() && hasListener(node));
         boolean permitted = handle.get()
                         .info()
                         .user()
@@ -149,6 +156,11 @@ public final class NodeProcess {
                 .isPresent();
     }
 
+    private static boolean hasListener(ProcessInfo node) throws IOException {
+        return !ListeningSockets.inNamespaceOf(PROC.resolve(Long.toString(node.pid())), node.port())
+                .isEmpty();
+    }
+
     private static boolean listens(ProcessInfo node) {
         try {
             return ListeningSockets.isListening(PROC.resolve(Long.toString(node.pid())), node.port());
@@ -167,6 +179,11 @@ public final class NodeProcess {
         return found.isPresent();
     }
 
+    /** Like {@link #canKill()}, for the process with this run ID and once it has been looked up. Never fails. */
+    public Future<Boolean> canKill(String runId) {
+        return lookup.transform(done -> processOf(runId)).map(true).otherwise(false);
+    }
+
     /** Samples the process's state. Called while a probe is unanswered. */
     public void sampleState() {
         if (sampling || found.isEmpty()) {
@@ -174,7 +191,8 @@ public final class NodeProcess {
         }
         sampling = true;
         IdentifiedProcess process = found.get();
-        waitedNanos(process.runId)
+        cpuTimes(process.runId)
+                .map(CpuTimes::waitedNanos)
                 .compose(waited -> vertx.executeBlocking(() -> stat(process), false)
                         .otherwise(Optional.empty())
                         .onSuccess(stat -> hangDetector.sample(stat, waited, System.nanoTime())))
@@ -204,16 +222,13 @@ public final class NodeProcess {
                 .filter(stat -> stat.startTicks() == process.startTicks);
     }
 
-    /**
-     * Returns how long the process's main thread, which reads the commands, has waited for a CPU since its start.
-     *
-     * @return the time in nanoseconds; 0 if it cannot be determined. Never fails
-     */
-    public Future<Long> waitedNanos(String runId) {
+    /** Returns the times of the process's main thread, which reads the commands, or {@link CpuTimes#UNKNOWN}. Never fails. */
+    public Future<CpuTimes> cpuTimes(String runId) {
         return processOf(runId)
                 .compose(process -> vertx.executeBlocking(() -> readSchedStat(process), false)
-                        .map(process.waiting::update))
-                .otherwise(0L);
+                        .map(sample ->
+                                new CpuTimes(sample.ranNanos(), process.waiting.update(sample), sample.runnable())))
+                .otherwise(CpuTimes.UNKNOWN);
     }
 
     private static CpuWaitTime.Sample readSchedStat(IdentifiedProcess process) throws IOException {

@@ -64,7 +64,12 @@ class HealthServerIT {
 
     private HealthServer server(String host, AccessOptions guard) throws Exception {
         return new HealthServer(
-                vertx, host, await(Access.open(vertx, guard)), Optional::empty, () -> ServingRole.NONE, () -> "");
+                vertx,
+                host,
+                await(Access.open(vertx, guard)),
+                Optional::empty,
+                () -> Optional.of(ServingRole.NONE),
+                () -> "");
     }
 
     private static <T> T await(Future<T> future) throws Exception {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.agent.RenamedCommands;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.vertx.core.Future;
@@ -124,7 +125,7 @@ class PipelineIT {
     private <T> T withPipeline(Function<Pipeline, Future<T>> action) throws TimeoutException {
         RedisAddress address = RedisAddress.tcp("127.0.0.1", redis.server(0).port());
         return sockets.connect(address)
-                .compose(socket -> action.apply(new Pipeline(socket, address)))
+                .compose(socket -> action.apply(new Pipeline(socket, address, RenamedCommands.NONE)))
                 .await(30, TimeUnit.SECONDS);
     }
 }

@@ -1,0 +1,115 @@
+package io.slotkeeper.agent.lostwrites;
+
+import io.slotkeeper.agent.history.AofReader;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.ServerProcess;
+import io.slotkeeper.agent.process.ProcessFiles;
+import io.slotkeeper.core.safety.ReplicationHistory;
+import io.slotkeeper.resp.CommandStream;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/** Copies the end of the AOF of a primary that has restarted. All methods block. */
+final class AofTail {
+    /** How far to go back if the successor's last marker is not known yet. Markers are half a second apart. */
+    private static final int MARKERS_BACK = 8;
+
+    private AofTail() {}
+
+    /**
+     * Copies the commands from a history marker on.
+     *
+     * @param received the offset of the last marker that the successor has; -1 if unknown
+     */
+    static Tail copy(
+            BlockingNode node, Store store, ProcessFiles files, ServerProcess process, String stream, long received)
+            throws IOException {
+        Map<String, String> settings =
+                node.run(NodeRequests.configGet("*append*")).fields();
+        if (!"yes".equals(settings.get("appendonly")) || !settings.containsKey("appenddirname")) {
+            return Tail.unreadable("the server has restarted without an AOF of Redis 7 or later");
+        }
+        List<Path> parts = AofReader.incrementalFiles(files.resolve(Path.of(
+                        process.directory(),
+                        settings.get("appenddirname"),
+                        settings.get("appendfilename") + ".manifest")
+                .toString()));
+        if (parts.isEmpty()) {
+            return Tail.unreadable("the AOF has been rewritten");
+        }
+        Path file = parts.get(parts.size() - 1);
+        long size = Files.size(file);
+        Start start = findStart(file, size, Math.max(0, size - store.room() / 4), stream, received);
+        try (FileChannel channel = FileChannel.open(file);
+                OutputStream out = store.create(store.commands())) {
+            Tail.copy(Channels.newInputStream(channel.position(start.bytes())), out, size - start.bytes());
+        }
+        boolean syncsEveryWrite = "always".equals(settings.get("appendfsync"));
+        return new Tail(
+                true,
+                start.position(),
+                -1,
+                OptionalInt.of(0),
+                "only the end of the AOF could be read",
+                syncsEveryWrite ? List.of() : List.of("without appendfsync always, the AOF may lack the last writes"));
+    }
+
+    /**
+     * Where a copy starts.
+     *
+     * @param bytes the distance from the start of the file
+     * @param position see {@link Tail#start}; {@link Long#MAX_VALUE} if no marker is in reach
+     */
+    record Start(long bytes, long position) {}
+
+    /** Goes back from marker to marker, but not before {@code limit}, which is a distance from the start of the file. */
+    static Start findStart(Path file, long size, long limit, String stream, long received) throws IOException {
+        Start start = new Start(size, Long.MAX_VALUE);
+        for (int markers = 1; start.bytes() > limit; markers++) {
+            long marker =
+                    AofReader.findLast(file, Tail.MARKER_START, start.bytes()).orElse(-1);
+            if (marker < limit) {
+                // The commands before the file's first marker are older than that marker.
+                return limit == 0 ? new Start(0, start.position() - (markers == 1 ? 0 : 1)) : start;
+            }
+            // A marker that does not name the stream was written before the stream began.
+            start = new Start(marker, offsetAt(file, marker, stream).orElse(0));
+            if (start.position() <= Math.max(0, received) || (received < 0 && markers == MARKERS_BACK)) {
+                break;
+            }
+        }
+        return start;
+    }
+
+    private static OptionalLong offsetAt(Path file, long position, String stream) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            return new CommandStream(
+                            new BufferedInputStream(Channels.newInputStream(channel.position(position))), 4096, 8192)
+                    .next()
+                    .map(command -> offsetOf(command, stream))
+                    .orElse(OptionalLong.empty());
+        }
+    }
+
+    /** Returns the offset in the stream that a command records, if it is a history marker. */
+    static OptionalLong offsetOf(CommandStream.Command command, String stream) {
+        return command.name().equals("FUNCTION") ? offsetIn(command.word(3), stream) : OptionalLong.empty();
+    }
+
+    /** Returns the offset that the text of a history marker has for a stream. */
+    static OptionalLong offsetIn(String history, String stream) {
+        return ReplicationHistory.parse(history).points().stream()
+                .filter(point -> stream.startsWith(point.idPrefix()))
+                .mapToLong(ReplicationHistory.Point::offset)
+                .max();
+    }
+}

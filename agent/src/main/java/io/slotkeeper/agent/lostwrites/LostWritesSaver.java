@@ -1,0 +1,272 @@
+package io.slotkeeper.agent.lostwrites;
+
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.handler.Outcome;
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.ServerProcess;
+import io.slotkeeper.agent.process.ProcessFiles;
+import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.core.agent.NodeState;
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Saves a former primary's unreplicated writes before a sync erases them. It only reads from the node. Runs on the agent's event loop,
+ * and does all its work on one worker thread, in order.
+ *
+ * <pre>
+ * the node                                                              action
+ * serves as a primary                                                   note its stream, and drop any capture
+ * has served, and is fenced                                             copy the backlog; see {@link BacklogTail}
+ * has served, and has restarted                                         copy the end of the AOF; see {@link AofTail}
+ * is a replica or is told to become one, or its replicas stay behind    read the values; see {@link EntryWriter}
+ * has a successor, says the leader                                      keep what that lacks; see {@link Settlement}
+ * </pre>
+ *
+ * <p>In a group, {@code REPLICAOF} waits for the values. In a cluster, gossip demotes the node, and a sync may begin while they are read.
+ */
+public final class LostWritesSaver {
+    private static final Logger LOG = LoggerFactory.getLogger(LostWritesSaver.class);
+    private static final Outcome PENDING = Outcome.DONE.withStats(Map.of(AgentCommand.SettleLostWrites.PENDING, 1L));
+
+    /** A connected replica acknowledges its offset every second. */
+    private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(1200);
+
+    private static final long MAX_FENCE_DELAY_MILLIS = 250;
+
+    private final Context loop;
+    private final AgentOptions options;
+    private final NodeWatch node;
+    private final BooleanSupplier leased;
+    private final Records records;
+
+    private Optional<String> served = Optional.empty();
+
+    /** The process that has served; empty if an earlier agent has seen it. */
+    private String servedRunId = "";
+
+    private Optional<Capture> capture = Optional.empty();
+    private Optional<AgentCommand.SettleLostWrites> fork = Optional.empty();
+    private Optional<Future<Outcome>> settlement = Optional.empty();
+    private boolean opening;
+
+    /** Creates the saver, which asks {@code leased} whether the node has a lease. */
+    public LostWritesSaver(Vertx vertx, AgentOptions options, NodeWatch node, BooleanSupplier leased) {
+        this.loop = vertx.getOrCreateContext();
+        this.options = options;
+        this.node = node;
+        this.leased = leased;
+        this.records = new Records(vertx, options);
+    }
+
+    public Records records() {
+        return records;
+    }
+
+    /** Called after every probe. */
+    public void onStateRead(NodeState state) {
+        if (!options.lostWrites().isOn()
+                || state.process() != ProcessState.UP
+                || !node.isViewFresh()
+                || node.server().isEmpty()) {
+            return;
+        }
+        if (!opening) {
+            opening = true;
+            records.open(node.server().get()).onSuccess(stream -> served = stream);
+        } else if (records.isOpen()) {
+            state.nodeState().ifPresent(this::onView);
+        }
+    }
+
+    private void onView(ReportedNodeState view) {
+        boolean primary = view.role() == NodeRole.PRIMARY;
+        boolean sameStream = served.equals(Optional.of(view.replicationId()));
+        if (primary && !view.fenced() && !view.slots().isEmpty() && (sameStream || leased.getAsBoolean())) {
+            if (capture.isPresent() || !sameStream) {
+                reset(Optional.of(view.replicationId()));
+            }
+            servedRunId = view.runId();
+        } else if (served.isPresent() && settlement.isEmpty()) {
+            // An earlier process's commands are of no use without its values.
+            capture.filter(old -> !old.runId.equals(view.runId()) && old.entries.isEmpty())
+                    .ifPresent(old -> capture = Optional.empty());
+            if (capture.isEmpty()) {
+                capture = begin(view, served.get());
+            }
+            capture.ifPresent(current -> advance(current, primary));
+        }
+    }
+
+    private Optional<Capture> begin(ReportedNodeState view, String stream) {
+        if (view.replicationId().equals(stream)) {
+            servedRunId = view.runId();
+            return Optional.of(view)
+                    .filter(fenced -> view.role() == NodeRole.PRIMARY && view.fenced())
+                    .map(fenced -> copy(view, (server, store) -> BacklogTail.copy(server, store, stream)));
+        }
+        if (view.runId().equals(servedRunId) || view.synced()) {
+            return Optional.empty();
+        }
+        ServerProcess process = node.server().orElseThrow();
+        long received = fork.map(
+                        known -> AofTail.offsetIn(known.history(), stream).orElse(-1))
+                .orElse(-1L);
+        return Optional.of(copy(view, (server, store) -> {
+            ProcessFiles files = server.await(() ->
+                            node.process().inspect(view.runId(), Optional::of).otherwise(Optional.empty()))
+                    .orElseThrow(() -> new IOException("the agent cannot see the files of the restarted server"));
+            return AofTail.copy(server, store, files, process, stream, received);
+        }));
+    }
+
+    private interface Job<T> {
+        T run(BlockingNode server, Store store) throws IOException;
+    }
+
+    private <T> Future<T> run(Job<T> job) {
+        return records.work(store -> {
+            try (BlockingNode server = new BlockingNode(loop, options)) {
+                return job.run(server, store);
+            }
+        });
+    }
+
+    private Capture copy(ReportedNodeState view, Job<Tail> source) {
+        return new Capture(
+                view.runId(),
+                run((server, store) -> {
+                            store.deletePending();
+                            return source.run(server, store);
+                        })
+                        .otherwise(failure -> Tail.unreadable(Records.describe(failure))));
+    }
+
+    private void advance(Capture current, boolean primary) {
+        if (!primary) {
+            readValues(current);
+        } else if (!current.rechecked && System.nanoTime() - current.beganNanos > CATCH_UP_NANOS) {
+            current.rechecked = true;
+            current.tail.onSuccess(
+                    tail -> node.run(NodeRequests.INFO_REPLICATION).onSuccess(reply -> {
+                        if (InfoReply.parse(reply.text())
+                                        .lowestAcknowledgedOffset()
+                                        .orElse(0)
+                                < tail.end()) {
+                            readValues(current);
+                        }
+                    }));
+        }
+    }
+
+    private Future<?> readValues(Capture current) {
+        if (current.entries.isEmpty()) {
+            String stream = served.orElse("");
+            long deadline = System.nanoTime() + options.lostWrites().timeout().toNanos();
+            BooleanSupplier inTime = () -> !current.abandoned && System.nanoTime() - deadline < 0;
+            current.entries = Optional.of(current.tail
+                    .compose(tail -> tail.hasCommands() && !current.abandoned
+                            ? run((server, store) ->
+                                    new EntryWriter(server, store, tail, stream, inTime).write(current.runId))
+                            : Future.succeededFuture(List.<String>of()))
+                    .otherwise(failure -> List.of(Records.describe(failure))));
+        }
+        return current.entries.get();
+    }
+
+    /** Returns when a command may start. Never fails. */
+    public Future<Void> before(AgentCommand command) {
+        if (command instanceof AgentCommand.Release && served.isPresent()) {
+            reset(Optional.empty());
+        }
+        if (command instanceof AgentCommand.Replicate && capture.isPresent()) {
+            return TimeLimit.within(loop.owner(), options.lostWrites().timeout().toMillis(), readValues(capture.get()))
+                    .transform(ended -> Future.succeededFuture());
+        }
+        return Future.succeededFuture();
+    }
+
+    /**
+     * Returns when the commands and values of a cluster primary that was just fenced are read, or after a short time. Gossip demotes the
+     * node within milliseconds of the promotion. It then refuses {@code PSYNC}, and begins to sync. Never fails.
+     */
+    public Future<Void> awaitCapture() {
+        if (served.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        Future<?> copied = node.refresh()
+                .compose(read -> capture.isPresent() ? readValues(capture.get()).mapEmpty() : Future.succeededFuture());
+        return TimeLimit.within(loop.owner(), MAX_FENCE_DELAY_MILLIS, copied)
+                .transform(ended -> Future.succeededFuture());
+    }
+
+    /** Handles the command without waiting, so the leader repeats it until the result is ready. */
+    public Outcome settle(AgentCommand.SettleLostWrites command) {
+        if (!records.isOpen()) {
+            return PENDING;
+        }
+        if (served.isEmpty() || served.get().equals(command.successor().replicationId())) {
+            return Outcome.DONE;
+        }
+        // The first successor knows the fork best.
+        fork = fork.filter(known -> known.previousReplicationId().equals(served.get()))
+                .or(() -> Optional.of(command));
+        settlement = settlement.or(() -> beginSettlement(served.get(), fork.get()));
+        Optional<Outcome> result = settlement.filter(Future::isComplete).map(Future::result);
+        result.ifPresent(done -> reset(Optional.empty()));
+        return result.orElse(PENDING);
+    }
+
+    private Optional<Future<Outcome>> beginSettlement(String stream, AgentCommand.SettleLostWrites command) {
+        if (capture.isEmpty()) {
+            // A partial resync, as after a switchover, proves that the successor has everything.
+            return node.state().nodeState().filter(ReportedNodeState::linkUp).map(view -> node.run(
+                            NodeRequests.INFO_REPLICATION)
+                    .map(reply -> InfoReply.parse(reply.text())
+                            .resumed()
+                            .replicationId()
+                            .equals(stream))
+                    .otherwise(false)
+                    .map(continued -> continued
+                            ? Outcome.DONE
+                            : Settlement.unknown("the server synced before its agent could read it")));
+        }
+        return capture.filter(Capture::isComplete).map(done -> records.work(store -> new Settlement(
+                                store, done.tail.result(), stream, command)
+                        .settle(options.name(), done.entries.orElseThrow().result()))
+                .compose(outcome -> records.refresh().map(outcome))
+                .otherwise(failure -> Settlement.unknown(Records.describe(failure))));
+    }
+
+    private void reset(Optional<String> stream) {
+        capture.ifPresent(old -> old.abandoned = true);
+        capture = Optional.empty();
+        fork = Optional.empty();
+        settlement = Optional.empty();
+        served = stream;
+        records.work(store -> {
+                    store.setServed(stream);
+                    return null;
+                })
+                .onFailure(e -> LOG.warn("Lost writes cannot be saved: {}", Records.describe(e)));
+    }
+
+    public void stop() {
+        capture.ifPresent(old -> old.abandoned = true);
+    }
+}

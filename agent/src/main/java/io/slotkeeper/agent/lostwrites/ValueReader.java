@@ -1,0 +1,134 @@
+package io.slotkeeper.agent.lostwrites;
+
+import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.resp.DatabaseKey;
+import io.slotkeeper.resp.SavedEntry;
+import io.slotkeeper.resp.ValuePreview;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the values of a former primary, for as long as no sync has replaced them. All methods block. */
+final class ValueReader {
+    private static final Pattern USED_DATABASE = Pattern.compile("^db([0-9]{1,9}):", Pattern.MULTILINE);
+
+    private final BlockingNode node;
+    private final String runId;
+    private final int maxBytes;
+    private final String keyspace;
+
+    /** Receives the values. */
+    interface Sink {
+        void accept(SavedEntry.Value value) throws IOException;
+    }
+
+    private record Key(DatabaseKey key, String type) {}
+
+    /** @param maxBytes the memory above which a value is skipped */
+    ValueReader(BlockingNode node, String runId, int maxBytes) throws IOException {
+        this.node = node;
+        this.runId = runId;
+        this.maxBytes = maxBytes;
+        this.keyspace = node.run(NodeRequests.INFO_KEYSPACE).text();
+    }
+
+    /** Returns the databases that have keys, or else the first one. */
+    List<Integer> usedDatabases() {
+        List<Integer> used = USED_DATABASE
+                .matcher(keyspace)
+                .results()
+                .map(found -> Integer.parseInt(found.group(1)))
+                .toList();
+        return used.isEmpty() ? List.of(0) : used;
+    }
+
+    /** Passes on the values that can be read, and returns whether the node still has its own data. */
+    boolean read(List<DatabaseKey> keys, Sink sink) throws IOException {
+        List<Request> queries = opening();
+        for (DatabaseKey key : keys) {
+            queries.add(select(key));
+            queries.add(Request.of("TYPE").arg(key.bytes()));
+            queries.add(NodeRequests.of("MEMORY", "USAGE").arg(key.bytes()));
+        }
+        List<NodeReply> replies = node.run(queries);
+        List<Key> group = new ArrayList<>();
+        long groupBytes = 0;
+        for (int i = 0; i < keys.size(); i++) {
+            NodeReply type = replies.get(2 + 3 * i);
+            long bytes = replies.get(3 + 3 * i).number();
+            if (groupBytes + bytes > maxBytes) {
+                if (!dump(group, sink)) {
+                    return false;
+                }
+                group.clear();
+                groupBytes = 0;
+            }
+            if (!type.isError() && bytes <= maxBytes) {
+                group.add(new Key(keys.get(i), type.text()));
+                groupBytes += bytes;
+            }
+        }
+        return dump(group, sink);
+    }
+
+    /** A cluster replica serves its keys only after this command. Other servers reject it, which is harmless. */
+    private static List<Request> opening() {
+        return new ArrayList<>(List.of(Request.of("READONLY")));
+    }
+
+    private static Request select(DatabaseKey key) {
+        return Request.of("SELECT").arg(key.database());
+    }
+
+    private boolean dump(List<Key> keys, Sink sink) throws IOException {
+        List<Request> queries = opening();
+        for (Key each : keys) {
+            List<byte[]> words = ValuePreview.command(each.type(), each.key().bytes());
+            Request preview = Request.of(new String(words.get(0), StandardCharsets.US_ASCII));
+            words.stream().skip(1).forEach(preview::arg);
+            queries.add(select(each.key()));
+            queries.add(Request.of("PTTL").arg(each.key().bytes()));
+            queries.add(Request.of("DUMP").arg(each.key().bytes()).truncateReplyAfter(2L * maxBytes));
+            queries.add(preview);
+        }
+        queries.add(NodeRequests.of("INFO"));
+        long now = System.currentTimeMillis();
+        List<NodeReply> replies = node.run(queries);
+        if (!hasOwnData(replies.get(replies.size() - 1).text())) {
+            return false;
+        }
+        for (int i = 0; i < keys.size(); i++) {
+            NodeReply ttl = replies.get(2 + 4 * i);
+            NodeReply dump = replies.get(3 + 4 * i);
+            if (!ttl.isError() && !dump.isError() && dump.bytes().length < 2L * maxBytes) {
+                sink.accept(new SavedEntry.Value(
+                        keys.get(i).key(),
+                        dump.isAbsent() ? "none" : keys.get(i).type(),
+                        ttl.number() < 0 ? 0 : now + ttl.number(),
+                        dump.isAbsent() ? "" : ValuePreview.of(parts(replies.get(4 + 4 * i))),
+                        new String(dump.bytes(), StandardCharsets.ISO_8859_1)));
+            }
+        }
+        return true;
+    }
+
+    /** A sync empties the node first. A key that is missing for that reason must not be saved as deleted. */
+    private boolean hasOwnData(String text) {
+        InfoReply info = InfoReply.parse(text);
+        boolean emptied = USED_DATABASE.matcher(keyspace).find()
+                && !USED_DATABASE.matcher(text).find();
+        return info.text("run_id").equals(runId) && !info.hasReplicatedData() && !emptied;
+    }
+
+    private static Stream<byte[]> parts(NodeReply reply) {
+        return reply.size() == 0
+                ? Stream.of(reply.bytes())
+                : reply.elements().stream().flatMap(ValueReader::parts);
+    }
+}
