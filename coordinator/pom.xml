@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-core</artifactId>
     </dependency>
     <dependency>

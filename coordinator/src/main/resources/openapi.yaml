@@ -512,6 +512,8 @@ paths:
       operationId: getDeclared
       tags: [cluster]
       summary: List the managed ACL users, settings and function libraries, without passwords
+      parameters:
+        - {name: group, in: query, description: Limits the response to one group, schema: {type: string}}
       responses:
         '200':
           description: The managed items, sorted by name
@@ -609,6 +611,180 @@ paths:
         '409': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '500': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
+        '504': {$ref: '#/components/responses/Problem'}
+  /v1/data-sets:
+    get:
+      operationId: getDataSets
+      tags: [cluster]
+      summary: Get the identity of each shard's data, which a backup records
+      responses:
+        '200':
+          description: The replication streams that each shard's primaries have written. The first one identifies the data.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [clusterId, streams]
+                properties:
+                  clusterId: {type: string}
+                  streams:
+                    type: object
+                    additionalProperties: {type: array, items: {type: string}}
+        '401': {$ref: '#/components/responses/Problem'}
+        '405': {$ref: '#/components/responses/Problem'}
+        '500': {$ref: '#/components/responses/Problem'}
+  /v1/backups:
+    post:
+      operationId: reportBackup
+      tags: [cluster]
+      summary: Report the outcome of a backup, for the alerts
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [outcome]
+              properties:
+                group: {type: string, description: Required for a group; omitted for a cluster.}
+                outcome: {type: string, enum: [good, suspect, failed]}
+                ageMillis: {type: integer, format: int64, minimum: 0, description: How long ago the backup began.}
+                text: {type: string, description: What is wrong with it.}
+      responses:
+        '200':
+          description: The outcome is recorded
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Upkept'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Problem'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '405': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '500': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
+        '504': {$ref: '#/components/responses/Problem'}
+  /v1/lost-writes:
+    get:
+      operationId: listLostWrites
+      tags: [cluster]
+      summary: List the writes that failovers have lost and agents have saved
+      parameters:
+        - {name: shard, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: The records, oldest first
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [records]
+                properties:
+                  records:
+                    type: array
+                    items:
+                      type: object
+                      required: [id, shard, atMillis, writes, keys, exact, gaps, reviewed, text, cut, replicationId, forkOffset, configEpoch]
+                      properties:
+                        id: {type: string}
+                        shard: {type: string}
+                        atMillis: {type: integer, format: int64}
+                        writes: {type: integer, format: int64}
+                        keys: {type: integer, format: int64}
+                        exact: {type: boolean, description: False if the successor may have received some of the writes.}
+                        gaps: {type: array, items: {type: string}, description: Why the record is incomplete.}
+                        reviewed: {type: boolean}
+                        text: {type: string}
+                        cut: {type: integer, format: int64, description: The writes in the file up to this position were replicated.}
+                        replicationId: {type: string, description: The stream of the successor; empty if unknown.}
+                        forkOffset: {type: integer, format: int64, description: Where that stream begins; -1 if unknown.}
+                        configEpoch: {type: integer, format: int64}
+        '401': {$ref: '#/components/responses/Problem'}
+        '405': {$ref: '#/components/responses/Problem'}
+        '500': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
+        '504': {$ref: '#/components/responses/Problem'}
+  /v1/lost-writes/{id}:
+    delete:
+      operationId: discardLostWrites
+      tags: [cluster]
+      summary: Delete a record of lost writes
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: The record is deleted
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [text]
+                properties:
+                  text: {type: string}
+        '401': {$ref: '#/components/responses/Problem'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '405': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '500': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
+        '504': {$ref: '#/components/responses/Problem'}
+  /v1/lost-writes/{id}/data:
+    get:
+      operationId: readLostWrites
+      tags: [cluster]
+      summary: Read a part of the file of a record; needs the admin token
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+        - {name: offset, in: query, schema: {type: integer, format: int64, minimum: 0, default: 0}}
+      responses:
+        '200':
+          description: Up to 192 KiB in Base64; empty at the end of the file
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [data]
+                properties:
+                  data: {type: string}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Problem'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '405': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '500': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Problem'}
+        '504': {$ref: '#/components/responses/Problem'}
+  /v1/lost-writes/{id}/review:
+    post:
+      operationId: reviewLostWrites
+      tags: [cluster]
+      summary: End the notice about a record, and keep it
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: The record is marked
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [text]
+                properties:
+                  text: {type: string}
+        '401': {$ref: '#/components/responses/Problem'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '405': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
         '500': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Problem'}
         '504': {$ref: '#/components/responses/Problem'}
@@ -794,7 +970,9 @@ paths:
     get:
       operationId: getStatus
       tags: [cluster]
-      summary: Get the status of the whole cluster
+      summary: Get the status of the whole cluster, or of one group
+      parameters:
+        - {name: group, in: query, description: Limits the response to one group, schema: {type: string}}
       responses:
         '200':
           description: The status
@@ -827,6 +1005,8 @@ paths:
       operationId: ready
       tags: [service]
       summary: Check that every shard is serving. If not, the problem document gives the reason
+      parameters:
+        - {name: group, in: query, description: Limits the response to one group, schema: {type: string}}
       responses:
         '200':
           description: All shards are serving
@@ -1160,6 +1340,10 @@ components:
         maxLagBytes: {type: integer, format: int64, minimum: -1, description: Largest replication lag among the replicas; -1 if unknown}
         leaseMillis: {type: integer, format: int64, minimum: -1, description: How long the primary may accept writes without a lease renewal. Exceeds the configured lease if renewals arrive late; -1 if unknown}
         silenceMillis: {type: integer, format: int64, minimum: -1, description: 'Time from the last heartbeat until the primary is replaced, if its host becomes unreachable; -1 if unknown'}
+        syncsEveryWrite:
+          type: object
+          description: With confirmed writes, the nodes whose files can be proof after a restart, by ID. True if that also holds after a crash
+          additionalProperties: {type: boolean}
         findings:
           type: array
           description: Diagnosed problems, most urgent first
@@ -1496,6 +1680,7 @@ components:
       type: object
       required: [id, leader, clusterId, version, mode, ready, phase, text, pauses, warnings, nodes, shards, access, coordinators]
       properties:
+        group: {type: string, description: The group that the request names}
         access: {type: string, enum: [read, admin], description: Access level of the caller}
         coordinators: {$ref: '#/components/schemas/Coordinators'}
         id: {type: string, description: ID of the responding coordinator}
@@ -1599,6 +1784,7 @@ components:
         value: {type: string}
         function: {type: string, minLength: 1, maxLength: 64, description: Name of a function library}
         code: {type: string, maxLength: 32000, description: 'Library code as for FUNCTION LOAD, with the same name in its first line'}
+        group: {type: string, description: 'Changes only this group. Default: the group of the token, or else all nodes'}
         remove: {type: boolean, default: false}
         force: {type: boolean, default: false, description: Apply a setting even if nodes would evict keys or refuse writes}
       example: {setting: maxclients, value: '20000'}
@@ -1607,6 +1793,8 @@ components:
       required: [revision, users, settings, functions]
       properties:
         revision: {type: integer, format: int64, minimum: 0, description: Increases by one with every change}
+        group: {type: string, description: The group whose entries these are; omitted if they are those of all nodes}
+        hasOwnEntries: {type: boolean, description: Whether that group has entries of its own}
         users:
           type: array
           items:
@@ -1842,6 +2030,7 @@ components:
         - OPERATION_IN_PROGRESS
         - CLUSTER_NOT_FORMED
         - UNKNOWN_OPERATION
+        - UNKNOWN_RECORD
         - WRONG_STATE
         - NOTHING_TO_DO
         - NOT_ENOUGH_NODES

@@ -62,6 +62,12 @@ public final class ApiJson {
         json.put("maxLagBytes", status.map(ShardStatus::maxLagBytes).orElse(-1L));
         json.put("leaseMillis", status.map(ShardStatus::leaseMillis).orElse(-1L));
         json.put("silenceMillis", status.map(ShardStatus::failoverDelayMillis).orElse(-1L));
+        status.map(ShardStatus::syncsEveryWrite)
+                .filter(nodes -> !nodes.isEmpty())
+                .ifPresent(nodes -> {
+                    ObjectNode recorded = json.putObject("syncsEveryWrite");
+                    nodes.forEach((node, always) -> recorded.put(node.toString(), always));
+                });
         ArrayNode findings = json.putArray("findings");
         status.map(ShardStatus::findings)
                 .orElse(List.of())

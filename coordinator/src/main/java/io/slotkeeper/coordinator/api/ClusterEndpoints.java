@@ -14,6 +14,7 @@ import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.core.request.RefusalCode;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Optional;
 
 /** Serves the read-only endpoints for shards, nodes, history, trends and the cluster status. */
 final class ClusterEndpoints {
@@ -108,10 +109,15 @@ final class ClusterEndpoints {
     }
 
     private void status(RoutingContext ctx) {
-        Responses.json(
-                ctx,
-                operations.status(),
-                overview -> members.addTo(ApiJson.status(operations, overview, memberStates), ctx));
+        Optional<String> group = QueryParameter.group(ctx);
+        Responses.json(ctx, operations.status(), overview -> {
+            ObjectNode json =
+                    ApiJson.status(operations, group.map(overview::ofGroup).orElse(overview), memberStates);
+            group.ifPresent(name -> json.put("group", name)
+                    .withArray("shards")
+                    .removeIf(shard -> !shard.path("id").asText().equals(name)));
+            return members.addTo(json, ctx);
+        });
     }
 
     private void trends(RoutingContext ctx) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.coordinator.group.GroupChange;
 import io.slotkeeper.coordinator.group.GroupChangeResult;
 import io.slotkeeper.coordinator.group.GroupOperations;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ final class CoordinatorEndpoints {
         GroupChange change = new GroupChange(
                 text(body, "id", ID, "a name without whitespace, ',', '=' or '@'"),
                 Optional.of(text(body, "address", ADDRESS, "host:port, the coordinator's Raft address")));
-        Responses.json(ctx, group.request(change), result -> reply(change, result));
+        request(ctx, change);
     }
 
     private static String text(JsonNode body, String field, Pattern pattern, String rule) {
@@ -66,7 +67,24 @@ final class CoordinatorEndpoints {
 
     private void remove(RoutingContext ctx) {
         GroupChange change = new GroupChange(ctx.pathParam("id"), Optional.empty());
-        Responses.json(ctx, group.request(change), result -> reply(change, result));
+        request(ctx, change);
+    }
+
+    private void request(RoutingContext ctx, GroupChange change) {
+        Caller caller = HttpAccess.caller(ctx);
+        String action = (ctx.request().method().equals(HttpMethod.POST) ? "the addition" : "the removal")
+                + " of coordinator " + change.id();
+        if (!caller.mayChange(Optional.empty())) {
+            throw caller.forbid(action);
+        }
+        Responses.json(ctx, group.request(change), result -> {
+            // The response does not wait, because a removed coordinator exits.
+            result.refusal()
+                    .ifPresentOrElse(
+                            code -> caller.logRefusal(action, code.name()),
+                            () -> caller.recordChange(operations, "", action));
+            return reply(change, result);
+        });
     }
 
     private static JsonNode reply(GroupChange change, GroupChangeResult result) {

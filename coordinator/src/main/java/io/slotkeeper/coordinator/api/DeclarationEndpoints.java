@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;
@@ -15,11 +16,11 @@ import java.util.stream.Stream;
 
 /**
  * Serves {@code /v1/declared}: the managed ACL users, settings and function libraries, which are kept identical on all
- * nodes. Responses never contain passwords or password hashes.
+ * nodes, or on those of one group. A group's token implies that group. Responses never contain passwords or password hashes.
  */
 record DeclarationEndpoints(CoordinatorOperations operations) {
-    private static final Set<String> FIELDS =
-            Set.of("user", "rules", "keepPasswords", "setting", "value", "function", "code", "remove", "force");
+    private static final Set<String> FIELDS = Set.of(
+            "user", "rules", "keepPasswords", "setting", "value", "function", "code", "remove", "force", "group");
     /**
      * For each kind of managed item: the JSON field with its name, its key prefix, and the JSON field with its value.
      */
@@ -40,12 +41,19 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
     }
 
     private void declare(RoutingContext ctx, boolean dryRun) {
-        Responses.json(ctx, operations.submit(request(JsonBody.bytesOf(ctx), dryRun)), MaintenanceEndpoints::reply);
+        Responses.json(
+                ctx, HttpAccess.caller(ctx).submit(operations, request(ctx, dryRun)), MaintenanceEndpoints::reply);
     }
 
     private void show(RoutingContext ctx) {
-        Declared declared = operations.state().maintenance().declared();
-        ObjectNode json = ApiJson.object().put("revision", declared.revision());
+        Declared all = operations.state().maintenance().declared();
+        Optional<String> group = QueryParameter.group(ctx)
+                .or(HttpAccess.caller(ctx).grant()::group)
+                .filter(name -> operations.state().featureLevel() >= FeatureLevel.V0_4);
+        Declared declared = group.map(all::ofGroup).orElse(all);
+        ObjectNode json = ApiJson.object().put("revision", all.revision());
+        group.ifPresent(name -> json.put("group", name)
+                .put("hasOwnEntries", !all.afterRemovalOf(name).equals(all)));
         ArrayNode users = json.putArray("users");
         declared.of(Declared.USER).forEach((name, rules) -> users.addObject()
                 .put("name", name)
@@ -68,8 +76,8 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
         return Arrays.stream(rules.split(" ", -1)).filter(word -> word.startsWith(HASH) == passwords);
     }
 
-    private static MaintenanceRequest request(byte[] body, boolean dryRun) {
-        JsonNode json = JsonBody.read(body, FIELDS);
+    private static MaintenanceRequest request(RoutingContext ctx, boolean dryRun) {
+        JsonNode json = JsonBody.read(JsonBody.bytesOf(ctx), FIELDS);
         List<Kind> named = KINDS.stream()
                 .filter(kind -> JsonBody.text(json, kind.field()).isPresent())
                 .toList();
@@ -85,8 +93,12 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
             throw new ApiException(
                     ProblemCode.INVALID_REQUEST, "specify either " + kind.value() + " as a string, or \"remove\":true");
         }
+        String name = kind.prefix() + JsonBody.text(json, kind.field()).orElseThrow();
         return new MaintenanceRequest.Declare(
-                kind.prefix() + JsonBody.text(json, kind.field()).orElseThrow(),
+                ManagementEndpoints.group(json)
+                        .or(HttpAccess.caller(ctx).grant()::group)
+                        .map(group -> Declared.inGroup(group, name))
+                        .orElse(name),
                 remove ? Optional.empty() : Optional.of(value.textValue()),
                 JsonBody.flag(json, "keepPasswords"),
                 JsonBody.flag(json, "force"),

@@ -23,7 +23,7 @@ record DrillEndpoints(CoordinatorOperations operations) {
 
     private void drill(RoutingContext ctx) {
         DrillRequest request = request(JsonBody.read(JsonBody.bytesOf(ctx), FIELDS));
-        Responses.json(ctx, operations.submit(request), DrillEndpoints::reply);
+        Responses.json(ctx, HttpAccess.caller(ctx).submit(operations, request), DrillEndpoints::reply);
     }
 
     private static DrillRequest request(JsonNode json) {
@@ -70,7 +70,7 @@ record DrillEndpoints(CoordinatorOperations operations) {
                                         .collect(Collectors.joining(", "))));
     }
 
-    private static String name(DrillFault fault) {
+    static String name(DrillFault fault) {
         return fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

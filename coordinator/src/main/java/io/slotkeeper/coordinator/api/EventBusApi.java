@@ -15,7 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,15 +86,15 @@ public final class EventBusApi {
 
     /** Registers the consumers. The future completes when every member of the cluster can reach them. */
     public Future<Void> start() {
-        answer(FAILOVER, body -> promote(ElectionKind.FAILOVER, body));
+        answer(FAILOVER, (caller, body) -> promote(caller, ElectionKind.FAILOVER, body));
         answer(SWITCHOVER, this::switchOver);
-        answer(PAUSE, body -> maintain(MaintenanceBody.pause(body)));
-        answer(RESUME, body -> maintain(MaintenanceBody.resume(body)));
-        answer(DRAIN, body -> maintain(MaintenanceBody.drain(body)));
+        answer(PAUSE, (caller, body) -> maintain(caller, MaintenanceBody.pause(body)));
+        answer(RESUME, (caller, body) -> maintain(caller, MaintenanceBody.resume(body)));
+        answer(DRAIN, (caller, body) -> maintain(caller, MaintenanceBody.drain(body)));
         answer(OPERATIONS, this::operate);
-        answer(OBSERVE, body -> manage(ManagementAction.OBSERVE, body));
-        answer(ADOPT, body -> manage(ManagementAction.ADOPT, body));
-        answer(RELEASE, body -> manage(ManagementAction.RELEASE, body));
+        answer(OBSERVE, (caller, body) -> manage(caller, ManagementAction.OBSERVE, body));
+        answer(ADOPT, (caller, body) -> manage(caller, ManagementAction.ADOPT, body));
+        answer(RELEASE, (caller, body) -> manage(caller, ManagementAction.RELEASE, body));
         consume(SLOTS_GET, this::sendSnapshot);
         progress.start();
         return Future.all(consumers.stream().map(MessageConsumer::completion).toList())
@@ -118,37 +118,36 @@ public final class EventBusApi {
     }
 
     /** Registers a request handler. Any failure while parsing, executing or encoding becomes a reply failure. */
-    private void answer(String address, Function<byte[], Future<JsonNode>> answer) {
+    private void answer(String address, BiFunction<Caller, byte[], Future<JsonNode>> answer) {
         consume(address, message -> Future.succeededFuture()
-                .compose(start -> answer.apply(bytes(message.body())))
+                .compose(start -> answer.apply(Caller.ofHeaders(message.headers()), bytes(message.body())))
                 .map(json -> new JsonObject(Responses.bytes(json)))
                 .onSuccess(message::reply)
                 .onFailure(e -> fail(message, e)));
     }
 
-    private Future<JsonNode> switchOver(byte[] body) {
+    private Future<JsonNode> switchOver(Caller caller, byte[] body) {
         return PromotionBody.isForAllShards(body)
-                ? ZoneSwitchover.run(operations, body)
-                : promote(ElectionKind.SWITCHOVER, body);
+                ? ZoneSwitchover.run(operations, caller, body)
+                : promote(caller, ElectionKind.SWITCHOVER, body);
     }
 
-    private Future<JsonNode> promote(ElectionKind kind, byte[] body) {
-        return operations.submit(PromotionBody.ofBus(kind, body)).map(PromotionEndpoints::reply);
+    private Future<JsonNode> promote(Caller caller, ElectionKind kind, byte[] body) {
+        return caller.submit(operations, PromotionBody.ofBus(kind, body)).map(PromotionEndpoints::reply);
     }
 
-    private Future<JsonNode> maintain(MaintenanceRequest request) {
-        return operations.submit(request).map(MaintenanceEndpoints::reply);
+    private Future<JsonNode> maintain(Caller caller, MaintenanceRequest request) {
+        return caller.submit(operations, request).map(MaintenanceEndpoints::reply);
     }
 
-    private Future<JsonNode> manage(ManagementAction action, byte[] body) {
+    private Future<JsonNode> manage(Caller caller, ManagementAction action, byte[] body) {
         ManagementRequest request = ManagementEndpoints.read(action, body);
-        return operations.submit(request).map(result -> ManagementEndpoints.reply(request, result));
+        return caller.submit(operations, request).map(result -> ManagementEndpoints.reply(request, result));
     }
 
-    private Future<JsonNode> operate(byte[] body) {
+    private Future<JsonNode> operate(Caller caller, byte[] body) {
         return OperationBody.ofBus(body)
-                .map(request -> operations
-                        .submit(request)
+                .map(request -> caller.submit(operations, request)
                         .map(result -> OperationJson.reply(operations.state().operations(), result)))
                 .orElseGet(() -> operations
                         .liveProgress()

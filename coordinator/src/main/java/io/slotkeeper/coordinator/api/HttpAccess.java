@@ -16,7 +16,7 @@ final class HttpAccess {
     private static final Set<String> PUBLIC = Set.of("/health/live", "/health/ready");
 
     private static final String TOKEN_PROTOCOL = "slotkeeper.token.";
-    private static final String IS_ADMIN = "slotkeeper.may-change";
+    private static final String CALLER = "slotkeeper.caller";
 
     private final Access access;
 
@@ -25,18 +25,28 @@ final class HttpAccess {
     }
 
     void check(RoutingContext ctx) {
+        ctx.put(
+                CALLER,
+                Caller.of(
+                        access.grantOf(authorization(ctx)),
+                        "REST",
+                        ctx.request().remoteAddress()));
         boolean reads = ctx.request().method().equals(HttpMethod.GET)
                 || ctx.request().method().equals(HttpMethod.HEAD);
         if (!reads || !PUBLIC.contains(ctx.request().path())) {
             requireRole(ctx, reads ? Role.READ : Role.ADMIN);
         }
-        ctx.put(IS_ADMIN, access.check(authorization(ctx), Role.ADMIN) == Access.Verdict.ALLOWED);
+
         ctx.next();
     }
 
-    /** Returns whether the caller also has admin rights. */
+    static Caller caller(RoutingContext ctx) {
+        return ctx.get(CALLER);
+    }
+
+    /** Returns whether the caller may change everything. */
     static boolean isAdmin(RoutingContext ctx) {
-        return ctx.get(IS_ADMIN, false);
+        return caller(ctx).mayChange(Optional.empty());
     }
 
     /**
@@ -63,19 +73,21 @@ final class HttpAccess {
     }
 
     private void requireRole(RoutingContext ctx, Role role) {
+        String action = ctx.request().method() + " " + ctx.request().path();
         switch (access.check(authorization(ctx), role)) {
             case ALLOWED -> {}
             case UNAUTHENTICATED -> {
+                // A browser or a scraper without a token would fill the log.
+                if (role == Role.ADMIN || authorization(ctx).isPresent()) {
+                    caller(ctx).logRefusal(action, ProblemCode.TOKEN_REQUIRED.name());
+                }
                 ctx.response().putHeader("WWW-Authenticate", "Bearer realm=\"slotkeeper\"");
                 throw new ApiException(
                         ProblemCode.TOKEN_REQUIRED,
                         "this coordinator requires a valid API token; pass a file that contains one with --api-token-file, or"
                                 + " send it as `Authorization: Bearer TOKEN`");
             }
-            case FORBIDDEN ->
-                throw new ApiException(
-                        ProblemCode.ADMIN_TOKEN_REQUIRED,
-                        "this token is read-only; changes require a token that is marked `admin`");
+            case FORBIDDEN -> throw caller(ctx).forbid(action);
         }
     }
 }

@@ -35,6 +35,8 @@ final class HttpRoutes {
                         new ManagementEndpoints(operations).endpoints(),
                         new PlacementEndpoints(operations).endpoints(),
                         new MaintenanceEndpoints(operations).endpoints(),
+                        new BackupEndpoints(operations).endpoints(),
+                        new LostWritesEndpoints(operations).endpoints(),
                         new DeclarationEndpoints(operations).endpoints(),
                         new DrillEndpoints(operations).endpoints(),
                         new ServiceEndpoints(operations, services.publisher(), services.registry()).endpoints())

@@ -5,8 +5,9 @@ import io.slotkeeper.core.raftlog.Maintenance;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Parses the bodies of pause, resume, drain and reassign requests. Stateless and thread-safe. */
+/** Parses the bodies of pause, resume, drain and reassign requests, and of backup reports. Stateless and thread-safe. */
 final class MaintenanceBody {
     private static final Set<String> PAUSE_FIELDS = Set.of("shard", "forMillis", "reason");
     private static final Set<String> RESUME_FIELDS = Set.of("shard");
@@ -54,6 +55,21 @@ final class MaintenanceBody {
 
     static MaintenanceRequest reassign(String shard, byte[] body) {
         return new MaintenanceRequest.Reassign(shard, JsonBody.flag(JsonBody.read(body, REASSIGN_FIELDS), "dryRun"));
+    }
+
+    static MaintenanceRequest backup(byte[] body) {
+        JsonNode json = JsonBody.read(body, Set.of("group", "outcome", "ageMillis", "text"));
+        String label = JsonBody.text(json, "outcome").orElse("");
+        MaintenanceRequest.ReportBackup.Outcome outcome = Stream.of(MaintenanceRequest.ReportBackup.Outcome.values())
+                .filter(each -> each.name().equalsIgnoreCase(label))
+                .findFirst()
+                .orElseThrow(() ->
+                        new ApiException(ProblemCode.INVALID_REQUEST, "field outcome must be good, suspect or failed"));
+        return checked(() -> new MaintenanceRequest.ReportBackup(
+                JsonBody.text(json, "group").orElse(Maintenance.CLUSTER),
+                outcome,
+                JsonBody.millis(json, "ageMillis", 0, "0 or more"),
+                JsonBody.text(json, "text").orElse("")));
     }
 
     private static String shard(JsonNode json) {

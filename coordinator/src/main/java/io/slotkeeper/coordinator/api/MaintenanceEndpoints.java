@@ -15,25 +15,32 @@ record MaintenanceEndpoints(CoordinatorOperations operations) {
                         "/v1/pause",
                         ctx -> Responses.json(
                                 ctx,
-                                operations.submit(MaintenanceBody.pause(JsonBody.bytesOf(ctx))),
+                                HttpAccess.caller(ctx).submit(operations, MaintenanceBody.pause(JsonBody.bytesOf(ctx))),
                                 MaintenanceEndpoints::reply)),
                 RestOperation.post(
                         "/v1/resume",
                         ctx -> Responses.json(
                                 ctx,
-                                operations.submit(MaintenanceBody.resume(JsonBody.bytesOf(ctx))),
+                                HttpAccess.caller(ctx)
+                                        .submit(operations, MaintenanceBody.resume(JsonBody.bytesOf(ctx))),
                                 MaintenanceEndpoints::reply)),
                 RestOperation.post(
                         "/v1/shards/{id}/reassign",
                         ctx -> Responses.json(
                                 ctx,
-                                operations.submit(MaintenanceBody.reassign(ctx.pathParam("id"), JsonBody.bytesOf(ctx))),
+                                HttpAccess.caller(ctx)
+                                        .submit(
+                                                operations,
+                                                MaintenanceBody.reassign(ctx.pathParam("id"), JsonBody.bytesOf(ctx))),
                                 MaintenanceEndpoints::reply)),
                 RestOperation.post(
                         "/v1/nodes/{id}/drain",
                         ctx -> Responses.json(
                                 ctx,
-                                operations.submit(MaintenanceBody.drain(ctx.pathParam("id"), JsonBody.bytesOf(ctx))),
+                                HttpAccess.caller(ctx)
+                                        .submit(
+                                                operations,
+                                                MaintenanceBody.drain(ctx.pathParam("id"), JsonBody.bytesOf(ctx))),
                                 MaintenanceEndpoints::reply)));
     }
 

@@ -27,12 +27,17 @@ record ManagementEndpoints(CoordinatorOperations operations) {
 
     private void handle(RoutingContext ctx, ManagementAction action) {
         ManagementRequest request = read(action, JsonBody.bytesOf(ctx));
-        Responses.json(ctx, operations.submit(request), result -> reply(request, result));
+        Responses.json(ctx, HttpAccess.caller(ctx).submit(operations, request), result -> reply(request, result));
     }
 
     /** Parses the request body for a management action. */
     static ManagementRequest read(ManagementAction action, byte[] body) {
         JsonNode json = JsonBody.read(body, FIELDS);
+        return new ManagementRequest(action, JsonBody.flag(json, "dryRun"), group(json));
+    }
+
+    /** Returns the field {@code group} of a request body, if present. */
+    static Optional<String> group(JsonNode json) {
         Optional<String> group = JsonBody.text(json, "group");
         if (group.filter(name -> !GroupReport.NAME.matcher(name).matches()).isPresent()) {
             throw new ApiException(
@@ -40,7 +45,7 @@ record ManagementEndpoints(CoordinatorOperations operations) {
                     "field group is not a group name; a name has 1 to 64 letters, digits, dots, dashes and"
                             + " underscores, and starts with a letter or digit");
         }
-        return new ManagementRequest(action, JsonBody.flag(json, "dryRun"), group);
+        return group;
     }
 
     /** Converts a result to the response body, or throws {@link ApiException} for a refusal. */

@@ -35,7 +35,7 @@ final class MembersJson {
                 .put("present", member.present())
                 .put("url", member.http().map(http -> scheme + http).orElse(null)));
         group.missingCoordinators().ifPresent(missing -> addMissing(missing, status));
-        if (!publisher.standing().withheld().isEmpty()) {
+        if (!ServiceEndpoints.isServed(publisher.standing(), ctx)) {
             status.put("ready", false).put("text", status.path("text").asText() + " " + MAY_BE_OUTDATED);
         }
         return status;

@@ -40,8 +40,8 @@ record OperationEndpoints(CoordinatorOperations operations) {
         OperationRequest request = OperationBody.start(JsonBody.bytesOf(ctx));
         Responses.json(
                 ctx,
-                operations.overview().compose(before -> operations
-                        .submit(request)
+                operations.overview().compose(before -> HttpAccess.caller(ctx)
+                        .submit(operations, request)
                         .map(result -> ApiJson.withWarnings(
                                 OperationJson.reply(operations.state().operations(), result), before))),
                 answer -> answer);
@@ -55,7 +55,7 @@ record OperationEndpoints(CoordinatorOperations operations) {
     private void operate(RoutingContext ctx, OperationRequest request) {
         Responses.json(
                 ctx,
-                operations.submit(request),
+                HttpAccess.caller(ctx).submit(operations, request),
                 result -> OperationJson.reply(operations.state().operations(), result));
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.coordinator.publish.FrameEncoder;
+import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveJournal;
@@ -55,7 +56,10 @@ final class OperationJson {
         json.put(
                 "waitingFor",
                 operation.state() == OperationState.QUEUED
-                        ? all.waitReason(operation)
+                        ? (operation.plan().nodes().stream().anyMatch(Node::isStandalone)
+                                        ? all.of(operation.plan().shard())
+                                        : all)
+                                .waitReason(operation)
                         : ownProgress.map(LiveProgress::waitingFor).orElse(""));
         json.put("shard", operation.plan().shard());
         json.put("startedAt", Instant.ofEpochMilli(operation.startedAtMillis()).toString())

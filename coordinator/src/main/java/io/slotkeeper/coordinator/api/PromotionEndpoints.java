@@ -19,15 +19,16 @@ record PromotionEndpoints(CoordinatorOperations operations) {
     }
 
     private void switchAllOver(RoutingContext ctx) {
-        Responses.json(ctx, ZoneSwitchover.run(operations, JsonBody.bytesOf(ctx)), answer -> answer);
+        Responses.json(
+                ctx, ZoneSwitchover.run(operations, HttpAccess.caller(ctx), JsonBody.bytesOf(ctx)), answer -> answer);
     }
 
     private void promote(RoutingContext ctx, ElectionKind kind) {
         var request = PromotionBody.ofRest(kind, ctx.pathParam("id"), JsonBody.bytesOf(ctx));
         Responses.json(
                 ctx,
-                operations.overview().compose(before -> operations
-                        .submit(request)
+                operations.overview().compose(before -> HttpAccess.caller(ctx)
+                        .submit(operations, request)
                         .map(result -> ApiJson.withWarnings(reply(result), before))),
                 answer -> answer);
     }

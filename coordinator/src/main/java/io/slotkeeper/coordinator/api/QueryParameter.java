@@ -1,7 +1,9 @@
 package io.slotkeeper.coordinator.api;
 
+import io.slotkeeper.core.protocol.GroupReport;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Parses the query parameters of a request. */
@@ -54,5 +56,18 @@ final class QueryParameter {
                 name + " is '" + (shown.length() <= 40 ? shown : shown.substring(0, 40) + "…")
                         + "'; it must be one whole number, " + min
                         + (max == Long.MAX_VALUE ? " or more" : " to " + max));
+    }
+
+    /**
+     * Returns the parameter {@code group}, if present.
+     *
+     * @throws ApiException if the parameter is repeated, or is not a group name
+     */
+    static Optional<String> group(RoutingContext ctx) {
+        List<String> given = ctx.queryParam("group");
+        if (given.size() > 1 || !given.stream().allMatch(GroupReport.NAME.asMatchPredicate())) {
+            throw new ApiException(ProblemCode.INVALID_PARAMETER, "group must be given once, as the name of a group");
+        }
+        return given.stream().findFirst();
     }
 }

@@ -5,11 +5,13 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.coordinator.consensus.LogBackup;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.overview.ClusterOverview;
+import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /** Serves the health checks, the metrics, the state backup and the API description. */
 final class ServiceEndpoints {
@@ -83,8 +85,17 @@ final class ServiceEndpoints {
     }
 
     private void ready(RoutingContext ctx) {
-        ApiException.requireServed(publisher.standing().withheld().isEmpty());
-        Responses.json(ctx, operations.status(), ServiceEndpoints::readiness);
+        ApiException.requireServed(isServed(publisher.standing(), ctx));
+        Optional<String> group = QueryParameter.group(ctx);
+        Responses.json(
+                ctx,
+                operations.status(),
+                all -> readiness(group.map(all::ofGroup).orElse(all)));
+    }
+
+    /** Returns whether the group that the request names is served, or else all shards. */
+    static boolean isServed(MapStanding standing, RoutingContext ctx) {
+        return QueryParameter.group(ctx).map(standing::serves).orElseGet(standing.withheld()::isEmpty);
     }
 
     private static JsonNode readiness(ClusterOverview overview) {

@@ -14,6 +14,7 @@ import io.vertx.ext.bridge.PermittedOptions;
 import io.vertx.ext.eventbus.bridge.tcp.BridgeEvent;
 import io.vertx.ext.eventbus.bridge.tcp.TcpEventBusBridge;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,7 +92,18 @@ public final class TcpBridge {
                 Role needed = event.type() != BridgeEventType.REGISTER && EventBusApi.isMutating(frame)
                         ? Role.ADMIN
                         : Role.READ;
-                yield access.check(authorization, needed) == Access.Verdict.ALLOWED;
+                Caller caller = Caller.of(
+                        access.grantOf(authorization),
+                        "event bus bridge",
+                        event.socket().remoteAddress());
+                boolean allowed = access.check(authorization, needed) == Access.Verdict.ALLOWED;
+                if (needed == Role.ADMIN && allowed) {
+                    // Header names ignore case on the event bus, so no header of the client may remain.
+                    frame.put("headers", new JsonObject(new HashMap<>(caller.toHeaders())));
+                } else if (needed == Role.ADMIN) {
+                    caller.logRefusal(frame.getString("address", ""), ProblemCode.ADMIN_TOKEN_REQUIRED.name());
+                }
+                yield allowed;
             }
             case SOCKET_PING -> !event.getRawMessage().containsKey("requireLeader") || hasLeader.getAsBoolean();
             default -> true;

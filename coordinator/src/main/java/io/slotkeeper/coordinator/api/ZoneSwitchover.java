@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Switches all shards over to a zone, one after another. A refused shard does not stop the others, and the request is
@@ -18,12 +19,14 @@ import java.util.List;
  */
 final class ZoneSwitchover {
     private final CoordinatorOperations operations;
+    private final Caller caller;
     private final Iterator<PromotionRequest> requests;
     private final ObjectNode reply = ApiJson.object();
     private final ArrayNode outcomes;
     private final Promise<JsonNode> done = Promise.promise();
 
-    private ZoneSwitchover(CoordinatorOperations operations, List<PromotionRequest> requests) {
+    private ZoneSwitchover(CoordinatorOperations operations, Caller caller, List<PromotionRequest> requests) {
+        this.caller = caller;
         this.operations = operations;
         this.requests = requests.iterator();
         this.outcomes = reply.put("zone", requests.get(0).zone().orElseThrow())
@@ -36,14 +39,17 @@ final class ZoneSwitchover {
      *
      * @throws ApiException if the body is invalid, or there are no shards
      */
-    static Future<JsonNode> run(CoordinatorOperations operations, byte[] body) {
+    static Future<JsonNode> run(CoordinatorOperations operations, Caller caller, byte[] body) {
+        if (!caller.mayChange(Optional.empty())) {
+            throw caller.forbid("a switchover of all groups");
+        }
         List<PromotionRequest> requests =
                 PromotionBody.ofAllShards(operations.state().map().shards(), body);
         if (requests.isEmpty()) {
             throw new ApiException(
                     RefusalCode.CLUSTER_NOT_FORMED, "there are no shards yet; wait until the cluster is formed");
         }
-        ZoneSwitchover switchover = new ZoneSwitchover(operations, requests);
+        ZoneSwitchover switchover = new ZoneSwitchover(operations, caller, requests);
         switchover.next();
         return switchover.done.future();
     }
@@ -54,8 +60,7 @@ final class ZoneSwitchover {
             return;
         }
         PromotionRequest request = requests.next();
-        operations
-                .submit(request)
+        caller.submit(operations, request)
                 .map(result -> outcomes.add(outcome(request.shard(), result)))
                 .onComplete(added -> next(), done::fail);
     }

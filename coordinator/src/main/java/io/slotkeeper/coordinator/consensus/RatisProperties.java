@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.consensus;
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.coordinator.consensus.workaround.PeerRequests;
+import io.slotkeeper.coordinator.consensus.workaround.UnderscoreNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,7 @@ final class RatisProperties {
 
     static {
         GRPC.setLevel(Level.WARNING);
+        UnderscoreNames.register();
     }
 
     private RatisProperties() {}

@@ -38,6 +38,9 @@ final class ClusterSampler {
         ClusterOverview overview = loop.overview(Clock.now());
         metrics.observe(overview, load);
         metrics.observe(loop.state().map());
+        metrics.observeBackups(
+                loop.state().maintenance().goodBackups(),
+                loop.options().policies().backupMaxAgeMillis());
         load.observe(overview, loop.state().history(), leading, ports.transport());
     }
 }

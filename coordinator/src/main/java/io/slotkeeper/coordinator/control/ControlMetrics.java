@@ -13,6 +13,7 @@ import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.overview.ShardStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -44,6 +45,7 @@ final class ControlMetrics {
     private final ShardLoadMetrics shardLoad;
     private final GroupMetrics groups;
     private final InSyncMetrics inSync;
+    private final BackupMetrics backups;
     private final GaugeSeries findings;
     private final GaugeSeries heartbeatAges;
     private final GaugeSeries replicationLags;
@@ -70,6 +72,7 @@ final class ControlMetrics {
         shardLoad = new ShardLoadMetrics(registry);
         groups = new GroupMetrics(registry);
         inSync = new InSyncMetrics(registry);
+        backups = new BackupMetrics(registry);
         findings = gauge("slotkeeper.finding", "1 while the finding with this reason code is active");
         heartbeatAges = gauge("slotkeeper.heartbeat.age.seconds", "age of the latest heartbeat of an agent");
         replicationLags = gauge(
@@ -154,6 +157,10 @@ final class ControlMetrics {
     /** Updates the gauges that come from the slot map. */
     void observe(SlotMap map) {
         inSync.observe(map);
+    }
+
+    void observeBackups(Map<String, Long> goodBackups, long maxAgeMillis) {
+        backups.observe(goodBackups, maxAgeMillis);
     }
 
     /** Updates the gauges from a cluster overview. */

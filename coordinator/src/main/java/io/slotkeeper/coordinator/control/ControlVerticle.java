@@ -260,11 +260,9 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         PrimaryActivated activated = unpublished.remove(version);
         if (activated != null) {
             logOutput.submit(() -> metrics.phase("publish", micros));
-            // This causes one more commit, only for the history. Delay it until clients have switched to the new
-            // primary.
-            vertx.setTimer(
-                    RECOVERY_MILLIS,
-                    timer -> step(new ControlEvent.Published(activated.shard(), activated.epoch(), micros)));
+            // This commits one more record, which also tells the followers that the activation is committed. Their
+            // subscribers would otherwise wait for the next Raft heartbeat.
+            enqueue(new ControlEvent.Published(activated.shard(), activated.epoch(), micros));
         }
     }
 

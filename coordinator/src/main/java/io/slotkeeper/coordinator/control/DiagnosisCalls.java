@@ -98,7 +98,8 @@ record DiagnosisCalls(MessageTransport transport) {
                 Optional.ofNullable(leader.getString("refusal")),
                 own.maxLagBytes(),
                 own.leaseMillis(),
-                own.failoverDelayMillis());
+                own.failoverDelayMillis(),
+                own.syncsEveryWrite());
     }
 
     private static List<ShardStatus.Finding> read(JsonArray findings) {

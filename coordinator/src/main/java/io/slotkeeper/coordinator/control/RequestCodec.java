@@ -64,6 +64,10 @@ enum RequestCodec {
                     MaintenanceRequest.Reassign.class,
                     MaintenanceRequest.Declare.class,
                     MaintenanceRequest.Undrain.class,
+                    MaintenanceRequest.ReportBackup.class,
+                    MaintenanceRequest.RecordCaller.class,
+                    MaintenanceRequest.ListLostWrites.class,
+                    MaintenanceRequest.AccessLostWrites.class,
                     MaintenanceRequest.SentinelLookup.class)) {
         /**
          * The label for a dry run. A leader of release 0.2 ignores unknown fields and would execute the request, but it

@@ -41,6 +41,13 @@ public record NotifyOptions(Optional<Path> webhook, Optional<Path> command, Set<
                             "SHARD_WITHOUT_REPLICA",
                             "AGENT_LOST",
                             "FOREIGN_SENTINEL",
+                            "FAILOVER_CHECK_FAILED",
+                            "DATA_GIVEN_UP",
+                            "LOST_WRITES_SAVED",
+                            "PRIMARY_UNCONFIRMED",
+                            "BACKUP_FAILED",
+                            "BACKUP_SUSPECT",
+                            "BACKUP_OVERDUE",
                             "RECOVERED"),
                     Stream.of(MoveProblem.values()).map(MoveProblem::name))
             .collect(Collectors.toUnmodifiableSet());

@@ -4,14 +4,20 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Delivers a notification by running a program. The event is passed on standard input, and never becomes part of a
  * command line.
  */
-record ProgramDelivery(Path file) implements Delivery {
-    private static final long TIMEOUT_SECONDS = 30;
+record ProgramDelivery(Path file, Duration timeout) implements Delivery {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    ProgramDelivery(Path file) {
+        this(file, TIMEOUT);
+    }
 
     @Override
     public void deliver(String json) throws IOException, InterruptedException {
@@ -20,16 +26,29 @@ record ProgramDelivery(Path file) implements Delivery {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            writeInput(process, json);
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(file + " did not exit within " + TIMEOUT_SECONDS + " s and was killed");
+            // The write blocks if the event exceeds the pipe's buffer and the program does not read it.
+            Thread writer = new Thread(() -> writeInput(process, json), "notification-input");
+            writer.setDaemon(true);
+            writer.start();
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new IOException(file + " did not exit within " + timeout.toSeconds() + " s and was killed");
             }
             if (process.exitValue() != 0) {
                 throw new IOException(file + " failed with exit code " + process.exitValue());
             }
         } finally {
-            process.destroyForcibly();
+            kill(process.toHandle());
         }
+    }
+
+    /**
+     * Kills a program that still runs, and its children: a script usually hangs in one of them. {@link
+     * Process#destroyForcibly} would also close the input, and so wait for a blocked write.
+     */
+    private static void kill(ProcessHandle program) {
+        List<ProcessHandle> children = program.isAlive() ? program.descendants().toList() : List.of();
+        program.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
     }
 
     /** Writes the event to the program's standard input. The program does not have to read it. */

@@ -2,6 +2,8 @@ package io.slotkeeper.coordinator.notify;
 
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.codec.SavedText;
+import io.slotkeeper.net.UnderscoreTrust;
+import io.slotkeeper.net.UrlAuthority;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -13,25 +15,39 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
  * Delivers a notification by HTTP POST. The URL is read from a file for each delivery. The URL may contain a secret, so
- * messages name only its host.
+ * messages name only its host. Used by one thread.
  */
 final class Webhook implements Delivery {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int FIRST_FAILURE_STATUS = 300;
 
     private final Path file;
-    /** Uses HTTP/1.1, because some servers close the connection when offered HTTP/2 without TLS. */
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(TIMEOUT)
-            .build();
+    private final Duration timeout;
+    /** The client for the current URL, which is the only key. Its TLS context may depend on the host. */
+    private final Map<URI, HttpClient> clients = new HashMap<>();
 
     Webhook(Path file) {
+        this(file, TIMEOUT);
+    }
+
+    Webhook(Path file, Duration timeout) {
         this.file = file;
+        this.timeout = timeout;
+    }
+
+    /** Uses HTTP/1.1, because some servers close the connection when offered HTTP/2 without TLS. */
+    private HttpClient newClient(URI address) {
+        HttpClient.Builder client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout);
+        UnderscoreTrust.defaultContext(List.of(address)).ifPresent(client::sslContext);
+        return client.build();
     }
 
     /**
@@ -44,7 +60,7 @@ final class Webhook implements Delivery {
             URI address = URI.create(SavedText.decode(Files.readAllBytes(file)).strip());
             boolean http =
                     "http".equalsIgnoreCase(address.getScheme()) || "https".equalsIgnoreCase(address.getScheme());
-            if (http && address.getHost() != null) {
+            if (http && UrlAuthority.of(address).isPresent()) {
                 return address;
             }
         } catch (IllegalArgumentException | MalformedEncodingException e) {
@@ -62,17 +78,13 @@ final class Webhook implements Delivery {
     @Override
     public void deliver(String json) throws IOException, InterruptedException {
         URI address = address(file);
-        HttpRequest.Builder request = HttpRequest.newBuilder(withoutLogin(address))
-                .timeout(TIMEOUT)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(json));
-        if (address.getRawUserInfo() != null) {
-            request.header("Authorization", basicAuthorization(address.getUserInfo()));
-        }
+        String host = UrlAuthority.of(address).orElseThrow().host();
+        clients.keySet().retainAll(List.of(address));
+        HttpClient client = clients.computeIfAbsent(address, this::newClient);
         try {
+            HttpRequest request = request(UrlAuthority.connectable(address), json);
             // The timeout covers only the response headers, so do not wait for the body.
-            HttpResponse<InputStream> response =
-                    client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
             response.body().close();
             int status = response.statusCode();
             if (status >= FIRST_FAILURE_STATUS) {
@@ -80,10 +92,21 @@ final class Webhook implements Delivery {
             }
         } catch (IOException e) {
             throw new IOException(
-                    "webhook at " + address.getHost() + ": "
+                    "webhook at " + host + ": "
                             + Objects.toString(e.getMessage(), e.getClass().getSimpleName()),
                     e);
         }
+    }
+
+    private HttpRequest request(URI address, String json) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(withoutLogin(address))
+                .timeout(timeout)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json));
+        if (address.getRawUserInfo() != null) {
+            request.header("Authorization", basicAuthorization(address.getUserInfo()));
+        }
+        return request.build();
     }
 
     /** Removes the credentials from a URL. The HTTP client ignores them, but may quote the URL in an exception. */

@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.topology;
 
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.access.AccessOptions;
+import io.slotkeeper.bus.access.Grant;
 import io.slotkeeper.bus.access.Role;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -35,8 +36,9 @@ record AdminAccess(Optional<Access> tokens, boolean open) {
                 .isPresent();
     }
 
-    boolean allowsChanges(Optional<String> password) {
-        return open || password.filter(this::isAdminToken).isPresent();
+    Grant grantOf(Optional<String> password) {
+        return tokens.map(access -> access.grantOf(password.map(token -> "Bearer " + token)))
+                .orElse(open ? Grant.ALL : Grant.ANONYMOUS);
     }
 
     void close() {

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.topology;
 
+import io.slotkeeper.coordinator.api.Caller;
 import io.slotkeeper.coordinator.api.CoordinatorOperations;
 import io.slotkeeper.coordinator.topology.emulation.SessionBackend;
 import io.slotkeeper.core.map.Address;
@@ -126,8 +127,10 @@ final class CoordinatorBackend implements SessionBackend {
     }
 
     @Override
-    public Future<PromotionResult> switchOver(String shard) {
-        return operations.submit(new PromotionRequest(
-                ElectionKind.SWITCHOVER, shard, Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS));
+    public Future<PromotionResult> switchOver(Caller caller, String shard) {
+        return caller.submit(
+                operations,
+                new PromotionRequest(
+                        ElectionKind.SWITCHOVER, shard, Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS));
     }
 }

@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.topology;
 
 import io.slotkeeper.bus.access.Access;
+import io.slotkeeper.coordinator.api.Caller;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.vertx.core.net.SocketAddress;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class PasswordAuthenticator implements ClientSession.Authenticator {
     }
 
     @Override
-    public boolean allowsChanges(Optional<String> password) {
-        return admin.allowsChanges(password);
+    public Caller caller(Optional<String> password) {
+        return Caller.of(admin.grantOf(password), "SENTINEL FAILOVER", client);
     }
 }

@@ -39,13 +39,15 @@ final class ServerTracker {
     }
 
     private Server server(NodeId id, NodeStatus status, long nowNanos) {
-        Optional<ReportedNodeState> reported = status.reportedState().filter(state -> mayAnswer(status.process()));
+        Optional<ReportedNodeState> reported = status.reportedState().filter(state -> mayAnswer(status));
         if (reported.isEmpty()) {
             Server last = servers.getOrDefault(id, Server.UNKNOWN);
             return new Server(last.runId(), last.role(), false, last.offset(), Data.UNUSABLE, status.priority());
         }
         ReportedNodeState state = reported.get();
-        if (isInSync(status, state)) {
+        // A slow reply makes a server silent for a moment, which the grace period covers.
+        boolean answers = status.process() != ProcessState.SILENT;
+        if (answers && isInSync(status, state)) {
             lastInSync.put(id, new InSync(state.runId(), nowNanos));
         }
         InSync last = lastInSync.get(id);
@@ -54,19 +56,21 @@ final class ServerTracker {
             lastInSync.remove(id);
         }
         boolean replica = state.role() == NodeRole.REPLICA;
-        Data data = current ? Data.CURRENT : replica && state.synced() ? Data.STALE : Data.UNUSABLE;
+        Data data = current ? Data.CURRENT : answers && replica && state.synced() ? Data.STALE : Data.UNUSABLE;
         return new Server(
                 state.runId(), state.role(), replica && state.linkUp(), state.offset(), data, status.priority());
     }
 
-    /** A server whose agent is lost keeps its last report. The slot map lists it as down if a probe fails. */
-    private static boolean mayAnswer(ProcessState process) {
-        return process != ProcessState.GONE && process != ProcessState.LOADING && process != ProcessState.HUNG;
+    /** A server whose agent is lost may since have restarted, lost its link, or been given another primary. */
+    private static boolean mayAnswer(NodeStatus status) {
+        ProcessState process = status.process();
+        return status.agentAlive()
+                && (process == ProcessState.UP || process == ProcessState.BUSY || process == ProcessState.SILENT);
     }
 
     private static boolean isInSync(NodeStatus status, ReportedNodeState state) {
         return state.role() == NodeRole.REPLICA
                 ? state.synced() && state.linkUp()
-                : status.role().equals("primary") && status.agentAlive() && !state.fenced() && !state.isUnverified();
+                : status.role().equals("primary") && !state.fenced() && !state.isUnverified();
     }
 }

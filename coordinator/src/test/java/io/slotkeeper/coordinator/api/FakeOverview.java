@@ -17,6 +17,7 @@ import io.slotkeeper.core.protocol.TopologyAnomalies;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Builds the overview that a leader would report for this state if all nodes were up. */
@@ -35,7 +36,8 @@ record FakeOverview(ClusterState state, FakeServers servers) {
                                 Optional.empty(),
                                 12,
                                 1000,
-                                1275))
+                                1275,
+                                Map.of()))
                         .toList(),
                 pauses,
                 progress,

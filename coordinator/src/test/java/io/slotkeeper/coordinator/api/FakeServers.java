@@ -36,6 +36,8 @@ public final class FakeServers {
     public enum Condition {
         HEALTHY,
         CRASHED,
+        /** The last report is healthy, but no further one arrives. */
+        AGENT_LOST,
         LOADING,
         /** A replica in a full sync. */
         SYNCING,
@@ -89,7 +91,7 @@ public final class FakeServers {
                 group.map(Shard::id),
                 primary ? "primary" : "replica",
                 process,
-                true,
+                condition != Condition.AGENT_LOST,
                 40,
                 NodeProblem.NONE,
                 process == ProcessState.UP ? Optional.of(state(node, primary, condition)) : Optional.empty(),
@@ -111,7 +113,7 @@ public final class FakeServers {
                 Optional.empty(),
                 "repl",
                 4711,
-                !primary && condition == Condition.HEALTHY,
+                !primary && (condition == Condition.HEALTHY || condition == Condition.AGENT_LOST),
                 !primary && condition != Condition.SYNCING,
                 3,
                 0,

@@ -44,7 +44,7 @@ class ReasonCodeCatalogTest {
 
     /** Redis commands and replies, and other literals that only look like codes. */
     private static final Set<String> NOT_CODES =
-            words("DUMP EXEC MULTI PSYNC PTTL UNLINK FUNCTION LOAD REPLACE PONG RESET DENY SLOTSNAP");
+            words("DUMP EXEC MULTI PSYNC PTTL UNLINK FUNCTION LOAD REPLACE PONG RESET DENY SLOTSNAP NOPERM REST");
 
     /** Codes that appear only in logs or as the cause of a slot map update. */
     private static final Set<String> NOT_IN_HISTORY = words("SETTINGS_IGNORED SPARES_USED SPARES_WAIT KEYS_LEFT"

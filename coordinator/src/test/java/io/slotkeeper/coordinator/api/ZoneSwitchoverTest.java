@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.bus.access.Grant;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.RefusalCode;
@@ -78,13 +79,14 @@ class ZoneSwitchoverTest {
             @Override
             @SuppressWarnings("unchecked") // a refusal has the result type of every request
             public synchronized <A extends Result> Future<A> submit(Request<A> request) {
-                RefusalCode code = refusals.get(((PromotionRequest) request).shard());
+                RefusalCode code =
+                        request instanceof PromotionRequest promotion ? refusals.get(promotion.shard()) : null;
                 return code == null
                         ? super.submit(request)
                         : Future.succeededFuture((A) new Result.Refused(code, "no"));
             }
         };
         refusing.form(3);
-        return ZoneSwitchover.run(refusing, TO_B);
+        return ZoneSwitchover.run(refusing, new Caller(Grant.ALL, "a test"), TO_B);
     }
 }

@@ -11,6 +11,7 @@ import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.ShardStatus;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -34,14 +35,14 @@ class DiagnosisCallsTest {
     }
 
     private static ClusterOverview healthy(long epoch) {
-        ShardStatus status = new ShardStatus(shard(epoch), List.of(), Optional.empty(), 0, 1000, 1300);
+        ShardStatus status = new ShardStatus(shard(epoch), List.of(), Optional.empty(), 0, 1000, 1300, Map.of());
         return new ClusterOverview(
                 true, "active", "Serving.", List.of(), List.of(status), List.of(), Optional.empty(), List.of());
     }
 
     private static ClusterOverview degraded(long epoch) {
         ShardStatus status =
-                new ShardStatus(shard(epoch), List.of(UNREACHABLE), Optional.of("No reply."), 0, 1000, 1300);
+                new ShardStatus(shard(epoch), List.of(UNREACHABLE), Optional.of("No reply."), 0, 1000, 1300, Map.of());
         return new ClusterOverview(
                 false,
                 "degraded",

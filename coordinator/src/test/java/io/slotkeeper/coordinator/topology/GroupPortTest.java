@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.coordinator.api.FakeServers.Condition;
 import io.slotkeeper.core.map.ShardState;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,6 +88,29 @@ class GroupPortTest {
                 .contains("+switch-master jobs 127.0.0.1 7000 127.0.0.1 7001")
                 .noneMatch(event -> event.contains("down"));
         assertThat(replica()).containsEntry("port", "7000").containsEntry("flags", "slave");
+    }
+
+    @Test
+    void aReplicaWithoutACurrentReportIsNotOffered() throws IOException {
+        port.servers.set(7001, Condition.AGENT_LOST);
+        assertThat(subscriber.eventsUntil("+sdown")).containsExactly("+sdown " + REPLICA);
+
+        port.markDown("jobs", 7000);
+        subscriber.eventsUntil("+odown");
+        assertThat(replica()).containsEntry("flags", "s_down,slave");
+    }
+
+    @Test
+    void theUnconfirmedPrimaryOfAnObservedGroupIsNotNamed() throws IOException {
+        port.servers.publish("jobs", ShardState.OBSERVED, 7000, 7001);
+        port.markDown("jobs", 7000);
+        subscriber.eventsUntil("+odown");
+
+        for (String lookup :
+                List.of("SENTINEL GET-MASTER-ADDR-BY-NAME jobs", "SENTINEL MASTER jobs", "SENTINEL MASTERS")) {
+            assertThat(client.call(lookup).toString()).doesNotContain("7000");
+        }
+        assertThat(client.call("INFO sentinel").toString()).contains("sentinel_masters:0");
     }
 
     @Test

@@ -2,10 +2,11 @@ package io.slotkeeper.coordinator.topology;
 
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.Series;
+import io.slotkeeper.core.protocol.AgentScope;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** The transport of a coordinator that is alone. */
 public class NoPeers implements MessageTransport {
@@ -15,7 +16,7 @@ public class NoPeers implements MessageTransport {
     }
 
     @Override
-    public void subscribeSeries(String address, Supplier<Consumer<byte[]>> listeners) {
+    public void subscribeSeries(String address, Function<Optional<AgentScope>, Consumer<byte[]>> listeners) {
         // No peer sends a series.
     }
 

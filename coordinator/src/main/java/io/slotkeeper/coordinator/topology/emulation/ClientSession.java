@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
+import io.slotkeeper.coordinator.api.Caller;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.resp.Reply;
@@ -69,11 +70,11 @@ public final class ClientSession {
         boolean accepts(String password);
 
         /**
-         * Returns whether an authenticated client may change the cluster.
+         * Returns who an authenticated client is, and what it may change.
          *
          * @param password the password that the client has sent, if any
          */
-        boolean allowsChanges(Optional<String> password);
+        Caller caller(Optional<String> password);
     }
 
     /**
@@ -250,7 +251,7 @@ public final class ClientSession {
         kind = ClientKind.SENTINEL;
         SentinelReplies replies = new SentinelReplies(command, topology, backend);
         return command.keyword(1).equals("failover")
-                ? replies.failover(authenticator.allowsChanges(password))
+                ? replies.failover(authenticator.caller(password))
                 : Future.succeededFuture(replies.answer());
     }
 

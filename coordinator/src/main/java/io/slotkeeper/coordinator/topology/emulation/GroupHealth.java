@@ -23,7 +23,7 @@ public record GroupHealth(Map<NodeId, Server> servers, int voters, boolean hasLe
         CURRENT,
         /** The server has a complete data set, but receives no updates. */
         STALE,
-        /** The server is down, loading, in a full sync, or has restarted as a primary. */
+        /** The server has no current report, is down, loading or in a full sync, or has restarted as a primary. */
         UNUSABLE
     }
 

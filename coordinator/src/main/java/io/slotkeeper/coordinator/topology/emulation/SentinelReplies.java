@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
+import io.slotkeeper.coordinator.api.Caller;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.overview.MapStanding;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.resp.Reply;
@@ -65,9 +65,10 @@ final class SentinelReplies {
         return switch (command.keyword(1)) {
             case "" -> ClientSession.wrongArity("sentinel");
             case "get-master-addr-by-name", "get-primary-addr-by-name" ->
-                withArguments(1, () -> shard().map(this::address).orElse(Reply.NIL_ARRAY));
+                withArguments(1, () -> shardWithPrimary().map(this::address).orElse(Reply.NIL_ARRAY));
             case "masters", "primaries" -> withArguments(0, () -> array(shards().map(this::master)));
-            case "master", "primary" -> ofShard(this::master);
+            case "master", "primary" ->
+                withArguments(1, () -> shardWithPrimary().map(this::master).orElse(NO_SUCH_MASTER));
             case "replicas", "slaves" ->
                 ofShard(shard -> array(
                         shard.replicas().stream().map(replica -> SentinelFields.replica(replica, shard, topology))));
@@ -92,17 +93,16 @@ final class SentinelReplies {
 
     /**
      * Answers {@code FAILOVER} when the switchover has ended. A Sentinel replies when the failover starts.
-     *
-     * @param allowed whether the client may change the cluster
      */
-    Future<Reply> failover(boolean allowed) {
+    Future<Reply> failover(Caller caller) {
         if (words.size() != 3) {
             return Future.succeededFuture(wrongArity());
         }
-        if (!allowed) {
+        if (!caller.mayChange(Optional.of(words.get(2)))) {
+            caller.logRefusal("a switchover", "NOPERM");
             return Future.succeededFuture(Reply.error("NOPERM SENTINEL FAILOVER requires AUTH with an admin token"));
         }
-        return shard().map(shard -> backend.switchOver(shard.id()).map(SentinelReplies::failoverReply))
+        return shard().map(shard -> backend.switchOver(caller, shard.id()).map(SentinelReplies::failoverReply))
                 .orElseGet(() -> Future.succeededFuture(NO_SUCH_MASTER));
     }
 
@@ -173,8 +173,11 @@ final class SentinelReplies {
 
     /** Omits the shards that are withheld. A client that misses its name in {@code MASTERS} asks the next Sentinel. */
     private Stream<Shard> shards() {
-        MapStanding standing = backend.standing();
-        return topology.masters().stream().filter(shard -> standing.serves(shard.id()));
+        return topology.namedMasters(backend.standing()).stream();
+    }
+
+    private Optional<Shard> shardWithPrimary() {
+        return shard().filter(shard -> !topology.map().isPrimaryUnknown(shard));
     }
 
     private Optional<Shard> shard() {

@@ -97,9 +97,7 @@ final class ServerInfo {
     }
 
     private static String sentinel(TopologyView topology, MapStanding standing) {
-        List<Shard> masters = topology.masters().stream()
-                .filter(shard -> standing.serves(shard.id()))
-                .toList();
+        List<Shard> masters = topology.namedMasters(standing);
         StringBuilder text = new StringBuilder(ClusterReplies.lines(
                 "sentinel_masters:" + masters.size(),
                 "sentinel_tilt:0",

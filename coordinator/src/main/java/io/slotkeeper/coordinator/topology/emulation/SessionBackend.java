@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
+import io.slotkeeper.coordinator.api.Caller;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.overview.MapStanding;
@@ -35,5 +36,5 @@ public interface SessionBackend {
     void onSentinelLookup(Node primary);
 
     /** Runs a switchover of a shard. The future completes on the caller's event loop. */
-    Future<PromotionResult> switchOver(String shard);
+    Future<PromotionResult> switchOver(Caller caller, String shard);
 }

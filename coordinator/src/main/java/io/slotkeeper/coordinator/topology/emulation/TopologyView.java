@@ -6,6 +6,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.overview.MapStanding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -56,6 +57,13 @@ public record TopologyView(
     /** Returns the shards that Sentinel clients see. A group appears once it accepts writes. */
     List<Shard> masters() {
         return map.shards().stream().filter(TopologyView::isMaster).toList();
+    }
+
+    /** Returns the shards whose primary may be named to Sentinel clients. */
+    List<Shard> namedMasters(MapStanding standing) {
+        return masters().stream()
+                .filter(shard -> standing.serves(shard.id()) && !map.isPrimaryUnknown(shard))
+                .toList();
     }
 
     Optional<Shard> master(String name) {

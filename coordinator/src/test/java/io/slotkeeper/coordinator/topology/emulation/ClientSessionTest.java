@@ -2,6 +2,8 @@ package io.slotkeeper.coordinator.topology.emulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.bus.access.Grant;
+import io.slotkeeper.coordinator.api.Caller;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
@@ -47,8 +49,8 @@ class ClientSessionTest {
             }
 
             @Override
-            public boolean allowsChanges(Optional<String> given) {
-                return false;
+            public Caller caller(Optional<String> given) {
+                return new Caller(false ? Grant.ALL : Grant.ANONYMOUS, "a test");
             }
         };
     }

@@ -1,5 +1,7 @@
 package io.slotkeeper.coordinator.topology.emulation;
 
+import io.slotkeeper.bus.access.Grant;
+import io.slotkeeper.coordinator.api.Caller;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.overview.MapStanding;
@@ -63,7 +65,7 @@ public final class FakeBackend implements SessionBackend, ClientSession.Authenti
     }
 
     @Override
-    public Future<PromotionResult> switchOver(String shard) {
+    public Future<PromotionResult> switchOver(Caller caller, String shard) {
         return Future.succeededFuture(switchover);
     }
 
@@ -78,7 +80,7 @@ public final class FakeBackend implements SessionBackend, ClientSession.Authenti
     }
 
     @Override
-    public boolean allowsChanges(Optional<String> password) {
-        return true;
+    public Caller caller(Optional<String> password) {
+        return new Caller(Grant.ALL, "a test");
     }
 }

@@ -1,0 +1,136 @@
+package io.slotkeeper.coordinator.api;
+
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.operation.OperationKind;
+import io.slotkeeper.core.protocol.Declared;
+import io.slotkeeper.core.protocol.DrillFault;
+import io.slotkeeper.core.protocol.LostWritesAction;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.request.DrillRequest;
+import io.slotkeeper.core.request.MaintenanceRequest;
+import io.slotkeeper.core.request.ManagementRequest;
+import io.slotkeeper.core.request.OperationRequest;
+import io.slotkeeper.core.request.PromotionRequest;
+import io.slotkeeper.core.request.Request;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * What a request asks for.
+ *
+ * @param shard the only shard or group that the request can affect; empty if there are several, or none is known
+ * @param text the action, as the object of "requested"
+ */
+record RequestSummary(Optional<String> shard, String text, Effect effect) {
+    private static final Pattern RECORD_TIME = Pattern.compile("-\\d{8}-\\d{6}$");
+
+    /** How a request that is not refused changes the cluster. */
+    enum Effect {
+        NONE,
+        /** It has changed something if it has added to the history. Programs repeat such requests to be sure. */
+        IF_IN_HISTORY,
+        ALWAYS
+    }
+
+    static RequestSummary of(Request<?> request, ClusterState state) {
+        if (request instanceof PromotionRequest promotion) {
+            String kind = promotion.kind() == ElectionKind.SWITCHOVER ? "a switchover" : "a failover";
+            return ofShard(promotion.shard(), kind + (promotion.force() ? " with force" : ""), promotion.dryRun());
+        }
+        if (request instanceof ManagementRequest management) {
+            return ofShard(
+                    management.group().orElse(""), "`" + management.action().label() + "`", management.dryRun());
+        }
+        if (request instanceof DrillRequest drill) {
+            Optional<String> shard = drill.fault().target() == DrillFault.Target.SHARD
+                    ? Optional.of(drill.target())
+                    : shardOf(drill.target(), state);
+            return new RequestSummary(
+                    shard,
+                    "the drill " + DrillEndpoints.name(drill.fault()),
+                    drill.dryRun() ? Effect.NONE : Effect.ALWAYS);
+        }
+        return request instanceof OperationRequest operation
+                ? ofOperation(operation, state)
+                : ofMaintenance((MaintenanceRequest) request, state);
+    }
+
+    private static RequestSummary ofOperation(OperationRequest request, ClusterState state) {
+        if (request instanceof OperationRequest.Control control) {
+            return new RequestSummary(
+                    state.operations()
+                            .find(control.id())
+                            .map(operation -> operation.plan().shard())
+                            .filter(id -> !id.isEmpty()),
+                    "to " + control.action().name().toLowerCase(Locale.ROOT) + " operation " + control.id(),
+                    Effect.ALWAYS);
+        }
+        OperationRequest.Start start = (OperationRequest.Start) request;
+        // The planner refuses to add a spare to a group that its agent does not name.
+        Set<String> shards = start.nodes().stream()
+                .map(node ->
+                        shardOf(node, state).orElse(start.kind() == OperationKind.ADD_REPLICA ? start.shard() : ""))
+                .collect(Collectors.toCollection(HashSet::new));
+        if (!start.shard().isEmpty()) {
+            shards.add(start.shard());
+        }
+        return ofShard(
+                shards.size() == 1 ? shards.iterator().next() : "",
+                "the operation " + start.kind().label(),
+                start.dryRun());
+    }
+
+    private static RequestSummary ofMaintenance(MaintenanceRequest request, ClusterState state) {
+        if (request instanceof MaintenanceRequest.Pause pause) {
+            return ofShard(pause.shard(), "a maintenance pause", false);
+        } else if (request instanceof MaintenanceRequest.Resume resume) {
+            return ofShard(resume.shard(), "the end of a maintenance pause", false);
+        } else if (request instanceof MaintenanceRequest.Drain drain) {
+            return ofShard(shardOf(drain.node(), state).orElse(""), "a drain of " + drain.node(), drain.dryRun());
+        } else if (request instanceof MaintenanceRequest.ExclusiveDrain exclusive) {
+            return ofMaintenance(exclusive.drain(), state);
+        } else if (request instanceof MaintenanceRequest.Undrain undrain) {
+            return ofShard(
+                    shardOf(undrain.node(), state).orElse(""), "the end of the drain of " + undrain.node(), false);
+        } else if (request instanceof MaintenanceRequest.Reassign reassign) {
+            return ofShard(reassign.shard(), "the reassignment of the slots", reassign.dryRun());
+        } else if (request instanceof MaintenanceRequest.Declare declare) {
+            return ofShard(
+                    Declared.groupOf(declare.name()).orElse(""),
+                    "a change of the " + Declared.label(Declared.withoutGroup(declare.name())),
+                    declare.dryRun());
+        } else if (request instanceof MaintenanceRequest.ReportBackup report) {
+            return ofShard(report.group(), "to record a backup", true);
+        } else if (request instanceof MaintenanceRequest.AccessLostWrites access) {
+            return new RequestSummary(
+                    shardOf(RECORD_TIME.matcher(access.id()).replaceFirst(""), state),
+                    "to " + access.action().name().toLowerCase(Locale.ROOT) + " the lost writes " + access.id(),
+                    access.action() == LostWritesAction.READ ? Effect.NONE : Effect.ALWAYS);
+        }
+        throw new IllegalArgumentException("no caller sends " + request);
+    }
+
+    private static RequestSummary ofShard(String shard, String text, boolean changesNothing) {
+        return new RequestSummary(
+                Optional.of(shard).filter(id -> !id.isEmpty()),
+                text,
+                changesNothing ? Effect.NONE : Effect.IF_IN_HISTORY);
+    }
+
+    private static Optional<String> shardOf(String node, ClusterState state) {
+        return state.nodesNamed(node)
+                .flatMap(named -> state.map().shardOf(named.id()).stream())
+                .map(Shard::id)
+                .findFirst();
+    }
+
+    /** Returns the action with its shard. Names come from the caller, so control characters are replaced. */
+    String describe() {
+        return (text + shard.map(id -> " for " + id).orElse("")).replaceAll("\\p{Cntrl}", "?");
+    }
+}
