@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-certs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-admin-client</artifactId>
     </dependency>
     <dependency>
@@ -34,6 +38,10 @@
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-resp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-local-cluster</artifactId>
     </dependency>
     <dependency>
@@ -43,6 +51,10 @@
     <dependency>
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-net</artifactId>
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>

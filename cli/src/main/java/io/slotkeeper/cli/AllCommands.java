@@ -4,6 +4,8 @@ import io.slotkeeper.cli.Cli.Entry;
 import io.slotkeeper.cli.command.AddReplicaCommand;
 import io.slotkeeper.cli.command.AddShardCommand;
 import io.slotkeeper.cli.command.AdoptCommand;
+import io.slotkeeper.cli.command.BackupListCommand;
+import io.slotkeeper.cli.command.BackupReleaseCommand;
 import io.slotkeeper.cli.command.BackupVerifyCommand;
 import io.slotkeeper.cli.command.CertsCommand;
 import io.slotkeeper.cli.command.CoordinatorAddCommand;
@@ -22,6 +24,11 @@ import io.slotkeeper.cli.command.FunctionsRemoveCommand;
 import io.slotkeeper.cli.command.FunctionsSetCommand;
 import io.slotkeeper.cli.command.HistoryCommand;
 import io.slotkeeper.cli.command.ImportCommand;
+import io.slotkeeper.cli.command.LostWritesApplyCommand;
+import io.slotkeeper.cli.command.LostWritesDiscardCommand;
+import io.slotkeeper.cli.command.LostWritesExportCommand;
+import io.slotkeeper.cli.command.LostWritesListCommand;
+import io.slotkeeper.cli.command.LostWritesShowCommand;
 import io.slotkeeper.cli.command.MoveCommand;
 import io.slotkeeper.cli.command.NodesCommand;
 import io.slotkeeper.cli.command.ObserveCommand;
@@ -50,6 +57,9 @@ import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.quickstart.BuildCdsCommand;
 import io.slotkeeper.cli.server.ConfigCheckCommand;
 import io.slotkeeper.cli.server.ConfigShowCommand;
+import io.slotkeeper.cli.setup.DoctorCommand;
+import io.slotkeeper.cli.setup.InstallCommand;
+import io.slotkeeper.cli.setup.SetupCommand;
 import java.util.List;
 import java.util.Map;
 
@@ -96,6 +106,11 @@ final class AllCommands {
                 new Entry(PauseCommand.class, PauseCommand::new),
                 new Entry(ResumeCommand.class, ResumeCommand::new),
                 new Entry(HistoryCommand.class, HistoryCommand::new),
+                new Entry(LostWritesListCommand.class, LostWritesListCommand::new),
+                new Entry(LostWritesShowCommand.class, LostWritesShowCommand::new),
+                new Entry(LostWritesExportCommand.class, LostWritesExportCommand::new),
+                new Entry(LostWritesApplyCommand.class, LostWritesApplyCommand::new),
+                new Entry(LostWritesDiscardCommand.class, LostWritesDiscardCommand::new),
                 new Entry(UsersListCommand.class, UsersListCommand::new),
                 new Entry(UsersSetCommand.class, UsersSetCommand::new),
                 new Entry(UsersImportCommand.class, UsersImportCommand::new),
@@ -108,9 +123,14 @@ final class AllCommands {
                 new Entry(FunctionsRemoveCommand.class, FunctionsRemoveCommand::new),
                 new Entry(DrillCommand.class, DrillCommand::new),
                 new Entry(DataBackupCommand.class, () -> new DataBackupCommand(environment)),
+                new Entry(BackupListCommand.class, () -> new BackupListCommand(environment)),
+                new Entry(BackupReleaseCommand.class, () -> new BackupReleaseCommand(environment)),
                 new Entry(BackupVerifyCommand.class, () -> new BackupVerifyCommand(environment)),
                 new Entry(DataRestoreCommand.class, () -> new DataRestoreCommand(environment)),
                 new Entry(ImportCommand.class, ImportCommand::new),
+                new Entry(SetupCommand.class, SetupCommand::new),
+                new Entry(InstallCommand.class, InstallCommand::new),
+                new Entry(DoctorCommand.class, DoctorCommand::new),
                 new Entry(CertsCommand.class, CertsCommand::new),
                 new Entry(ConfigCheckCommand.class, () -> new ConfigCheckCommand(environment)),
                 new Entry(ConfigShowCommand.class, () -> new ConfigShowCommand(environment)),

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -150,6 +151,7 @@ public final class Cli {
         }
         root.getSubcommands().values().forEach(command -> FormerNames.acceptIn(command.getCommandSpec()));
         configureHelp(root);
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList());
         return root;
     }
 
@@ -207,7 +209,7 @@ public final class Cli {
     @Command(
             name = "slotkeeper",
             mixinStandardHelpOptions = true,
-            description = "Control plane for sharded Redis.",
+            description = "Control plane for Redis and Valkey.",
             footer = {"", "Start with: slotkeeper quickstart"})
     static final class Root implements Runnable {
         @Spec

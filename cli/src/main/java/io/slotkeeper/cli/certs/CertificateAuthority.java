@@ -2,33 +2,36 @@ package io.slotkeeper.cli.certs;
 
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
-import io.slotkeeper.cli.certs.Keytool.Entry;
+import io.slotkeeper.certs.Credential;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.core.protocol.AgentScope;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * A private CA for the cluster. Its directory holds {@code ca.crt}, {@code ca.key} and the certificates that it has
  * issued. Each certificate is valid between agents and coordinators, and also for the REST API or a Redis node on the
  * same host.
  */
-public final class CertificateAuthority implements AutoCloseable {
-    private static final String ALIAS = "ca";
-    private static final int CA_VALIDITY_DAYS = 3650;
+public final class CertificateAuthority {
+    private static final String NAME = "ca";
+    private static final Duration VALIDITY = Duration.ofDays(3650);
 
     private final Path directory;
-    private final Keytool keytool;
+    private final Credential authority;
 
-    private CertificateAuthority(Path directory, Keytool keytool) {
+    private CertificateAuthority(Path directory, Credential authority) {
         this.directory = directory;
-        this.keytool = keytool;
+        this.authority = authority;
     }
 
     /**
@@ -37,9 +40,9 @@ public final class CertificateAuthority implements AutoCloseable {
      * @throws CommandFailure if only one of the CA's two files exists, or the files cannot be used
      */
     public static CertificateAuthority open(Path directory) {
-        Path certificate = directory.resolve(ALIAS + ".crt");
-        Path key = directory.resolve(ALIAS + ".key");
-        return runOrFail(directory, () -> {
+        Path certificate = directory.resolve(NAME + ".crt");
+        Path key = directory.resolve(NAME + ".key");
+        try {
             Files.createDirectories(directory);
             if (Files.exists(certificate) != Files.exists(key)) {
                 throw new CommandFailure(
@@ -48,31 +51,17 @@ public final class CertificateAuthority implements AutoCloseable {
                                 + " contains only one of ca.crt and ca.key. Restore the missing file, or choose another"
                                 + " directory for a new CA.");
             }
-            Keytool keytool = new Keytool();
-            try {
-                if (Files.exists(key)) {
-                    var known = PemFile.readCertificate(certificate);
-                    keytool.put(
-                            ALIAS,
-                            new Entry(PemFile.readKey(key, known.getPublicKey().getAlgorithm()), known));
-                } else {
-                    Entry generated = keytool.generate(
-                            ALIAS,
-                            "CN=Slotkeeper authority",
-                            CA_VALIDITY_DAYS,
-                            "-ext",
-                            "bc:critical=ca:true",
-                            "-ext",
-                            "ku:critical=keyCertSign,cRLSign");
-                    PemFile.writeKey(key, generated.key());
-                    PemFile.writeCertificate(certificate, generated.certificate());
-                }
-                return new CertificateAuthority(directory, keytool);
-            } catch (IOException | GeneralSecurityException | RuntimeException e) {
-                keytool.close();
-                throw e;
+            if (!Files.exists(key)) {
+                write(directory, NAME, Credential.newAuthority("CN=Slotkeeper authority", Instant.now(), VALIDITY));
             }
-        });
+            return new CertificateAuthority(
+                    directory,
+                    Credential.parse(
+                            Files.readString(certificate, StandardCharsets.ISO_8859_1),
+                            Files.readString(key, StandardCharsets.ISO_8859_1)));
+        } catch (IOException | GeneralSecurityException e) {
+            throw failure(directory, e);
+        }
     }
 
     /**
@@ -83,56 +72,40 @@ public final class CertificateAuthority implements AutoCloseable {
      * @param days the validity period
      */
     public ClusterFiles issue(String name, ClusterRole role, List<String> addresses, int days) {
+        return issue(name, "OU=" + role.unit(), addresses, days);
+    }
+
+    /** Issues a certificate that is valid only for the agent of this name, and only in one group. */
+    public ClusterFiles issueInGroup(String name, String group, List<String> addresses, int days) {
+        return issue(name, "OU=" + ClusterRole.AGENT.unit() + ",OU=" + AgentScope.UNIT_PREFIX + group, addresses, days);
+    }
+
+    private ClusterFiles issue(String name, String units, List<String> addresses, int days) {
         Set<String> hosts = new LinkedHashSet<>(addresses);
         hosts.addAll(List.of("localhost", "127.0.0.1"));
-        String names = hosts.stream()
-                .map(address -> (isIpAddress(address) ? "ip:" : "dns:") + address)
-                .collect(Collectors.joining(","));
-        return runOrFail(directory, () -> {
-            Entry generated = keytool.generate(
-                    "member-" + name,
-                    "CN=" + name + ",OU=" + role.unit(),
-                    days,
-                    "-signer",
-                    ALIAS,
-                    "-ext",
-                    "san=" + names,
-                    "-ext",
-                    "ku:critical=digitalSignature",
-                    "-ext",
-                    "eku=serverAuth,clientAuth");
-            Path certificate = directory.resolve(name + ".crt");
-            Path key = directory.resolve(name + ".key");
-            PemFile.writeKey(key, generated.key());
-            PemFile.writeCertificate(certificate, generated.certificate());
-            return new ClusterFiles(directory.resolve(ALIAS + ".crt"), certificate, key);
-        });
-    }
-
-    /** Returns whether this is an IP address. A host name never ends with a number or contains a colon. */
-    private static boolean isIpAddress(String address) {
-        return address.indexOf(':') >= 0 || address.matches("\\d+(\\.\\d+){3}");
-    }
-
-    @FunctionalInterface
-    private interface Work<T> {
-        T run() throws IOException, GeneralSecurityException;
-    }
-
-    private static <T> T runOrFail(Path directory, Work<T> work) {
         try {
-            return work.run();
+            return write(
+                    directory,
+                    name,
+                    authority.issue("CN=" + name + "," + units, hosts, Instant.now(), Duration.ofDays(days)));
         } catch (IOException | GeneralSecurityException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, "Cannot create a certificate in " + directory + ": " + e.getMessage() + ".", e);
+            throw failure(directory, e);
         }
     }
 
-    @Override
-    public void close() {
-        runOrFail(directory, () -> {
-            keytool.close();
-            return null;
-        });
+    private static ClusterFiles write(Path directory, String name, Credential credential)
+            throws IOException, GeneralSecurityException {
+        ClusterFiles files = new ClusterFiles(
+                directory.resolve(NAME + ".crt"), directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
+        PemFile.writeKey(files.key(), credential.key());
+        PemFile.writeCertificate(files.certificate(), credential.certificate());
+        return files;
+    }
+
+    private static CommandFailure failure(Path directory, Exception cause) {
+        return new CommandFailure(
+                ExitCode.FAILED,
+                "Cannot create a certificate in " + directory + ": " + cause.getMessage() + ".",
+                cause);
     }
 }

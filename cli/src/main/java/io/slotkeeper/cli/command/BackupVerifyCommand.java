@@ -50,7 +50,9 @@ public final class BackupVerifyCommand implements Callable<Integer> {
         Terminal terminal = Terminal.of(spec);
         input.read(
                 environment,
+                terminal,
                 dataSet::name,
+                doubt -> terminal.message("Warning: " + doubt),
                 source -> report(terminal, source, source.verify(() -> terminal.message("Checking the backup."))));
         return 0;
     }

@@ -5,6 +5,7 @@ import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.core.protocol.GroupReport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,6 +57,12 @@ public final class CertsCommand implements Callable<Integer> {
             description =
                     "Issues an agent certificate, with the addresses of its host; agents may share one. Repeatable.")
     List<Member> agents = List.of();
+
+    @Option(
+            names = "--for-group",
+            paramLabel = "NAME",
+            description = "Makes each agent certificate valid only in this group, and only for the agent of its name.")
+    String group;
 
     @Option(
             names = "--days",
@@ -117,15 +124,20 @@ public final class CertsCommand implements Callable<Integer> {
                                     + " is used twice. Give each certificate a unique name.");
                 });
         Terminal terminal = Terminal.of(spec);
-        try (CertificateAuthority authority = CertificateAuthority.open(dir)) {
-            coordinators.forEach(each -> issue(authority, each, ClusterRole.COORDINATOR, terminal));
-            agents.forEach(each -> issue(authority, each, ClusterRole.AGENT, terminal));
+        if (group != null && (!GroupReport.NAME.matcher(group).matches() || agents.isEmpty())) {
+            throw new ParameterException(
+                    spec.commandLine(), "--for-group needs the name of a group, and at least one --for-agent.");
         }
+        CertificateAuthority authority = CertificateAuthority.open(dir);
+        coordinators.forEach(each -> issue(authority, each, ClusterRole.COORDINATOR, terminal));
+        agents.forEach(each -> issue(authority, each, ClusterRole.AGENT, terminal));
         return 0;
     }
 
     private void issue(CertificateAuthority authority, Member member, ClusterRole role, Terminal terminal) {
-        ClusterFiles files = authority.issue(member.name(), role, member.addresses(), days);
+        ClusterFiles files = role == ClusterRole.AGENT && group != null
+                ? authority.issueInGroup(member.name(), group, member.addresses(), days)
+                : authority.issue(member.name(), role, member.addresses(), days);
         terminal.line("--cluster-ca-file " + files.ca() + " --cluster-cert-file " + files.certificate()
                 + " --cluster-key-file " + files.key());
     }

@@ -2,6 +2,7 @@ package io.slotkeeper.cli.command;
 
 import io.slotkeeper.admin.ClientAccess;
 import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.net.UrlAuthority;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +37,8 @@ final class ClientOptions {
 
     CoordinatorClient client() {
         return new CoordinatorClient(
-                coordinators, ClientAccess.read(apiTokenFile, System.getenv(ClientAccess.VARIABLE), apiCaFile));
+                coordinators,
+                ClientAccess.read(apiTokenFile, System.getenv(ClientAccess.VARIABLE), apiCaFile, coordinators));
     }
 
     /** Parses a base URL. A bare {@code HOST:PORT} means {@code http}. */
@@ -50,8 +52,9 @@ final class ClientOptions {
                 boolean bare = !text.contains("://");
                 URI url = URI.create(bare ? "http://" + text : text);
                 if (SCHEMES.contains(url.getScheme().toLowerCase(Locale.ROOT))
-                        && url.getHost() != null
-                        && (!bare || url.getPort() > 0)) {
+                        && UrlAuthority.of(url)
+                                .filter(authority -> !bare || authority.port() > 0)
+                                .isPresent()) {
                     return url;
                 }
             } catch (IllegalArgumentException e) {

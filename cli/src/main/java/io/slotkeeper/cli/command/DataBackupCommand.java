@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.command;
 
 import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.config.ByteSizeConverter;
-import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
@@ -12,19 +12,26 @@ import io.slotkeeper.transfer.backup.BackupContents;
 import io.slotkeeper.transfer.backup.BackupSeries;
 import io.slotkeeper.transfer.backup.BackupTarget;
 import io.slotkeeper.transfer.backup.FolderTarget;
+import io.slotkeeper.transfer.backup.Housekeeping;
 import io.slotkeeper.transfer.backup.Manifest;
+import io.slotkeeper.transfer.backup.Retention;
 import io.slotkeeper.transfer.node.DataSet;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.storage.Folder;
 import io.slotkeeper.transfer.storage.Storage;
+import io.slotkeeper.transfer.storage.Watchdog;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NotDirectoryException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,6 +44,7 @@ import picocli.CommandLine.ParameterException;
                 + " shard, or one of a group with all its databases, from an in-sync replica if there is one.")
 public final class DataBackupCommand extends ClientCommand {
     private static final String PIPE = "-";
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(10);
 
     @Option(
             names = "--to",
@@ -45,13 +53,8 @@ public final class DataBackupCommand extends ClientCommand {
             description = "New or empty directory, s3://BUCKET/PREFIX, or - for an archive on standard output.")
     String to;
 
-    @Option(
-            names = "--keep",
-            paramLabel = "NUMBER",
-            converter = CountConverter.Backups.class,
-            description = "Stores the backup in a timestamped subfolder, and keeps only this many of the newest"
-                    + " backups of this cluster or group there, 1 to 10000.")
-    Integer keep;
+    @Mixin
+    RetentionFlags series;
 
     @Option(
             names = "--throttle",
@@ -84,25 +87,66 @@ public final class DataBackupCommand extends ClientCommand {
         if (to.isBlank()) {
             throw new ParameterException(spec.commandLine(), "--to is empty.");
         }
-        if (keep != null && to.equals(PIPE)) {
+        if (series.retention().isPresent() && to.equals(PIPE)) {
             throw new ParameterException(
                     spec.commandLine(), "--keep needs a directory or a bucket, so it cannot be used with --to -.");
         }
         NodeAccess access = tls.access(login);
-        try (Storage storage = storageFlags.open(environment)) {
-            Optional<Folder> folder = to.equals(PIPE) ? Optional.empty() : Optional.of(storage.folder(to));
-            if (folder.isPresent() && keep == null) {
-                FolderTarget.requireUsable(folder.get());
-            }
+        try (Storage storage = storageFlags.open(environment, terminal);
+                WaitReports waits = new WaitReports(terminal)) {
+            Watchdog watchdog = storage.watchdog();
+            Optional<Folder> folder =
+                    to.equals(PIPE) ? Optional.empty() : Optional.of(writing(watchdog, () -> checkedFolder(storage)));
             DataSet data = output.call(terminal, () -> dataSet.select(client));
-            Backup backup = new Backup(data, access, throttle, terminal::message);
+            Backup backup = new Backup(data, waits.watch(access), throttle, terminal::message);
+            long startNanos = System.nanoTime();
+            Optional<String> doubt;
             if (folder.isEmpty()) {
-                save(backup, new ArchiveTarget(new FileOutputStream(FileDescriptor.out)), "standard output", terminal);
-            } else if (keep == null) {
-                save(backup, FolderTarget.open(folder.get()), folder.get().toString(), terminal);
+                doubt = doubt(writing(
+                        watchdog,
+                        () -> save(backup, new ArchiveTarget(standardOutput(watchdog)), "standard output", terminal)));
+            } else if (series.retention().isEmpty()) {
+                doubt = doubt(writing(
+                        watchdog,
+                        () -> save(
+                                backup,
+                                FolderTarget.open(folder.get()),
+                                folder.get().toString(),
+                                terminal)));
+                tidy(watchdog, terminal, () -> Housekeeping.afterSingleBackup(folder.get()));
             } else {
-                saveAndPrune(backup, new BackupSeries(folder.get(), data.group()), terminal);
+                doubt = saveInSeries(backup, data, new BackupSeries(folder.get(), data.group()), watchdog, terminal);
             }
+            report(
+                    data,
+                    doubt.isPresent() ? "suspect" : "good",
+                    doubt.orElse(""),
+                    Duration.ofNanos(System.nanoTime() - startNanos),
+                    terminal);
+        }
+    }
+
+    private Folder checkedFolder(Storage storage) throws IOException {
+        Folder folder = storage.folder(to);
+        if (series.retention().isEmpty()) {
+            FolderTarget.requireUsable(folder);
+        }
+        return folder;
+    }
+
+    private static OutputStream standardOutput(Watchdog watchdog) {
+        return new FileOutputStream(FileDescriptor.out) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                watchdog.run("the reader of standard output", () -> super.write(bytes, offset, length));
+            }
+        };
+    }
+
+    /** Runs a step that the backup depends on. */
+    private <T> T writing(Watchdog watchdog, Watchdog.Step<T> step) {
+        try {
+            return watchdog.supervise(step);
         } catch (NotDirectoryException | FileAlreadyExistsException e) {
             throw new CommandFailure(ExitCode.USAGE, e.getFile() + " is a file, not a directory.", e);
         } catch (IOException e) {
@@ -111,24 +155,70 @@ public final class DataBackupCommand extends ClientCommand {
         }
     }
 
-    private void saveAndPrune(Backup backup, BackupSeries series, Terminal terminal) throws IOException {
-        series.removeAbandoned();
-        Instant start = Instant.now();
-        Folder folder = series.folderFor(start);
-        BackupContents contents = save(backup, FolderTarget.open(folder), folder.toString(), terminal);
-        if (!contents.incompleteDataWarnings().isEmpty()) {
+    /** Runs a step whose failure leaves the backup usable. */
+    private static void tidy(Watchdog watchdog, Terminal terminal, Watchdog.Action step) {
+        try {
+            watchdog.supervise(() -> {
+                step.run();
+                return true;
+            });
+        } catch (IOException e) {
+            terminal.message(
+                    "Warning: files that are no longer needed were not deleted: " + StorageFlags.describe(e) + ".");
+        }
+    }
+
+    /** Returns why the new backup may lack data. */
+    private Optional<String> saveInSeries(
+            Backup backup, DataSet data, BackupSeries target, Watchdog watchdog, Terminal terminal) {
+        tidy(watchdog, terminal, target::removeAbandoned);
+        Instant start;
+        AtomicReference<Optional<String>> doubt = new AtomicReference<>();
+        try {
+            start = writing(watchdog, target::awaitFreeName);
+            Folder folder = target.folderFor(start);
+            doubt.set(doubt(
+                    writing(watchdog, () -> save(backup, FolderTarget.openNew(folder), folder.toString(), terminal))));
+        } catch (CommandFailure e) {
+            report(data, "failed", e.getMessage(), Duration.ZERO, terminal);
+            throw e;
+        }
+        Optional<Retention> retention =
+                series.retention().filter(any -> doubt.get().isEmpty());
+        if (retention.isEmpty()) {
             terminal.message("No older backup was deleted, because this one may lack data.");
-            return;
+        }
+        tidy(watchdog, terminal, () -> {
+            Housekeeping housekeeping = new Housekeeping(target, start, series.dropRule(), terminal::message);
+            housekeeping.doubt().ifPresent(drop -> {
+                doubt.set(Optional.of("It may lack data: " + drop + "."));
+                terminal.message("Warning: this backup may lack data: " + drop
+                        + ". If that is expected, run `slotkeeper backup release` on that backup.");
+            });
+            int remaining = housekeeping.run(retention);
+            terminal.message(
+                    "Backups" + target.group().map(name -> " of group " + name).orElse("") + " in " + target.folder()
+                            + ": " + remaining + ".");
+        });
+        return doubt.get();
+    }
+
+    private static Optional<String> doubt(BackupContents contents) {
+        return contents.incompleteDataWarnings().stream().findFirst();
+    }
+
+    /** Reports the outcome to the coordinators, which raise the alerts. */
+    private static void report(DataSet data, String outcome, String text, Duration age, Terminal terminal) {
+        Map<String, Object> body = new LinkedHashMap<>(Map.of("outcome", outcome, "ageMillis", age.toMillis()));
+        data.group().ifPresent(name -> body.put("group", name));
+        if (!text.isEmpty()) {
+            body.put("text", text);
         }
         try {
+            data.client().post("/v1/backups", Json.write(body), REPORT_TIMEOUT);
+        } catch (CommandFailure e) {
             terminal.message(
-                    "Backups" + series.group().map(name -> " of group " + name).orElse("") + " in " + series.folder()
-                            + ": " + series.prune(start, keep) + ".");
-        } catch (IOException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "The backup is complete, but older ones could not be deleted: " + StorageFlags.describe(e) + ".",
-                    e);
+                    "Warning: the coordinators have not recorded this backup for their alerts: " + e.getMessage());
         }
     }
 

@@ -97,7 +97,7 @@ public final class DataRestoreCommand extends ClientCommand {
             names = "--change-other-groups",
             fallbackValue = "true",
             description =
-                    "Applies the backup's managed users, settings and functions although other groups share them.")
+                    "Applies the backup's managed users, settings and functions to all groups, instead of this one.")
     boolean changeOtherGroups;
 
     @Option(
@@ -106,6 +106,12 @@ public final class DataRestoreCommand extends ClientCommand {
             description = "Restores even if a check fails, for example for unsupported values or a maxmemory that"
                     + " would evict keys.")
     boolean force;
+
+    @Option(
+            names = "--yes",
+            fallbackValue = "true",
+            description = "Restores the newest backup of a series even if it is much smaller than an earlier one.")
+    boolean yes;
 
     @Option(names = "--dry-run", fallbackValue = "true", description = "Only runs the checks.")
     boolean dryRun;
@@ -135,7 +141,9 @@ public final class DataRestoreCommand extends ClientCommand {
         NodeAccess access = tls.access(login);
         input.read(
                 environment,
+                terminal,
                 () -> output.call(terminal, () -> select(client)).group(),
+                doubt -> confirm(doubt, terminal),
                 source -> report(terminal, source, output.call(terminal, () -> {
                     DataSet data = select(client);
                     Optional<SlotSet> chosenSlots = Stream.concat(
@@ -144,8 +152,21 @@ public final class DataRestoreCommand extends ClientCommand {
                             .reduce(SlotSet::union);
                     RestoreOptions options =
                             new RestoreOptions(Optional.ofNullable(match), chosenSlots, flags(), skipped);
-                    return new Restore(data, access, options, terminal::message).run(source);
+                    try (WaitReports waits = new WaitReports(terminal)) {
+                        return new Restore(data, waits.watch(access), options, terminal::message).run(source);
+                    }
                 })));
+    }
+
+    private void confirm(String doubt, Terminal terminal) {
+        terminal.message("Warning: " + doubt);
+        if (!yes
+                && !(Prompt.isInteractive()
+                        && Prompt.confirms(terminal, "Type yes to use the newest backup anyway:"))) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "Nothing was restored. Name the subfolder of the backup to restore (see `slotkeeper backup list`), or add --yes to use the newest.");
+        }
     }
 
     /** Chooses the target once, so that the backup that is opened for a group is restored into that group. */

@@ -12,10 +12,6 @@ import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Terminal;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -23,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jline.terminal.TerminalBuilder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,6 +46,7 @@ public final class DrillCommand extends ClientCommand {
                 "crash-primary, crash-replica: kill -9 the Redis process;",
                 "hang-primary, hang-replica: SIGSTOP it for --hang-for;",
                 "switchover: planned switchover; kill-agent: kill the primary's agent;",
+                "lose-writes: fail over to a paused replica, then restore the lost writes;",
                 "hand-over-leader, kill-leader: change the leader of 3 or 5 coordinators.",
                 "Default: crash-primary hang-primary crash-replica hang-replica switchover."
             })
@@ -166,37 +162,14 @@ public final class DrillCommand extends ClientCommand {
         if (yes) {
             return;
         }
-        if (!isInteractive()) {
+        if (!Prompt.isInteractive()) {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "Nothing was done: there is no terminal to confirm on. Add --yes to inject these"
                             + " faults, or --dry-run to only list them.");
         }
-        terminal.message("These faults affect a running cluster. Type yes to continue:");
-        if (!"yes".equals(readConfirmation().strip())) {
+        if (!Prompt.confirms(terminal, "These faults affect a running cluster. Type yes to continue:")) {
             throw new CommandFailure(ExitCode.FAILED, "Nothing was done.");
-        }
-    }
-
-    /**
-     * Returns whether a terminal is attached. {@code System.console()} cannot be used, because it is never null since
-     * JDK 22.
-     */
-    private static boolean isInteractive() {
-        try (org.jline.terminal.Terminal screen =
-                TerminalBuilder.builder().system(true).dumb(true).build()) {
-            return !screen.getType().startsWith(org.jline.terminal.Terminal.TYPE_DUMB);
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    private static String readConfirmation() {
-        try {
-            String line = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();
-            return line == null ? "" : line;
-        } catch (IOException e) {
-            return "";
         }
     }
 

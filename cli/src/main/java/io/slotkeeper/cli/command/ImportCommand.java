@@ -36,6 +36,7 @@ import picocli.CommandLine.TypeConversionException;
                 + " replicates its changes. On confirmation it cuts over: the source rejects writes, and"
                 + " the command exits after the last write has arrived.")
 public final class ImportCommand extends ClientCommand {
+
     @Parameters(
             paramLabel = "SOURCE",
             converter = AddressConverter.class,
@@ -104,6 +105,12 @@ public final class ImportCommand extends ClientCommand {
 
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
+        try (WaitReports waits = new WaitReports(terminal)) {
+            runImport(client, terminal, waits);
+        }
+    }
+
+    private void runImport(CoordinatorClient client, Terminal terminal, WaitReports waits) {
         Path directory = buffer == null ? Path.of(System.getProperty("java.io.tmpdir")) : buffer;
         if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
             throw new ParameterException(
@@ -112,8 +119,8 @@ public final class ImportCommand extends ClientCommand {
         if (acceptDataLoss && !resume) {
             throw new ParameterException(spec.commandLine(), "--accept-data-loss needs --resume.");
         }
-        NodeAccess sourceAccess = sourceOptions.access(source.tls());
-        NodeAccess targetAccess = tls.access(login);
+        NodeAccess sourceAccess = waits.watch(sourceOptions.access(source.tls()));
+        NodeAccess targetAccess = waits.watch(tls.access(login));
         // Report a mistyped number even if no coordinator responds.
         parseDatabases(rules -> rules.stream().map(Databases::number).toList());
         DataSet data = dataSet.select(client);

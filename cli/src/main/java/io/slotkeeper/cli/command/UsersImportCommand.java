@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,6 +42,9 @@ public final class UsersImportCommand extends ClientCommand {
 
     @Option(names = "--dry-run", fallbackValue = "true", description = "Only validates the file.")
     boolean dryRun;
+
+    @Mixin
+    GroupOption scope = new GroupOption();
 
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
@@ -122,8 +126,8 @@ public final class UsersImportCommand extends ClientCommand {
         return accepted;
     }
 
-    private static int countAfterImport(CoordinatorClient client, List<AclFile.User> users) {
-        JsonNode declared = Json.parse(client.get(DeclareCommand.PATH));
+    private int countAfterImport(CoordinatorClient client, List<AclFile.User> users) {
+        JsonNode declared = Json.parse(client.get(scope.path(DeclareCommand.PATH)));
         Set<String> names = new HashSet<>(declared.path("users").findValuesAsText("name"));
         users.forEach(user -> names.add(user.name()));
         return names.size()
@@ -158,8 +162,8 @@ public final class UsersImportCommand extends ClientCommand {
         }
     }
 
-    private static String request(AclFile.User user) {
-        return Json.write(Map.of("user", user.name(), "rules", user.rules()));
+    private String request(AclFile.User user) {
+        return scope.body(Map.of("user", user.name(), "rules", user.rules()));
     }
 
     private void report(Terminal terminal, List<String> users, List<String> skipped) {

@@ -1,7 +1,6 @@
 package io.slotkeeper.cli.command;
 
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.ExitCode;
@@ -72,7 +71,7 @@ public final class UsersSetCommand extends DeclareCommand {
         if (!overlap.isZero()) {
             Map<String, Object> withOldPasswords = new LinkedHashMap<>(request);
             withOldPasswords.put("keepPasswords", true);
-            output.call(terminal, () -> client.post(PATH, Json.write(withOldPasswords), ELECTION_ALLOWANCE));
+            output.call(terminal, () -> client.post(PATH, scope.body(withOldPasswords), ELECTION_ALLOWANCE));
             terminal.message("Both passwords are valid for " + overlap.toSeconds()
                     + " s. If this command is interrupted, run it again without --overlap to revoke the old password.");
             waitForOverlap();

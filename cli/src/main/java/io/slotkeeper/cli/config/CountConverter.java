@@ -53,6 +53,14 @@ public class CountConverter implements ITypeConverter<Integer> {
         }
     }
 
+    /** A percentage. */
+    public static final class Percent extends CountConverter {
+        /** Creates the converter. */
+        public Percent() {
+            super("a percentage", 1, 100);
+        }
+    }
+
     /** 1 to 1000. */
     public static final class Entries extends CountConverter {
         /** For picocli. */

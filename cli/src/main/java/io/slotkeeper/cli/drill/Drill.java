@@ -100,7 +100,7 @@ public final class Drill {
         for (DrilledFault fault : settings.faults()) {
             progress.accept(fault.label() + ": " + fault.text() + " ...");
             try {
-                outcomes.add(run.inject(fault));
+                outcomes.add(run.inject(fault, progress));
             } catch (CommandFailure e) {
                 return new DrillReport(outcomes, Optional.of(e));
             }

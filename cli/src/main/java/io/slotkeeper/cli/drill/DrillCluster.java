@@ -27,6 +27,10 @@ final class DrillCluster {
         this.perCoordinator = client.perCoordinator();
     }
 
+    LostWritesDrill lostWrites(DrillTarget target) {
+        return new LostWritesDrill(client, target);
+    }
+
     JsonNode status() {
         return Json.parse(client.get("/v1/status"));
     }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -56,15 +57,18 @@ final class DrillRun {
      * @throws io.slotkeeper.commandline.CommandFailure if the fault is refused, no replica takes over, or the cluster
      *     stays unhealthy
      */
-    DrillOutcome inject(DrilledFault fault) {
+    DrillOutcome inject(DrilledFault fault, Consumer<String> progress) {
         DrillTarget target = DrillTarget.of(cluster.status(), settings.shard().orElse(""));
         long historySequence = cluster.latestHistorySequence();
         try (RedisSession redis = new RedisSession(access, CALL_TIMEOUT);
                 DrillLoad load = new DrillLoad(target, access)) {
             warmUp(load, target);
             awaitReplicas(redis, target);
+            Optional<LostWritesDrill> lostWrites =
+                    fault == DrilledFault.LOSE_WRITES ? Optional.of(cluster.lostWrites(target)) : Optional.empty();
             long faultNanos = System.nanoTime();
-            cluster.request(fault, target, settings.hangFor(), false);
+            lostWrites.ifPresentOrElse(
+                    drill -> drill.lose(redis, load), () -> cluster.request(fault, target, settings.hangFor(), false));
             if (fault.promotes()) {
                 awaitNewPrimary(load, target, faultNanos, fault);
             }
@@ -72,6 +76,7 @@ final class DrillRun {
             Optional<String> problem = cluster.awaitHealthy(settings.settle());
             long recoveryMillis = (System.nanoTime() - faultNanos) / 1_000_000;
             load.stop();
+            lostWrites.ifPresent(drill -> drill.restore(access, progress));
             WrittenKeys keys = new WrittenKeys(redis, possibleOwners(target, load), load.acks());
             long lost = keys.countLost();
             keys.remove();

@@ -14,6 +14,9 @@ public enum DrilledFault {
     CRASH_REPLICA("crash", Role.REPLICA, "kill -9 of a replica's process", Duration.ofSeconds(1)),
     HANG_REPLICA("hang", Role.REPLICA, "SIGSTOP of a replica's process", Duration.ofSeconds(1)),
     SWITCHOVER("switchover", Role.SHARD, "planned switchover to a replica", Duration.ofSeconds(1)),
+    /** Needs the same permission as a switchover, but {@link LostWritesDrill} injects it. */
+    LOSE_WRITES(
+            "switchover", Role.SHARD, "failover to a paused replica, then lost-writes apply", Duration.ofSeconds(4)),
     KILL_AGENT("kill-agent", Role.PRIMARY, "kill of the primary's agent", Duration.ofSeconds(1)),
     HAND_OVER_LEADER("hand-over", Role.LEADER, "leadership transfer to another coordinator", Duration.ofSeconds(1)),
     KILL_LEADER("kill-leader", Role.LEADER, "kill of the leader coordinator", Duration.ofSeconds(1));
@@ -71,7 +74,7 @@ public enum DrilledFault {
 
     /** Returns whether the fault makes another node the primary. */
     boolean promotes() {
-        return this == CRASH_PRIMARY || this == HANG_PRIMARY || this == SWITCHOVER;
+        return this == CRASH_PRIMARY || this == HANG_PRIMARY || this == SWITCHOVER || this == LOSE_WRITES;
     }
 
     /** Returns whether the fault may lose acknowledged writes, because Redis replicates asynchronously. */

@@ -34,6 +34,8 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
             Map.entry("io.vertx.redis.client.impl.RedisConnectionManager", Level.OFF),
             // "Failed to register an accepted channel" means that a client connected while this process was stopping.
             Map.entry("io.netty.bootstrap.ServerBootstrap", Level.ERROR),
+            // Jedis logs a stack trace for each pooled connection to a server that a benchmark has killed.
+            Map.entry("redis.clients.jedis.ConnectionFactory", Level.ERROR),
             Map.entry("org.apache.ratis.grpc.server", Level.ERROR),
             // Vert.x registers its gauges again for every consumer, backed by the same counter. Micrometer warns about
             // the duplicates.

@@ -5,6 +5,7 @@ import io.slotkeeper.agent.AgentEndpoints;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.AgentTiming;
 import io.slotkeeper.agent.Credentials;
+import io.slotkeeper.agent.OutsideAddress;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.Secret;
 import io.slotkeeper.bus.BusMember;
@@ -14,7 +15,6 @@ import io.slotkeeper.bus.HazelcastBus;
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.commandline.RedisAccess;
-import io.slotkeeper.core.map.Address;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,7 +99,11 @@ final class AgentGroup implements RunningServer {
                 settings.name(),
                 RedisAddress.parse(settings.node().redis()),
                 settings.node().announce().map(AgentGroup::announce),
-                settings.node().outside().map(AgentGroup::outside),
+                settings.node()
+                        .outsideFile()
+                        .map(OutsideAddress::from)
+                        .or(() -> settings.node().outside().map(OutsideAddress::of))
+                        .orElse(OutsideAddress.NONE),
                 settings.zone(),
                 credentials(settings.node().access()),
                 settings.node().tls(),
@@ -114,19 +118,13 @@ final class AgentGroup implements RunningServer {
                 settings.drills(),
                 settings.group(),
                 settings.roleHook(),
-                settings.priority());
+                settings.priority(),
+                settings.renamed(),
+                settings.lostWrites());
     }
 
     private static Optional<Credentials> credentials(RedisAccess access) {
         return access.password().map(present -> new Credentials(access.user(), Secret.from(access::currentPassword)));
-    }
-
-    private static Address outside(String text) {
-        RedisAddress address = RedisAddress.parse(text);
-        if (address.isUnix()) {
-            throw new IllegalArgumentException("--outside '" + text + "' is not an address: use HOST:PORT");
-        }
-        return new Address(address.host(), address.port());
     }
 
     /** Parses {@code host:port} or {@code host:port@busport}. */

@@ -1,10 +1,13 @@
 package io.slotkeeper.cli.process;
 
+import io.slotkeeper.agent.LostWritesOptions;
 import io.slotkeeper.agent.RedisTls;
+import io.slotkeeper.agent.RenamedCommands;
 import io.slotkeeper.agent.RoleHook;
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.protocol.DrillPermission;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -23,6 +26,8 @@ import java.util.OptionalInt;
  * @param group the group of a server without cluster mode; if empty, the agent detects the server's mode
  * @param roleHook the program to run when the node's role changes
  * @param priority the promotion priority; if empty, the server's {@code replica-priority}
+ * @param renamed the commands that have other names on the servers
+ * @param lostWrites where and how much to save of the writes that a failover loses
  */
 public record AgentSettings(
         String name,
@@ -35,7 +40,9 @@ public record AgentSettings(
         DrillPermission drills,
         Optional<String> group,
         Optional<RoleHook> roleHook,
-        OptionalInt priority) {
+        OptionalInt priority,
+        RenamedCommands renamed,
+        LostWritesOptions lostWrites) {
     /** Creates the settings of an agent without a group name, a hook or a priority. */
     public AgentSettings(
             String name,
@@ -57,13 +64,27 @@ public record AgentSettings(
                 drills,
                 Optional.empty(),
                 Optional.empty(),
-                OptionalInt.empty());
+                OptionalInt.empty(),
+                RenamedCommands.NONE,
+                LostWritesOptions.DEFAULTS);
     }
 
     /** Returns a copy with another group. */
     public AgentSettings withGroup(Optional<String> other) {
         return new AgentSettings(
-                name, membership, node, zone, ports, access, hangTimeouts, drills, other, roleHook, priority);
+                name,
+                membership,
+                node,
+                zone,
+                ports,
+                access,
+                hangTimeouts,
+                drills,
+                other,
+                roleHook,
+                priority,
+                renamed,
+                lostWrites);
     }
 
     /**
@@ -96,6 +117,7 @@ public record AgentSettings(
      * @param announce the {@code host:port} or {@code host:port@busport} that clients and other nodes use, if it
      *     differs
      * @param outside the {@code host:port} that external clients use, if it differs
+     * @param outsideFile the file that holds that address instead
      * @param access the Redis credentials
      * @param tls the TLS files for connections to all nodes; empty without TLS
      */
@@ -103,6 +125,7 @@ public record AgentSettings(
             String redis,
             Optional<String> announce,
             Optional<String> outside,
+            Optional<Path> outsideFile,
             RedisAccess access,
             Optional<RedisTls> tls) {}
 }

@@ -4,6 +4,7 @@ import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.coordinator.Replacement;
 import io.slotkeeper.coordinator.notify.NotifyOptions;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
+import io.slotkeeper.core.options.DisposableData;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.options.SparePolicy;
@@ -74,6 +75,7 @@ public record CoordinatorSettings(
      * @param drift the policies for nodes and slots that differ from the slot map
      * @param migration the limits for slot migrations
      * @param preference where primaries should run
+     * @param backupMaxAge the age at which the newest good backup is overdue; 0 for never
      */
     public record ClusterSpec(
             int shards,
@@ -85,7 +87,8 @@ public record CoordinatorSettings(
             ShardLossSettings shardLoss,
             DriftSettings drift,
             MigrationOptions migration,
-            PreferenceSettings preference) {}
+            PreferenceSettings preference,
+            Duration backupMaxAge) {}
 
     /**
      * Where primaries should run.
@@ -114,10 +117,12 @@ public record CoordinatorSettings(
      *
      * @param reassign whether their slots are reassigned to the other shards
      * @param after how long the nodes must be down first
+     * @param disposable the groups and shards whose data may be lost
      */
-    public record ShardLossSettings(boolean reassign, Duration after) {
+    public record ShardLossSettings(boolean reassign, Duration after, DisposableData disposable) {
         /** The defaults of the flags. */
-        public static final ShardLossSettings DEFAULTS = new ShardLossSettings(false, Duration.ofMinutes(1));
+        public static final ShardLossSettings DEFAULTS =
+                new ShardLossSettings(false, Duration.ofMinutes(1), DisposableData.NONE);
     }
 
     /**

@@ -68,7 +68,9 @@ public final class DefaultLauncher implements ProcessLauncher {
                         cluster.drift().foreignChange(),
                         cluster.drift().spares(),
                         cluster.grouping(),
-                        cluster.fencing().uncleanRecovery()))
+                        cluster.fencing().uncleanRecovery(),
+                        cluster.backupMaxAge().toMillis(),
+                        cluster.shardLoss().disposable()))
                 .withMigration(cluster.migration())
                 .withLeases(LeaseTiming.ofLease(cluster.fencing().lease().toMillis()));
         return new CoordinatorOptions(

@@ -143,11 +143,10 @@ public final class QuickstartCluster implements AutoCloseable {
     }
 
     private void issueCertificates() {
-        try (CertificateAuthority authority = CertificateAuthority.open(directory.certificates())) {
-            for (ClusterRole role : ClusterRole.values()) {
-                String name = role.name().toLowerCase(Locale.ROOT);
-                certificates.put(role, authority.issue(name, role, List.of(), CERTIFICATE_DAYS));
-            }
+        CertificateAuthority authority = CertificateAuthority.open(directory.certificates());
+        for (ClusterRole role : ClusterRole.values()) {
+            String name = role.name().toLowerCase(Locale.ROOT);
+            certificates.put(role, authority.issue(name, role, List.of(), CERTIFICATE_DAYS));
         }
         console.log("certificates in " + directory.certificates());
     }
@@ -197,7 +196,8 @@ public final class QuickstartCluster implements AutoCloseable {
                         CoordinatorSettings.ShardLossSettings.DEFAULTS,
                         CoordinatorSettings.DriftSettings.DEFAULTS,
                         MigrationOptions.DEFAULTS,
-                        settings.preference()),
+                        settings.preference(),
+                        Duration.ZERO),
                 DrillPermission.SHARED_PROCESS,
                 AccessOptions.OPEN,
                 settings.ports().topologyOf(index),
@@ -211,6 +211,7 @@ public final class QuickstartCluster implements AutoCloseable {
                 membership(ClusterRole.AGENT, settings.ports().agents()),
                 new AgentSettings.Node(
                         QuickstartSettings.HOST + ":" + member.port(),
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         settings.redis().access(),

@@ -144,7 +144,8 @@ public final class QuickstartCommand implements Callable<Integer> {
     @Option(
             names = "--redis-server",
             paramLabel = "PATH",
-            description = "redis-server binary, 6.2 or newer. Default: from the PATH, else the embedded one.")
+            description =
+                    "redis-server binary, 6.2 or newer. Default: from the PATH, else the one embedded in the tar archive.")
     Path redisServer;
 
     @Option(

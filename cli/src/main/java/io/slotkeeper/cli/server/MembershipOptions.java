@@ -5,16 +5,23 @@ import io.slotkeeper.cli.config.PortConverter;
 import io.slotkeeper.cli.process.JoinSettings;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The flags with which a coordinator or agent joins the Hazelcast cluster. */
 final class MembershipOptions {
+    private static final long POLL_MILLIS = 500;
+
     @Option(
             names = "--host",
             paramLabel = "HOST",
@@ -51,6 +58,52 @@ final class MembershipOptions {
             description = "Unencrypted private key (PEM) for --cluster-cert-file.")
     Path clusterKeyFile;
 
+    @Option(
+            names = "--cluster-plaintext-file",
+            paramLabel = "FILE",
+            description =
+                    "While this file contains true, the certificates are not used. The process exits when that changes,"
+                            + " so that its supervisor restarts it.")
+    Path clusterPlaintextFile;
+
+    private Optional<Boolean> plaintext = Optional.empty();
+
+    /** Returns a future that completes when the process must restart to start or stop using its certificates. */
+    CompletableFuture<Void> onTlsSwitched() {
+        CompletableFuture<Void> switched = new CompletableFuture<>();
+        if (clusterPlaintextFile != null) {
+            poll(isPlaintext(), switched);
+        }
+        return switched;
+    }
+
+    private void poll(boolean atStart, CompletableFuture<Void> switched) {
+        if (readPlaintext().orElse(atStart) != atStart) {
+            switched.complete(null);
+        } else {
+            CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(() -> poll(atStart, switched));
+        }
+    }
+
+    private synchronized boolean isPlaintext() {
+        if (plaintext.isEmpty()) {
+            plaintext =
+                    Optional.of(clusterPlaintextFile != null && readPlaintext().orElse(false));
+        }
+        return plaintext.get();
+    }
+
+    private Optional<Boolean> readPlaintext() {
+        try {
+            return Optional.of(Files.readString(clusterPlaintextFile).strip().equals("true"));
+        } catch (NoSuchFileException absent) {
+            return Optional.of(false);
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
     JoinSettings joinSettings(int clusterPort) {
         return new JoinSettings(host, clusterPort, seeds, certificates());
     }
@@ -59,7 +112,7 @@ final class MembershipOptions {
         List<Path> given = Stream.of(clusterCaFile, clusterCertFile, clusterKeyFile)
                 .filter(Objects::nonNull)
                 .toList();
-        if (given.isEmpty()) {
+        if (given.isEmpty() || isPlaintext()) {
             return Optional.empty();
         }
         if (given.size() < 3) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.server;
 
+import io.slotkeeper.agent.RenamedCommands;
 import io.slotkeeper.agent.RoleHook;
 import io.slotkeeper.cli.command.RedisLoginOptions;
 import io.slotkeeper.cli.command.RedisTlsOptions;
@@ -12,6 +13,7 @@ import io.slotkeeper.cli.process.ZoneFile;
 import io.slotkeeper.commandline.DurationConverter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import picocli.CommandLine.Command;
@@ -62,6 +64,13 @@ public final class RunAgentCommand extends ServerCommand {
     String outside;
 
     @Option(
+            names = "--outside-file",
+            paramLabel = "FILE",
+            description =
+                    "File with the address for --outside, which it overrides. It is read again while the agent runs.")
+    Path outsideFile;
+
+    @Option(
             names = "--zone",
             paramLabel = "ZONE",
             defaultValue = "",
@@ -82,6 +91,18 @@ public final class RunAgentCommand extends ServerCommand {
             description = "Promotion priority, 0 to 999999999. As in Redis, a lower number is preferred, and 0 means"
                     + " never automatically. Default: the server's replica-priority.")
     Integer priority;
+
+    @Option(
+            names = "--rename-command",
+            paramLabel = "NAME=NEW",
+            split = ",",
+            description =
+                    "New names of commands that redis.conf renames, the same on all servers. Set it in the config file,"
+                            + " because other users can read a command line.")
+    List<String> renamed = List.of();
+
+    @Mixin
+    LostWritesFlags lostWrites;
 
     @Option(
             names = "--cluster-port",
@@ -161,7 +182,12 @@ public final class RunAgentCommand extends ServerCommand {
                 name,
                 membership.joinSettings(clusterPort),
                 new AgentSettings.Node(
-                        redis, Optional.ofNullable(announce), Optional.ofNullable(outside), login.access(), tls.tls()),
+                        redis,
+                        Optional.ofNullable(announce),
+                        Optional.ofNullable(outside),
+                        Optional.ofNullable(outsideFile),
+                        login.access(),
+                        tls.tls()),
                 nodeZone,
                 endpoints.ports(),
                 endpoints.access(),
@@ -169,7 +195,9 @@ public final class RunAgentCommand extends ServerCommand {
                 drills.permission(),
                 Optional.ofNullable(group),
                 Optional.ofNullable(onRoleChange).map(command -> RoleHook.parse(command, onRoleChangeTimeout)),
-                priority == null ? OptionalInt.empty() : OptionalInt.of(priority));
+                priority == null ? OptionalInt.empty() : OptionalInt.of(priority),
+                RenamedCommands.parse(renamed),
+                lostWrites.options());
         ListenPorts.requireDistinct(settings);
         return settings;
     }
@@ -177,5 +205,10 @@ public final class RunAgentCommand extends ServerCommand {
     @Override
     String serverName() {
         return "agent " + name;
+    }
+
+    @Override
+    MembershipOptions membership() {
+        return membership;
     }
 }

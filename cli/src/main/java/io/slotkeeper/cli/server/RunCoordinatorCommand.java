@@ -11,6 +11,7 @@ import io.slotkeeper.cli.process.StartingServer;
 import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.coordinator.Replacement;
+import io.slotkeeper.core.options.DisposableData;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.SparePolicy;
 import io.slotkeeper.core.plan.Grouping;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -190,6 +192,26 @@ public final class RunCoordinatorCommand extends ServerCommand {
                             + " Default: ${DEFAULT-VALUE}.")
     boolean uncleanRecovery;
 
+    @Option(
+            names = "--allow-data-loss",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "Comma-separated groups or shards whose data may be lost, such as caches, or `all`. They serve again"
+                            + " with the data that is present, even if that is none, instead of waiting for a node or for the operator."
+                            + " Default: none.")
+    List<String> allowDataLoss = List.of();
+
+    @Option(
+            names = "--backup-max-age",
+            paramLabel = "DURATION",
+            defaultValue = "0",
+            converter = DurationConverter.UpToAYear.class,
+            description =
+                    "Raises BACKUP_OVERDUE when the newest good backup of the cluster or of a group is older than this, such"
+                            + " as 26h; 0 for never. Default: ${DEFAULT-VALUE}.")
+    Duration backupMaxAge;
+
     @Mixin
     DrillOptions drills;
 
@@ -198,8 +220,9 @@ public final class RunCoordinatorCommand extends ServerCommand {
             paramLabel = "wait|reassign",
             defaultValue = "wait",
             converter = ShardLostConverter.class,
-            description = "Policy when all nodes of a shard are down. wait: for a node to return; reassign: give"
-                    + " its slots to the other shards, losing the keys. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Policy when all nodes of a cluster's shard are down. wait: for a node to return; reassign: give"
+                            + " its slots to the other shards, losing the keys. Default: ${DEFAULT-VALUE}.")
     ShardLost shardLost;
 
     @Option(
@@ -327,10 +350,14 @@ public final class RunCoordinatorCommand extends ServerCommand {
                         failoverMinInterval,
                         new CoordinatorSettings.FencingSettings(
                                 lease, promotePartitioned, writeSafety.value(), uncleanRecovery),
-                        new CoordinatorSettings.ShardLossSettings(shardLost == ShardLost.REASSIGN, reassignAfter),
+                        new CoordinatorSettings.ShardLossSettings(
+                                shardLost == ShardLost.REASSIGN,
+                                reassignAfter,
+                                new DisposableData(Set.copyOf(allowDataLoss))),
                         new CoordinatorSettings.DriftSettings(foreignChange, spares),
                         migration.options(),
-                        preference.settings()),
+                        preference.settings(),
+                        backupMaxAge),
                 drills.permission(),
                 access,
                 topology.options(access),
@@ -399,5 +426,10 @@ public final class RunCoordinatorCommand extends ServerCommand {
         ShardLostConverter() {
             super(ShardLost.class, "is not a policy for lost shards");
         }
+    }
+
+    @Override
+    MembershipOptions membership() {
+        return membership;
     }
 }

@@ -37,6 +37,8 @@ abstract class ServerCommand implements Callable<Integer> {
     /** Starts the server asynchronously. */
     abstract StartingServer start(ProcessLauncher serverLauncher);
 
+    abstract MembershipOptions membership();
+
     /** Returns the server's name for messages. */
     abstract String serverName();
 
@@ -52,18 +54,19 @@ abstract class ServerCommand implements Callable<Integer> {
     public Integer call() {
         Terminal terminal = Terminal.of(spec);
         StopSignal signal = StopSignal.listen();
+        CompletableFuture<Void> switched = membership().onTlsSwitched();
         StartingServer starting = start(launcher);
         contradiction().ifPresent(text -> terminal.message("Warning: " + text));
-        CompletableFuture.anyOf(starting.server().handle((server, failure) -> true), signal.received())
+        CompletableFuture.anyOf(starting.server().handle((server, failure) -> true), signal.received(), switched)
                 .join();
-        if (signal.isStopped()) {
+        if (signal.isStopped() || switched.isDone()) {
             return stop(starting, terminal, signal);
         }
         RunningServer server = ServerLifecycle.awaitStart(starting.server(), serverName(), START_TIMEOUT);
         terminal.message(serverName() + " runs; Ctrl-C stops it");
-        CompletableFuture.anyOf(signal.received(), server.ended(), server.dismissed())
+        CompletableFuture.anyOf(signal.received(), server.ended(), server.dismissed(), switched)
                 .join();
-        if (signal.isStopped()) {
+        if (signal.isStopped() || switched.isDone()) {
             return stop(starting, terminal, signal);
         }
         ServerLifecycle.stop(server, serverName(), STOP_TIMEOUT).ifPresent(terminal::message);
@@ -75,8 +78,9 @@ abstract class ServerCommand implements Callable<Integer> {
     }
 
     private int stop(StartingServer starting, Terminal terminal, StopSignal signal) {
-        terminal.message(serverName() + " is stopping");
+        terminal.message(serverName() + " is stopping"
+                + (signal.isStopped() ? "" : ", because --cluster-plaintext-file has changed"));
         starting.stop(serverName(), STOP_TIMEOUT).ifPresent(terminal::message);
-        return signal.await().code();
+        return signal.isStopped() ? signal.await().code() : ExitCode.FAILED.code();
     }
 }

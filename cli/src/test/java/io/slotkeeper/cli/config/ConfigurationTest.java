@@ -130,7 +130,7 @@ class ConfigurationTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     'htp-port: 1'             | :1: "htp-port" is not a setting of `slotkeeper coordinator`. Did you mean "http-port"?
-                    'zzzzzzzz: 1'             | api-tokens-file, bridge-port, cluster-ca-file
+                    'zzzzzzzz: 1'             | backup-max-age, bridge-port, cluster-ca-file
                     'http-port: abc'          | 'abc' is not a port: use 1 to 65535 (from
                     'http-port: 70000'        | '70000' is not a port
                     'http-port: [1, {a: b}]'  | must be a string, number, boolean or list of those

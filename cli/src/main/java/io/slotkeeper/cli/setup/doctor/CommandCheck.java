@@ -1,0 +1,76 @@
+package io.slotkeeper.cli.setup.doctor;
+
+import io.slotkeeper.agent.health.FailoverChecks;
+import io.slotkeeper.cli.setup.host.Machine;
+import io.slotkeeper.cli.setup.host.ServerConfig;
+import io.slotkeeper.cli.setup.host.ServerProbe;
+import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.resp.ServerReply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Checks the commands of the agent's {@link FailoverChecks} before there is an agent. What refuses an adoption is a failure here. */
+record CommandCheck(ServerProbe server, boolean running) {
+    private static final String TOPIC = "commands";
+
+    static List<Finding> of(Machine machine, Node node) throws IOException {
+        ServerConfig config = ServerConfig.read(machine, node);
+        CommandCheck check =
+                new CommandCheck(new ServerProbe(machine, node, config), machine.isRunning(node.serverUnit()));
+        boolean standalone = node.group().isPresent();
+        String role = check.unusable(FailoverChecks.roleCommands(standalone));
+        String repair = check.unusable(FailoverChecks.repairCommands(standalone));
+        String subject = "The agent of " + node.name();
+        String remedy = " Enable or rename them in " + node.configFile() + ", and grant them to the default user.";
+        List<Finding> findings = new ArrayList<>();
+        if (!role.isEmpty()) {
+            findings.add(Finding.fail(
+                    TOPIC, subject + " cannot run commands that a failover needs: " + role + "." + remedy));
+        }
+        if (!repair.isEmpty()) {
+            findings.add(Finding.warn(
+                    TOPIC,
+                    subject + " cannot run commands that switchovers or repairs need: " + repair + "." + remedy));
+        }
+        String renamed = config.renamedCommands().entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.joining(", "));
+        if (!renamed.isEmpty()) {
+            findings.add(Finding.warn(
+                    TOPIC,
+                    node.configFile() + " renames " + renamed + ". The agent gets the new names, which must"
+                            + " be the same on all servers. Slot migrations and backups use the original names."));
+        }
+        return findings.isEmpty()
+                ? List.of(Finding.ok(TOPIC, "No command that " + node.name() + " needs is disabled or denied."))
+                : findings;
+    }
+
+    private String unusable(List<String> samples) {
+        return samples.stream()
+                .filter(this::isUnusable)
+                .map(FailoverChecks::commandName)
+                .collect(Collectors.joining(", "));
+    }
+
+    private boolean isUnusable(String sample) {
+        List<String> words = new ArrayList<>(List.of(sample.split(" ")));
+        words.set(0, server.config().renamedCommands().getOrDefault(words.get(0), words.get(0)));
+        if (words.get(0).isEmpty()) {
+            return true;
+        }
+        words.addAll(0, List.of("ACL", "DRYRUN", "default"));
+        try {
+            ServerReply dryRun = running ? server.ask(words.toArray(String[]::new)) : null;
+            // A denial is a string that gives the reason. An error means that the dry run itself is not possible.
+            return dryRun != null && !dryRun.isError() && !dryRun.text().equals("OK");
+        } catch (IOException e) {
+            // The installation plan reports a server that does not answer.
+            return false;
+        }
+    }
+}

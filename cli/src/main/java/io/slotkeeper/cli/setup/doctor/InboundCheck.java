@@ -1,0 +1,97 @@
+package io.slotkeeper.cli.setup.doctor;
+
+import io.slotkeeper.cli.setup.host.Machine;
+import io.slotkeeper.cli.setup.inventory.Bundle;
+import io.slotkeeper.cli.setup.inventory.Host;
+import io.slotkeeper.cli.setup.inventory.Port;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Checks that the other hosts reach this one. Only they can open such connections, so this check looks for theirs. */
+record InboundCheck(Machine machine, Bundle bundle) {
+    private static final String TOPIC = "inbound";
+    private static final String ESTABLISHED = "01";
+
+    /** Checks that each host has connected to all the listeners that it needs. */
+    List<Finding> ofListeners(Map<Port, Set<InetAddress>> callers) {
+        List<Finding> findings = new ArrayList<>();
+        for (Host host : others()) {
+            List<Port> needed = callers.keySet().stream()
+                    .filter(port -> port.neededBy().test(host))
+                    .toList();
+            String missing = needed.stream()
+                    .filter(port -> !isAmong(host, callers.get(port)))
+                    .map(port -> String.valueOf(port.number()))
+                    .collect(Collectors.joining(", "));
+            if (!missing.isEmpty()) {
+                findings.add(Finding.fail(
+                        TOPIC,
+                        host.name() + " has not connected to " + missing
+                                + ". Run `slotkeeper doctor` there at the same time, and check the firewall."));
+            } else if (!needed.isEmpty()) {
+                findings.add(Finding.ok(
+                        TOPIC,
+                        host.name() + " reaches the " + needed.size() + " free ports that it needs on this host."));
+            }
+        }
+        return findings;
+    }
+
+    /** Lists the hosts that are connected to this host's services. Either side may open a connection, so none is not a failure. */
+    Finding ofServices() throws IOException {
+        Set<Integer> ports = Port.of(bundle.inventory(), bundle.host()).stream()
+                .map(Port::number)
+                .collect(Collectors.toSet());
+        Set<InetAddress> connected = new HashSet<>();
+        for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
+            Path file = machine.path(table);
+            for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+                // The fields are the line number, the local and the remote ADDRESS:PORT in hexadecimal, and the state.
+                String[] fields = line.strip().split("[ :]+", -1);
+                if (fields.length > 5
+                        && fields[5].equals(ESTABLISHED)
+                        && ports.contains(Integer.parseInt(fields[2], 16))) {
+                    int address = Integer.parseUnsignedInt(fields[3].substring(fields[3].length() - 8), 16);
+                    connected.add(InetAddress.getByAddress(ByteBuffer.allocate(4)
+                            .order(ByteOrder.nativeOrder())
+                            .putInt(address)
+                            .array()));
+                }
+            }
+        }
+        String names = others().stream()
+                .filter(host -> isAmong(host, connected))
+                .map(Host::name)
+                .collect(Collectors.joining(", "));
+        String rest = " `slotkeeper doctor` on the other hosts tests each port.";
+        return names.isEmpty()
+                ? Finding.warn(TOPIC, "No other host is connected to this one." + rest)
+                : Finding.ok(TOPIC, "This host has connections from " + names + "." + rest);
+    }
+
+    private List<Host> others() {
+        return bundle.inventory().hosts().stream()
+                .filter(host -> !host.equals(bundle.host()))
+                .toList();
+    }
+
+    private static boolean isAmong(Host host, Set<InetAddress> addresses) {
+        try {
+            return addresses.contains(InetAddress.getByName(host.address()));
+        } catch (UnknownHostException e) {
+            // The outbound check reports the name.
+            return false;
+        }
+    }
+}

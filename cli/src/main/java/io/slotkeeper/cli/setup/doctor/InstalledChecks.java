@@ -1,0 +1,118 @@
+package io.slotkeeper.cli.setup.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.ClientAccess;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Health;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.cli.setup.host.InstallPlan;
+import io.slotkeeper.cli.setup.host.Machine;
+import io.slotkeeper.cli.setup.host.ServerConfig;
+import io.slotkeeper.cli.setup.inventory.Bundle;
+import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.Port;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.core.protocol.FenceValue;
+import io.slotkeeper.core.protocol.SyncGuard;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The checks of a host that is installed. */
+record InstalledChecks(Machine machine, Bundle bundle) {
+    List<Finding> check() throws IOException {
+        List<Finding> findings = new ArrayList<>();
+        for (Port port : Port.of(bundle.inventory(), bundle.host())) {
+            if (!machine.isListening(bundle.host().address(), port.number())) {
+                findings.add(Finding.fail(
+                        "ports", "Nothing listens on port " + port + ". See `journalctl -u " + port.unit() + "`."));
+            }
+        }
+        for (Node node : bundle.nodes()) {
+            findings.add(bootGuard(node));
+            findings.add(rights(node));
+        }
+        findings.add(status());
+        return findings;
+    }
+
+    private Finding bootGuard(Node node) throws IOException {
+        String unit = node.serverUnit();
+        String start = machine.property(unit, "ExecStart");
+        if (!start.contains("--" + FenceValue.SETTING)
+                || !start.contains(SyncGuard.SETTING + " " + SyncGuard.UNVERIFIED.value())) {
+            return Finding.fail(
+                    "boot guard", unit + " starts without it. `systemctl cat " + unit + "` shows the drop-ins.");
+        }
+        Optional<String> fence = ServerConfig.read(machine, node)
+                .value(FenceValue.SETTING)
+                .filter(value -> value.matches("[1-9]"))
+                .map(value -> "BOOT_FENCE=" + FenceValue.over(Integer.parseInt(value)));
+        return fence.isPresent() && !machine.property(unit, "Environment").contains(fence.get())
+                ? Finding.warn(
+                        "boot guard",
+                        "It overrides " + FenceValue.SETTING + " of " + node.configFile() + ". Add Environment="
+                                + fence.get() + " to a drop-in of " + unit + " whose name sorts after slotkeeper.conf.")
+                : Finding.ok("boot guard", unit + " starts with it.");
+    }
+
+    private Finding rights(Node node) throws IOException {
+        String user = machine.property(node.serverUnit(), "User");
+        if (!machine.property(node.agentUnit(), "User").equals(user)) {
+            return Finding.fail(
+                    "rights",
+                    "The agent of " + node.name()
+                            + " does not run as the server's user, so it cannot kill a hung server.");
+        }
+        try {
+            return machine.ask(node.host().address(), node.port(), Optional.empty(), "PING")
+                            .errorCode()
+                            .equals("NOAUTH")
+                    ? Finding.ok("rights", node.name() + " requires a password, and its agent runs as " + user + ".")
+                    : Finding.fail("rights", node.name() + " does not ask for a password. Check its default user.");
+        } catch (IOException e) {
+            return Finding.fail("rights", node.name() + " does not answer (" + e.getMessage() + ").");
+        }
+    }
+
+    /** The status includes the results of the agents' failover checks, which also decide an adoption. */
+    private Finding status() {
+        List<URI> urls = bundle.inventory().coordinatorUrls();
+        JsonNode status;
+        try {
+            ClientAccess access =
+                    ClientAccess.read(null, bundle.secret(Bundle.READ_TOKEN), machine.path(InstallPlan.CA_FILE), urls);
+            status = Json.parse(new CoordinatorClient(urls, access).get("/v1/status"));
+        } catch (CommandFailure e) {
+            return Finding.fail("status", e.getMessage());
+        }
+        return Health.firstProblem(status)
+                .or(() -> missingMember(status))
+                .map(problem -> Finding.fail("status", "Not healthy: " + problem))
+                .orElse(Finding.ok("status", Json.text(status.path("text"))));
+    }
+
+    private Optional<String> missingMember(JsonNode status) {
+        for (Node node : bundle.inventory().nodes()) {
+            Optional<JsonNode> reported = Json.elements(status.path("nodes"))
+                    .filter(each -> Json.text(each.path("agent")).equals(node.name()))
+                    .findFirst();
+            if (reported.isEmpty()) {
+                return Optional.of("the coordinators do not know " + node.name() + ". Install the bundle of its host.");
+            }
+            if (node.group().isPresent()
+                    && !Json.text(reported.get().path("role")).matches("primary|replica")) {
+                return Optional.of(
+                        node.name() + " has not joined group " + node.group().get() + ". See `slotkeeper nodes`.");
+            }
+        }
+        return bundle.inventory().coordinators().stream()
+                .filter(host -> Json.elements(status.path("coordinators"))
+                        .noneMatch(each -> Json.text(each.path("id")).equals(host.name())
+                                && each.path("present").asBoolean()))
+                .map(host -> "coordinator " + host.name() + " is missing. See `slotkeeper coordinator list`.")
+                .findFirst();
+    }
+}

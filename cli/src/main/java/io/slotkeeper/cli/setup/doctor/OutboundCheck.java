@@ -1,0 +1,136 @@
+package io.slotkeeper.cli.setup.doctor;
+
+import io.slotkeeper.cli.setup.host.Machine;
+import io.slotkeeper.cli.setup.inventory.Bundle;
+import io.slotkeeper.cli.setup.inventory.Host;
+import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.Port;
+import io.slotkeeper.resp.ServerReply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+
+/** Connects to the ports that this host needs on the others, and compares the clocks. A port that has answered is not tried again. */
+final class OutboundCheck {
+    private static final int PARALLEL_PROBES = 64;
+    private static final long MAX_CLOCK_OFFSET_MILLIS = 1000;
+
+    private final Machine machine;
+    private final Bundle bundle;
+    private final List<Port> needed;
+    private final Map<Port, PortProbe> results = new LinkedHashMap<>();
+
+    OutboundCheck(Machine machine, Bundle bundle, List<Port> needed) {
+        this.machine = machine;
+        this.bundle = bundle;
+        this.needed = needed;
+    }
+
+    static List<Port> neededPorts(Bundle bundle) {
+        return bundle.inventory().hosts().stream()
+                .filter(host -> !host.equals(bundle.host()))
+                .flatMap(host -> Port.of(bundle.inventory(), host).stream())
+                .filter(port -> port.neededBy().test(bundle.host()))
+                .toList();
+    }
+
+    /** @param expectOpen whether a refused connection is a failure, because a service or a listener should be there */
+    List<Finding> check(boolean expectOpen) {
+        probe();
+        List<Finding> findings = new ArrayList<>();
+        results.values().stream()
+                .collect(Collectors.groupingBy(result -> result.port().host(), LinkedHashMap::new, Collectors.toList()))
+                .forEach((host, probes) -> {
+                    findings.addAll(reachability(host, probes, expectOpen));
+                    clockOffset(host, probes).ifPresent(offset -> findings.add(clock(host, offset)));
+                });
+        return findings;
+    }
+
+    private void probe() {
+        ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_PROBES);
+        try {
+            List<CompletableFuture<PortProbe>> probes = needed.stream()
+                    .filter(port -> !results.containsKey(port)
+                            || results.get(port).failure().isPresent())
+                    .map(port -> CompletableFuture.supplyAsync(
+                            () -> PortProbe.of(bundle.host().address(), port), threads))
+                    .toList();
+            probes.stream().map(CompletableFuture::join).forEach(result -> results.put(result.port(), result));
+        } finally {
+            threads.shutdown();
+        }
+    }
+
+    private static List<Finding> reachability(Host host, List<PortProbe> probes, boolean expectOpen) {
+        List<Finding> findings = new ArrayList<>();
+        probes.stream()
+                .filter(probe -> probe.failure().isPresent())
+                .collect(Collectors.groupingBy(
+                        probe -> probe.failure().orElseThrow(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(probe -> String.valueOf(probe.port().number()), Collectors.joining(", "))))
+                .forEach((reason, ports) -> findings.add(
+                        reason.equals(PortProbe.REFUSED)
+                                ? new Finding(
+                                        expectOpen ? Finding.Level.FAIL : Finding.Level.WARN,
+                                        "outbound",
+                                        host.name() + " refuses connections to " + ports
+                                                + ". Nothing listens there yet, or a firewall rejects them.")
+                                : Finding.fail(
+                                        "outbound",
+                                        "Cannot reach " + ports + " on " + host.name() + " at " + host.address() + " ("
+                                                + reason + "). Check the address and the firewall.")));
+        return findings.isEmpty()
+                ? List.of(Finding.ok(
+                        "outbound",
+                        "This host reaches the " + probes.size() + " ports that it needs on " + host.name() + "."))
+                : findings;
+    }
+
+    private Optional<Long> clockOffset(Host host, List<PortProbe> probes) {
+        return probes.stream()
+                .flatMap(probe -> probe.clockOffsetMillis().stream())
+                .min(Comparator.comparingLong(Math::abs))
+                .or(() -> bundle.inventory().nodesOn(host).stream()
+                        .filter(node -> probes.stream()
+                                .anyMatch(probe -> probe.port().number() == node.port()
+                                        && probe.failure().isEmpty()))
+                        .findFirst()
+                        .flatMap(this::serverClockOffset));
+    }
+
+    private Optional<Long> serverClockOffset(Node node) {
+        try {
+            List<ServerReply> time = machine.ask(
+                            node.host().address(), node.port(), Optional.of(bundle.secret(Bundle.PASSWORD)), "TIME")
+                    .elements();
+            return time.size() == 2
+                    ? Optional.of(
+                            time.get(0).integer() * 1000 + time.get(1).integer() / 1000 - System.currentTimeMillis())
+                    : Optional.empty();
+        } catch (IOException e) {
+            // The status reports a server that does not answer.
+            return Optional.empty();
+        }
+    }
+
+    /** Leases use monotonic clocks, so an offset is only a warning. */
+    private static Finding clock(Host host, long offsetMillis) {
+        return Math.abs(offsetMillis) <= MAX_CLOCK_OFFSET_MILLIS
+                ? Finding.ok("clock", "The clock of " + host.name() + " is within 1 s of this host's.")
+                : Finding.warn(
+                        "clock",
+                        "The clock of " + host.name() + " is " + Math.abs(offsetMillis) + " ms "
+                                + (offsetMillis > 0 ? "ahead" : "behind")
+                                + ", so keys expire at other times after a failover. Enable NTP.");
+    }
+}

@@ -1,0 +1,147 @@
+package io.slotkeeper.cli.setup.doctor;
+
+import io.slotkeeper.certs.Pem;
+import io.slotkeeper.cli.setup.host.InstallPlan;
+import io.slotkeeper.cli.setup.host.Machine;
+import io.slotkeeper.cli.setup.inventory.Bundle;
+import io.slotkeeper.cli.setup.inventory.Host;
+import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.Port;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The checks that {@code install} and {@code doctor} share. They need no other host. */
+public record Prerequisites(Machine machine, Bundle bundle) {
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
+
+    public List<Finding> check() throws IOException {
+        Optional<String> unusable = whyUnusable();
+        if (unusable.isPresent()) {
+            return List.of(Finding.fail("host", unusable.get()));
+        }
+        List<Finding> findings = new ArrayList<>();
+        findings.add(Finding.ok("host", "This is " + bundle.host().name() + ", and its packages are installed."));
+        findings.addAll(unlistedServices());
+        findings.addAll(ports());
+        findings.add(certificates(Instant.now()));
+        for (Node node : bundle.nodes()) {
+            findings.addAll(CommandCheck.of(machine, node));
+        }
+        return findings;
+    }
+
+    private Optional<String> whyUnusable() throws IOException {
+        Host host = bundle.host();
+        if (!machine.isRoot()) {
+            return Optional.of("This command needs root.");
+        }
+        if (!machine.hasAddress(host.address())) {
+            return Optional.of(
+                    "This bundle is for " + host.name() + ", but " + host.address() + " is not an address of this host,"
+                            + " or resolves to a loopback address. Use this host's bundle, or correct the inventory or /etc/hosts.");
+        }
+        if (!Files.isDirectory(machine.path("/run/systemd/system"))) {
+            return Optional.of("This host does not run systemd.");
+        }
+        if (!isLoaded(Port.COORDINATOR_UNIT) || !Files.isDirectory(machine.path("/usr/share/slotkeeper/systemd"))) {
+            return Optional.of(
+                    "Slotkeeper's units are missing or masked. Install Slotkeeper's package; the archive is not enough.");
+        }
+        for (Node node : bundle.nodes()) {
+            if (!isLoaded(node.serverUnit())) {
+                return Optional.of(node.serverUnit() + " is missing or masked. Install Debian's package "
+                        + node.server() + "-server, or correct \"server\" in the inventory.");
+            }
+        }
+        Path ca = machine.path(InstallPlan.CA_FILE);
+        if (Files.exists(ca) && !Files.readString(ca).strip().equals(bundle.secret(Bundle.CA))) {
+            return Optional.of(
+                    "This host trusts another CA than the bundle's, so the bundle may belong to another installation. Run"
+                            + " `slotkeeper setup` with the original directory. To install it anyway, delete "
+                            + InstallPlan.CA_FILE + ".");
+        }
+        return Optional.empty();
+    }
+
+    private boolean isLoaded(String unit) throws IOException {
+        return machine.property(unit, "LoadState").equals("loaded");
+    }
+
+    /** Finds the services that the inventory no longer lists. */
+    private List<Finding> unlistedServices() throws IOException {
+        List<String> own = Port.of(bundle.inventory(), bundle.host()).stream()
+                .map(Port::unit)
+                .toList();
+        List<Finding> findings = new ArrayList<>();
+        Path enabled = machine.path("/etc/systemd/system/multi-user.target.wants");
+        if (Files.isDirectory(enabled)) {
+            try (DirectoryStream<Path> links =
+                    Files.newDirectoryStream(enabled, "slotkeeper-{agent@*,coordinator}.service")) {
+                for (Path link : links) {
+                    if (!own.contains(link.getFileName().toString())) {
+                        findings.add(
+                                Finding.fail(
+                                        "host",
+                                        link.getFileName() + " is enabled, but the inventory does not list it."
+                                                + " Add it to the inventory, or take it out of service and run `systemctl disable --now` on it."));
+                    }
+                }
+            }
+        }
+        return findings;
+    }
+
+    private List<Finding> ports() throws IOException {
+        List<Port> ports = Port.of(bundle.inventory(), bundle.host());
+        List<Finding> findings = new ArrayList<>();
+        for (Port port : ports) {
+            // A server also listens on the loopback address.
+            boolean server = !port.unit().startsWith("slotkeeper-");
+            if (!machine.isRunning(port.unit())
+                    && (machine.isListening(bundle.host().address(), port.number())
+                            || (server && machine.isListening("127.0.0.1", port.number())))) {
+                findings.add(Finding.fail("ports", "Another process uses port " + port + ". `ss -ltnp` shows which."));
+            }
+        }
+        String numbers =
+                ports.stream().map(Port::number).sorted().map(String::valueOf).collect(Collectors.joining(", "));
+        return findings.isEmpty() ? List.of(Finding.ok("ports", "No other process uses " + numbers + ".")) : findings;
+    }
+
+    private Finding certificates(Instant now) {
+        Instant expiry = Instant.MAX;
+        for (String name : bundle.secrets().keySet().stream()
+                .filter(each -> each.endsWith(".crt"))
+                .toList()) {
+            X509Certificate certificate;
+            try {
+                certificate = Pem.certificates(bundle.secret(name)).get(0);
+            } catch (CertificateException e) {
+                return Finding.fail("secrets", name + " in the bundle is damaged. Run `slotkeeper setup` again.");
+            }
+            if (now.isBefore(certificate.getNotBefore().toInstant())) {
+                return Finding.fail(
+                        "clock", name + " is not valid yet. The clock of this host or of the workstation is wrong.");
+            }
+            Instant end = certificate.getNotAfter().toInstant();
+            expiry = end.isBefore(expiry) ? end : expiry;
+        }
+        String text = "The certificates are valid until " + expiry + ".";
+        return now.plus(EXPIRY_WARNING).isBefore(expiry)
+                ? Finding.ok("secrets", text)
+                : new Finding(
+                        now.isBefore(expiry) ? Finding.Level.WARN : Finding.Level.FAIL,
+                        "secrets",
+                        text + " Run `slotkeeper setup` again, and install the new bundle.");
+    }
+}

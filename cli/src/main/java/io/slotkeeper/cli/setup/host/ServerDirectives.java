@@ -1,0 +1,97 @@
+package io.slotkeeper.cli.setup.host;
+
+import io.slotkeeper.cli.setup.inventory.Node;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds the directives that a server's config file lacks. They are compared by value and only ever appended, so the user's own lines
+ * stay, and a file that CONFIG REWRITE has rearranged needs no change.
+ */
+final class ServerDirectives {
+    private static final String COMMENT = "# Added by `slotkeeper install`.";
+    private static final String VECTOR_SETS = "vset-force-single-threaded-execution";
+
+    private final Node node;
+    private final ServerConfig config;
+    private final List<String> missing = new ArrayList<>();
+
+    private ServerDirectives(Node node, ServerConfig config) {
+        this.node = node;
+        this.config = config;
+    }
+
+    /** @param unused whether the server has no data */
+    static List<String> missing(Machine machine, Node node, ServerConfig config, String password, boolean unused)
+            throws IOException {
+        ServerDirectives directives = new ServerDirectives(node, config);
+        if (config.text().isEmpty()) {
+            directives.addNewInstance();
+        }
+        directives.addAddress();
+        if (node.group().isEmpty()) {
+            directives.require("cluster-enabled", "yes");
+            directives.require("cluster-replica-no-failover", "yes");
+            directives.require("cluster-allow-replica-migration", "no");
+            directives.require("cluster-require-full-coverage", "no");
+        }
+        // A server that starts with a new `appendonly yes` ignores its RDB. Later runs leave the setting to the user.
+        if (unused && !config.text().contains(COMMENT)) {
+            directives.require("appendonly", "yes");
+        }
+        if (knows(machine.path("/usr/bin/" + node.server() + "-server"), VECTOR_SETS)) {
+            directives.require(VECTOR_SETS, "yes");
+        }
+        directives.require("requirepass", password);
+        directives.require("masterauth", password);
+        return directives.missing;
+    }
+
+    /** Returns the text of the config file with these directives. */
+    static String append(ServerConfig config, List<String> directives) {
+        String text = config.text();
+        return directives.isEmpty()
+                ? text
+                : text + (text.isEmpty() ? "" : "\n") + COMMENT + "\n" + String.join("\n", directives) + "\n";
+    }
+
+    static String instanceDirectory(Node node) {
+        return "/var/lib/" + node.server() + "/" + node.name();
+    }
+
+    private void addNewInstance() {
+        String server = node.server();
+        require("port", Integer.toString(node.port()));
+        require("dir", instanceDirectory(node));
+        require("pidfile", "/run/" + server + "-" + node.name() + "/" + server + "-server.pid");
+        require("logfile", "/var/log/" + server + "/" + server + "-server-" + node.name() + ".log");
+    }
+
+    private void addAddress() {
+        String address = node.host().address();
+        // Without the directive, an existing server listens on all addresses.
+        String bind = config.value("bind").orElse(config.text().isEmpty() ? "127.0.0.1" : "*");
+        Set<String> sufficient = Set.of(address, "*", "0.0.0.0");
+        if (List.of(bind.split(" ")).stream().noneMatch(each -> sufficient.contains(each.replaceFirst("^-", "")))) {
+            missing.add("bind " + address + " " + bind);
+        }
+    }
+
+    private void require(String name, String value) {
+        if (config.value(name).filter(value::equals).isEmpty()) {
+            missing.add(name + " "
+                    + (value.matches("[\\w./-]+") ? value : '"' + value.replaceAll("[\"\\\\]", "\\\\$0") + '"'));
+        }
+    }
+
+    /** A server refuses to start with a directive that it does not know, and its version does not tell which modules it has built in. */
+    private static boolean knows(Path program, String directive) throws IOException {
+        return Files.exists(program)
+                && Files.readString(program, StandardCharsets.ISO_8859_1).contains(directive);
+    }
+}

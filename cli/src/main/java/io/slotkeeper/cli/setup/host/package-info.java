@@ -1,0 +1,2 @@
+/** Compares a host with its bundle, and makes the changes. */
+package io.slotkeeper.cli.setup.host;

@@ -1,0 +1,138 @@
+package io.slotkeeper.cli.setup;
+
+import io.slotkeeper.cli.setup.host.LocalMachine;
+import io.slotkeeper.cli.setup.host.Machine;
+import io.slotkeeper.resp.ServerReply;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The host db1 in a directory, just after Debian has installed and started its server. */
+final class FakeMachine implements Machine {
+    static final String DEBIAN_CONFIG = "bind 127.0.0.1 -::1\nport 6379\ndir /var/lib/SERVER\nappendonly no\n";
+
+    final Set<String> running = new HashSet<>();
+    final Set<Integer> foreignPorts = new HashSet<>();
+    /** The commands that have changed something. */
+    final List<String> actions = new ArrayList<>();
+
+    String info = "role:master\r\n";
+    String failingAction = "";
+
+    private final Path root;
+    private final String server;
+    private final Set<String> enabled = new HashSet<>();
+    private final Map<Object, String> owners = new HashMap<>();
+
+    FakeMachine(Path root, String server) throws IOException {
+        this.root = root;
+        this.server = server;
+        write("/etc/" + server + "/" + server + ".conf", DEBIAN_CONFIG.replace("SERVER", server));
+        write("/usr/share/slotkeeper/systemd/" + server + "-server.conf", "");
+        write("/usr/share/slotkeeper/systemd/" + server + "-server@.conf", "");
+        Files.createDirectories(path("/run/systemd/system"));
+        Files.createDirectories(path("/var/lib/" + server));
+        running.add(server + "-server.service");
+    }
+
+    void write(String file, String text) throws IOException {
+        Files.createDirectories(path(file).getParent());
+        Files.writeString(path(file), text, StandardCharsets.ISO_8859_1);
+    }
+
+    String read(String file) throws IOException {
+        return Files.readString(path(file));
+    }
+
+    @Override
+    public Path path(String absolute) {
+        return root.resolve(absolute.substring(1));
+    }
+
+    @Override
+    public boolean isRoot() {
+        return true;
+    }
+
+    @Override
+    public String ownerOf(Path file) throws IOException {
+        return owners.getOrDefault(
+                Files.readAttributes(file, BasicFileAttributes.class).fileKey(), "root");
+    }
+
+    @Override
+    public void setOwner(Path file, String user) throws IOException {
+        owners.put(Files.readAttributes(file, BasicFileAttributes.class).fileKey(), user);
+    }
+
+    @Override
+    public boolean hasAddress(String address) {
+        return address.equals("192.0.2.1");
+    }
+
+    @Override
+    public boolean isListening(String address, int port) {
+        return foreignPorts.contains(port)
+                || (port == 8080 && running.contains("slotkeeper-coordinator.service"))
+                || (port == 8081 && running.contains("slotkeeper-agent@db1-6379.service"))
+                || (port == 14380 && running.contains("slotkeeper-agent@db1-6380.service"));
+    }
+
+    @Override
+    public String property(String unit, String name) {
+        return switch (name) {
+            case "MainPID" -> running.contains(unit) ? "42" : "0";
+            case "UnitFileState" -> enabled.contains(unit) ? "enabled" : "disabled";
+            case "LoadState" -> unit.startsWith(server) || unit.startsWith("slotkeeper") ? "loaded" : "not-found";
+            default -> throw new AssertionError(name);
+        };
+    }
+
+    @Override
+    public String run(String... command) throws IOException {
+        String action = String.join(" ", List.of(command).subList(1, command.length));
+        if (action.equals(failingAction)) {
+            throw new IOException("it has failed");
+        }
+        actions.add(action);
+        switch (command[1]) {
+            case "enable" -> enabled.add(command[2]);
+            case "stop" -> running.remove(command[2]);
+            case "start", "restart" -> running.add(command[2]);
+            default -> {}
+        }
+        return "";
+    }
+
+    @Override
+    public ServerReply ask(String address, int port, Optional<String> password, String... command) {
+        if (command[0].equals("SAVE")) {
+            actions.add("SAVE");
+        }
+        String reply = command[0].equals("INFO") ? info : "OK";
+        return ServerReply.scalar(reply.startsWith("NOAUTH") ? '-' : '$', reply.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Runs the real check, with the paths of this directory. */
+    @Override
+    public Optional<String> checkSettings(String command, String file, Map<String, String> environment) {
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.replaceAll((name, value) -> value.replace("/etc/", root + "/etc/"));
+        try {
+            write("/checked.yaml", read(file).replace("/etc/", root + "/etc/").replace("/var/", root + "/var/"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new LocalMachine().checkSettings(command, path("/checked.yaml").toString(), variables);
+    }
+}

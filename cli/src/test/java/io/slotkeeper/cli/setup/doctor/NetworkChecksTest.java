@@ -1,0 +1,46 @@
+package io.slotkeeper.cli.setup.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.slotkeeper.cli.setup.doctor.Finding.Level;
+import io.slotkeeper.cli.setup.host.LocalMachine;
+import io.slotkeeper.cli.setup.inventory.Bundle;
+import io.slotkeeper.cli.setup.inventory.Host;
+import io.slotkeeper.cli.setup.inventory.Inventory;
+import io.slotkeeper.cli.setup.inventory.Port;
+import io.slotkeeper.local.FreePorts;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class NetworkChecksTest {
+    private final Host caller = new Host("db1", "127.0.0.1", "");
+    private final Host callee = new Host("db2", "127.0.0.1", "");
+    private final Inventory inventory =
+            new Inventory("", List.of(caller, callee), List.of(), List.of(), false, Map.of(), Map.of());
+    private final List<Port> ports = List.of(new Port(callee, FreePorts.reserve(), "Raft", "unit", host -> true));
+    private final OutboundCheck outbound =
+            new OutboundCheck(new LocalMachine(), new Bundle(inventory, caller, Map.of()), ports);
+    private final InboundCheck inbound = new InboundCheck(new LocalMachine(), new Bundle(inventory, callee, Map.of()));
+
+    @Test
+    void aClosedPortFailsOnlyIfItShouldBeOpen() {
+        assertThat(outbound.check(false)).extracting(Finding::level).containsExactly(Level.WARN);
+        assertThat(outbound.check(true)).extracting(Finding::level).containsExactly(Level.FAIL);
+    }
+
+    @Test
+    void bothSidesSeeAConnectionToAListener() throws IOException {
+        try (Listeners listeners = new Listeners(ports)) {
+            assertThat(inbound.ofListeners(listeners.callers()))
+                    .extracting(Finding::level)
+                    .containsExactly(Level.FAIL);
+
+            assertThat(outbound.check(true).get(0).level()).isEqualTo(Level.OK);
+
+            await().until(() -> !Finding.anyFailed(inbound.ofListeners(listeners.callers())));
+        }
+    }
+}
