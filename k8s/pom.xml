@@ -41,6 +41,14 @@
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-certs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-admin-client</artifactId>
     </dependency>
     <dependency>
@@ -86,6 +94,18 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

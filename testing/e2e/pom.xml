@@ -19,7 +19,22 @@
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-certs</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-client-jedis</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

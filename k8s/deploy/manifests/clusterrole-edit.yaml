@@ -13,6 +13,7 @@ rules:
   resources:
   - "redisclusters"
   - "redisgroups"
+  - "rediscoordinatorsets"
   verbs:
   - "create"
   - "update"

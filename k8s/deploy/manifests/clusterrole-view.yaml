@@ -15,7 +15,9 @@ rules:
   - "redisclusters/status"
   - "redisclusters/scale"
   - "redisgroups"
+  - "rediscoordinatorsets"
   - "redisgroups/status"
+  - "rediscoordinatorsets/status"
   - "redisgroups/scale"
   verbs:
   - "get"

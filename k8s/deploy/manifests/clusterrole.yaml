@@ -12,6 +12,7 @@ rules:
   resources:
   - "redisclusters"
   - "redisgroups"
+  - "rediscoordinatorsets"
   verbs:
   - "get"
   - "list"
@@ -21,6 +22,7 @@ rules:
   resources:
   - "redisclusters/status"
   - "redisgroups/status"
+  - "rediscoordinatorsets/status"
   verbs:
   - "patch"
 - apiGroups:
@@ -28,6 +30,7 @@ rules:
   resources:
   - "redisclusters/finalizers"
   - "redisgroups/finalizers"
+  - "rediscoordinatorsets/finalizers"
   verbs:
   - "update"
 - apiGroups:
@@ -94,6 +97,8 @@ rules:
   verbs:
   - "list"
   - "watch"
+  - "create"
+  - "delete"
 - apiGroups:
   - ""
   resources:
@@ -119,6 +124,7 @@ rules:
   verbs:
   - "get"
   - "create"
+  - "update"
 - apiGroups:
   - ""
   resources:

@@ -4,6 +4,9 @@ images:
   coordinator: ghcr.io/slotkeeper/coordinator:0.4.0
   agent: ghcr.io/slotkeeper/agent:0.4.0
 
+# Namespaces to watch, with Roles only. They must exist. Empty: all namespaces, with a ClusterRole.
+watchNamespaces: []
+
 # Pull secrets for the operator's image, as [{name: …}]. Each RedisCluster or RedisGroup lists its own.
 imagePullSecrets: []
 

@@ -1,3 +1,4 @@
+{{- if not .Values.watchNamespaces }}
 ---
 apiVersion: "rbac.authorization.k8s.io/v1"
 kind: "ClusterRole"
@@ -13,6 +14,7 @@ rules:
   resources:
   - "redisclusters"
   - "redisgroups"
+  - "rediscoordinatorsets"
   verbs:
   - "create"
   - "update"
@@ -27,3 +29,4 @@ rules:
   verbs:
   - "update"
   - "patch"
+{{- end }}

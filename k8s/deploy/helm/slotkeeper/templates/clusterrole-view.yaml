@@ -1,3 +1,4 @@
+{{- if not .Values.watchNamespaces }}
 ---
 apiVersion: "rbac.authorization.k8s.io/v1"
 kind: "ClusterRole"
@@ -15,9 +16,12 @@ rules:
   - "redisclusters/status"
   - "redisclusters/scale"
   - "redisgroups"
+  - "rediscoordinatorsets"
   - "redisgroups/status"
+  - "rediscoordinatorsets/status"
   - "redisgroups/scale"
   verbs:
   - "get"
   - "list"
   - "watch"
+{{- end }}

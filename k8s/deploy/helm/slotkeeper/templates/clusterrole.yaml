@@ -1,3 +1,4 @@
+{{- if not .Values.watchNamespaces }}
 ---
 apiVersion: "rbac.authorization.k8s.io/v1"
 kind: "ClusterRole"
@@ -12,6 +13,7 @@ rules:
   resources:
   - "redisclusters"
   - "redisgroups"
+  - "rediscoordinatorsets"
   verbs:
   - "get"
   - "list"
@@ -21,6 +23,7 @@ rules:
   resources:
   - "redisclusters/status"
   - "redisgroups/status"
+  - "rediscoordinatorsets/status"
   verbs:
   - "patch"
 - apiGroups:
@@ -28,6 +31,7 @@ rules:
   resources:
   - "redisclusters/finalizers"
   - "redisgroups/finalizers"
+  - "rediscoordinatorsets/finalizers"
   verbs:
   - "update"
 - apiGroups:
@@ -94,6 +98,8 @@ rules:
   verbs:
   - "list"
   - "watch"
+  - "create"
+  - "delete"
 - apiGroups:
   - ""
   resources:
@@ -119,6 +125,7 @@ rules:
   verbs:
   - "get"
   - "create"
+  - "update"
 - apiGroups:
   - ""
   resources:
@@ -141,3 +148,4 @@ rules:
   - "create"
   - "patch"
   - "delete"
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if not .Values.watchNamespaces }}
 ---
 apiVersion: "rbac.authorization.k8s.io/v1"
 kind: "ClusterRoleBinding"
@@ -14,3 +15,4 @@ subjects:
 - kind: "ServiceAccount"
   name: "slotkeeper-operator"
   namespace: "{{ .Release.Namespace }}"
+{{- end }}

@@ -25,6 +25,9 @@ spec:
         - "--agent-image={{ .Values.images.agent }}"
         - "--lease-namespace={{ .Release.Namespace }}"
         - "--http-port=8080"
+{{- with .Values.watchNamespaces }}
+        - "--namespaces={{ join `,` . }}"
+{{- end }}
         image: "{{ .Values.images.operator }}"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:

@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
- * Serves the health endpoints of the Kubernetes operator. {@code /health/live} succeeds while the process runs.
+ * Serves {@code /metrics} and the health endpoints of the Kubernetes operator. {@code /health/live} succeeds while the process runs.
  * {@code /health/ready} succeeds while all its watches of the API server are healthy.
  */
 final class OperatorHealth implements AutoCloseable {
@@ -19,7 +20,7 @@ final class OperatorHealth implements AutoCloseable {
      *
      * @throws IllegalStateException if the port is in use
      */
-    OperatorHealth(int port, BooleanSupplier ready) {
+    OperatorHealth(int port, BooleanSupplier ready, Supplier<String> metrics) {
         try {
             server = HttpServer.create(new InetSocketAddress(port), 0);
         } catch (IOException e) {
@@ -30,6 +31,10 @@ final class OperatorHealth implements AutoCloseable {
         }
         server.createContext("/health/live", exchange -> respond(exchange, true));
         server.createContext("/health/ready", exchange -> respond(exchange, ready.getAsBoolean()));
+        server.createContext("/metrics", exchange -> {
+            exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+            respond(exchange, 200, metrics.get());
+        });
     }
 
     void start() {
@@ -37,10 +42,16 @@ final class OperatorHealth implements AutoCloseable {
     }
 
     private static void respond(HttpExchange exchange, boolean healthy) throws IOException {
-        byte[] body = (healthy ? "ok\n" : "a watch of the API server has not started or has failed\n")
-                .getBytes(StandardCharsets.UTF_8);
+        respond(
+                exchange,
+                healthy ? 200 : 503,
+                healthy ? "ok\n" : "a watch of the API server has not started or has failed\n");
+    }
+
+    private static void respond(HttpExchange exchange, int status, String text) throws IOException {
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
         try (exchange) {
-            exchange.sendResponseHeaders(healthy ? 200 : 503, body.length);
+            exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
         }
     }

@@ -7,8 +7,13 @@ import io.javaoperatorsdk.operator.RuntimeInfo;
 import io.javaoperatorsdk.operator.api.config.ConfigurationServiceOverrider;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.slotkeeper.k8s.api.RedisCoordinatorSet;
+import io.slotkeeper.k8s.api.RedisGroup;
+import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.coordinators.PodAddresses;
 import io.slotkeeper.k8s.reconcile.ClusterReconciler;
+import io.slotkeeper.k8s.reconcile.CoordinatorSetReconciler;
 import io.slotkeeper.k8s.reconcile.GroupReconciler;
 import io.slotkeeper.k8s.redis.RespClientDisconnector;
 import io.slotkeeper.k8s.redis.RespPasswordProbe;
@@ -37,13 +42,16 @@ public final class OperatorProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final Operator operator;
+    private final OperatorMetrics metrics = new OperatorMetrics(this::leads, this::areWatchesHealthy);
     private final OperatorOptions options;
     private final Duration availabilityInterval;
     private final GroupReconciler groups;
+    private final CoordinatorSetReconciler coordinatorSets;
     private final PrimaryRouter router;
     private final Optional<OperatorHealth> health;
-    private final CompletableFuture<Void> groupsInstalled = new CompletableFuture<>();
+    private final CompletableFuture<Void> kindInstalled = new CompletableFuture<>();
     private final CompletableFuture<Void> leadershipLost = new CompletableFuture<>();
+    private volatile boolean elected;
 
     /** Creates the operator without starting it. The operator takes ownership of the client and closes it. */
     public OperatorProcess(KubernetesClient client, OperatorOptions options) {
@@ -54,7 +62,7 @@ public final class OperatorProcess implements AutoCloseable {
         this.operator = new Operator(overrider -> configure(overrider, client, options));
         ClusterReconciler reconciler = new ClusterReconciler(
                 options.images(),
-                (pods, token) -> PodAddresses.coordinators(pods, Ports.HTTP, token),
+                (pods, access) -> PodAddresses.coordinators(pods, Ports.HTTP, access),
                 new RespPasswordProbe(),
                 Clock.systemUTC(),
                 intervals);
@@ -62,10 +70,16 @@ public final class OperatorProcess implements AutoCloseable {
         this.options = options;
         this.availabilityInterval = intervals.idle();
         this.groups = new GroupReconciler(reconciler, new RespClientDisconnector());
-        this.router = new PrimaryRouter(client, groups, StreamPrimaryFeed::new, Clock.systemUTC());
+        this.coordinatorSets = new CoordinatorSetReconciler(reconciler);
+        this.router =
+                new PrimaryRouter(client, coordinatorSets.addedTo(groups), StreamPrimaryFeed::new, Clock.systemUTC());
         this.health = options.httpPort() == 0
                 ? Optional.empty()
-                : Optional.of(new OperatorHealth(options.httpPort(), this::areWatchesHealthy));
+                : Optional.of(new OperatorHealth(options.httpPort(), this::areWatchesHealthy, metrics::scrape));
+    }
+
+    private boolean leads() {
+        return options.leaseNamespace().isEmpty() || (elected && !leadershipLost.isDone());
     }
 
     private boolean areWatchesHealthy() {
@@ -76,6 +90,7 @@ public final class OperatorProcess implements AutoCloseable {
     private void configure(ConfigurationServiceOverrider overrider, KubernetesClient client, OperatorOptions options) {
         overrider
                 .withKubernetesClient(client)
+                .withMetrics(metrics)
                 .withCloseClientOnStop(true)
                 .withStopOnInformerErrorDuringStartup(true)
                 .withReconciliationTerminationTimeout(STOP_TIMEOUT);
@@ -86,7 +101,7 @@ public final class OperatorProcess implements AutoCloseable {
                                 .withIdentity(hostName() + "_" + UUID.randomUUID())
                                 .withExitOnStopLeading(false)
                                 .withLeaderCallbacks(new LeaderCallbacks(
-                                        () -> {}, () -> leadershipLost.complete(null), leader -> {}))
+                                        () -> elected = true, () -> leadershipLost.complete(null), leader -> {}))
                                 .build()));
     }
 
@@ -121,25 +136,35 @@ public final class OperatorProcess implements AutoCloseable {
      */
     public void start() {
         health.ifPresent(OperatorHealth::start);
-        GroupAvailability availability = new GroupAvailability(operator.getKubernetesClient(), options.namespaces());
-        if (availability.check()) {
-            operator.register(groups, settings -> configureNamespaces(settings, options));
-            operator.start();
+        boolean managesGroups = registerIfAvailable(RedisGroup.class, groups);
+        registerIfAvailable(RedisCoordinatorSet.class, coordinatorSets);
+        operator.start();
+        if (managesGroups) {
             router.start();
-        } else {
-            operator.start();
-            LOG.warn("RedisGroup resources are not managed, because their CRD or the permission to list them is"
-                    + " missing. Apply crd.yaml and clusterrole.yaml from deploy/kubernetes/manifests.");
-            availability.completeWhenAvailable(groupsInstalled, availabilityInterval);
         }
     }
 
+    private <R extends RedisResource> boolean registerIfAvailable(Class<R> kind, Reconciler<R> reconciler) {
+        KindAvailability availability =
+                new KindAvailability(kind, operator.getKubernetesClient(), options.namespaces());
+        if (availability.check()) {
+            operator.register(reconciler, settings -> configureNamespaces(settings, options));
+            return true;
+        }
+        LOG.warn(
+                "{} resources are not managed, because their CRD or the permission to list them is"
+                        + " missing. Apply crd.yaml and clusterrole.yaml from deploy/kubernetes/manifests.",
+                kind.getSimpleName());
+        availability.completeWhenAvailable(kindInstalled, availabilityInterval);
+        return false;
+    }
+
     /**
-     * Returns a future that completes when {@code RedisGroup} is installed after this instance has started without it.
+     * Returns a future that completes when a CRD is installed after this instance has started without it.
      * The process must then be restarted, because JOSDK cannot add a reconciler while it runs.
      */
-    public CompletableFuture<Void> groupsInstalled() {
-        return groupsInstalled;
+    public CompletableFuture<Void> kindInstalled() {
+        return kindInstalled;
     }
 
     /**
@@ -153,7 +178,7 @@ public final class OperatorProcess implements AutoCloseable {
     /** Stops reconciling, releases the Lease and closes the client. */
     @Override
     public void close() {
-        groupsInstalled.cancel(false);
+        kindInstalled.cancel(false);
         router.close();
         operator.stop();
         health.ifPresent(OperatorHealth::close);

@@ -338,4 +338,9 @@ public final class FakeCoordinators implements CoordinatorApi {
         refuseIfConfigured("MAJORITY_AWAY");
         voters.remove(id);
     }
+
+    @Override
+    public void removeGroup(String name) {
+        throw new AssertionError("these coordinators are not shared");
+    }
 }

@@ -7,7 +7,9 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisCoordinatorSet;
 import io.slotkeeper.k8s.install.OperatorRights;
 import io.slotkeeper.k8s.mock.ApiServer;
 import io.slotkeeper.k8s.mock.Call;
@@ -47,10 +49,13 @@ class OperatorProcessTest {
     private static final List<String> NOT_EXERCISED = List.of(
             "update redisclusters/finalizers",
             "update redisgroups/finalizers",
+            "update rediscoordinatorsets/finalizers",
             "delete statefulsets",
             "delete services",
             "delete serviceaccounts",
             "delete poddisruptionbudgets",
+            "create jobs",
+            "delete jobs",
             "get pods",
             "delete pods",
             "patch persistentvolumeclaims",
@@ -93,6 +98,18 @@ class OperatorProcessTest {
                 await(() -> statefulSets(api) == 6);
                 await(() -> api.calls("operator")
                         .contains(new Call("operator", "patch", "slotkeeper.io", "redisgroups/status")));
+                api.client()
+                        .resource(Serialization.unmarshal(
+                                "apiVersion: slotkeeper.io/v1alpha1\nkind: RedisCoordinatorSet\nmetadata: {name: all, namespace: ns}\nspec: {}",
+                                RedisCoordinatorSet.class))
+                        .create();
+                api.client()
+                        .resource(Clusters.group("member", "coordinators: {shared: all}"))
+                        .create();
+                await(() -> api.calls("operator")
+                        .containsAll(List.of(
+                                new Call("operator", "patch", "slotkeeper.io", "rediscoordinatorsets/status"),
+                                new Call("operator", "update", "", "secrets"))));
             }
             Set<Call> calls = api.calls("operator");
             List<PolicyRule> rules = Stream.concat(
@@ -117,10 +134,10 @@ class OperatorProcessTest {
             operator.start();
             create(api, "{}");
             await(() -> statefulSets(api) == 4);
-            assertThat(operator.groupsInstalled()).isNotDone();
+            assertThat(operator.kindInstalled()).isNotDone();
 
             api.refuseNothing();
-            await(() -> operator.groupsInstalled().isDone());
+            await(() -> operator.kindInstalled().isDone());
         }
     }
 

@@ -2,6 +2,8 @@ package io.slotkeeper.k8s.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
@@ -18,11 +20,18 @@ import java.util.Objects;
  * @param storageSize the size of the volume for the Raft log; cannot be changed
  * @param storageClassName the storage class; null for the default class; cannot be changed
  * @param bridgePort the port of the event bus TCP bridge; 0 to disable the bridge
+ * @param podTemplate additions to the pods; null for none
+ * @param shared the name of the {@link RedisCoordinatorSet} that manages a group; null if it has its own coordinators
  */
 @ValidationRule(
         value = "has(self.storageClassName) == has(oldSelf.storageClassName)",
         message = "the storage class of a volume cannot be changed",
         fieldPath = ".storageClassName",
+        reason = "FieldValueForbidden")
+@ValidationRule(
+        value = "has(self.shared) == has(oldSelf.shared)",
+        message = CoordinatorsSpec.SHARED_IS_FIXED,
+        fieldPath = ".shared",
         reason = "FieldValueForbidden")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CoordinatorsSpec(
@@ -70,7 +79,26 @@ public record CoordinatorsSpec(
                 value = "self == 0 || (self >= 1024 && self <= 65535 && !(self in [5701, 6701, 8080]))",
                 message = "the port must be 0, or from 1024 to 65535 except 5701, 6701 and 8080",
                 reason = "FieldValueInvalid")
-        Integer bridgePort) {
+        Integer bridgePort,
+
+        @JsonPropertyDescription(
+                "Pod template that is merged into the coordinator pods, such as labels, a priority class or more containers."
+                        + " It cannot replace what Slotkeeper depends on. Default: none.")
+        @PreserveUnknownFields
+        JsonNode podTemplate,
+
+        @JsonPropertyDescription(
+                "Only for a RedisGroup: name of the RedisCoordinatorSet in the same namespace that manages the group."
+                        + " Cannot be changed later. Default: the resource has its own coordinators.")
+        @Size(min = 1, max = 63)
+        @ValidationRule(
+                value = "self == oldSelf",
+                message = CoordinatorsSpec.SHARED_IS_FIXED,
+                reason = "FieldValueForbidden")
+        String shared) {
+    static final String SHARED_IS_FIXED =
+            "a group cannot change its coordinators: create another RedisGroup, and import the data with spec.bootstrap";
+
     /** The highest number of coordinators. */
     public static final int MAX_COUNT = 5;
 

@@ -11,7 +11,8 @@ import java.util.List;
 /** Loads the CRDs. The files are generated from the Java types, and a test checks that they are up to date. */
 public final class CrdManifest {
     /** The kinds that have a CRD. */
-    public static final List<Class<? extends RedisResource>> KINDS = List.of(RedisCluster.class, RedisGroup.class);
+    public static final List<Class<? extends RedisResource>> KINDS =
+            List.of(RedisCluster.class, RedisGroup.class, RedisCoordinatorSet.class);
 
     private CrdManifest() {}
 

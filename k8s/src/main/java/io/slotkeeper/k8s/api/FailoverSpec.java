@@ -15,6 +15,8 @@ import java.util.Objects;
  * @param minIntervalMillis the minimum time between two failovers of the same shard, 0 to 3600000
  * @param promotePartitioned whether to fail over an unreachable primary although one of its replicas still reaches it
  * @param writeSafety how acknowledged writes are protected
+ * @param uncleanRecovery whether a shard continues without a proof once all its nodes are back; null for no
+ * @param allowDataLoss whether a shard serves again with the data that is present, even if that is none; null for no
  * @param preferredZone the zone in which primaries should run; null for none
  * @param failbackAfterSeconds how long a shard must be healthy before it switches over to a preferred replica, 1 to
  *     86400; null for never
@@ -46,6 +48,16 @@ public record FailoverSpec(
                 + " automatic failover.")
         @Default("Lease")
         WriteSafety writeSafety,
+
+        @JsonPropertyDescription(
+                "With writeSafety Confirmed: whether a shard whose pods are all back continues with the"
+                        + " newest data, although it may lack confirmed writes. Default: the shard waits for failover --force.")
+        Boolean uncleanRecovery,
+
+        @JsonPropertyDescription(
+                "For caches: whether a shard serves again with the data that is present, even if that is none."
+                        + " Default: the shard waits for a pod that may have more, or for failover --force.")
+        Boolean allowDataLoss,
 
         @JsonPropertyDescription("Zone whose replicas are preferred for promotion: a value of the label in"
                 + " placement.zoneLabel. Default: none.")

@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param serviceMonitorLabels the labels by which Prometheus selects the ServiceMonitor, for example {@code release:
  *     prometheus}
  * @param dashboard whether to create a ConfigMap that Grafana's sidecar loads as a dashboard
+ * @param exporter the sidecar for the servers' own metrics; null for none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MonitoringSpec(
@@ -30,7 +31,10 @@ public record MonitoringSpec(
 
         @JsonPropertyDescription("Whether to create a ConfigMap with a Grafana dashboard, labelled grafana_dashboard.")
         @Default("false")
-        Boolean dashboard) {
+        Boolean dashboard,
+
+        @JsonPropertyDescription("Adds redis_exporter to every Redis pod; {} is enough. Default: no exporter.")
+        ExporterSpec exporter) {
     public MonitoringSpec {
         serviceMonitor = Objects.requireNonNullElse(serviceMonitor, false);
         serviceMonitorLabels = serviceMonitorLabels == null

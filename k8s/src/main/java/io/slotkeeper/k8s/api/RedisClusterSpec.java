@@ -39,6 +39,9 @@ import java.util.Objects;
  * @param network the network policies and external addresses
  * @param whenDeleted whether the volumes are deleted together with this resource
  * @param paused whether the Kubernetes operator stops making changes and only reports the status
+ * @param volumeClaimMetadata additions to all volume claims; null for none
+ * @param bootstrap the data to start with; null for none
+ * @param encryption the encryption of the connections to the coordinators
  */
 @ValidationRule(
         value = "has(self.storage) == has(oldSelf.storage)",
@@ -49,7 +52,7 @@ import java.util.Objects;
 @ValidationRule(
         value = "has(self.auth) == has(oldSelf.auth)",
         message = "a password cannot be added to or removed from an existing"
-                + " cluster; to rotate the password, see docs/kubernetes.md",
+                + " cluster; to rotate the password, see docs/kubernetes/security.md",
         fieldPath = ".auth",
         reason = "FieldValueForbidden")
 @ValidationRule(
@@ -57,6 +60,11 @@ import java.util.Objects;
         message = "TLS cannot be added to or removed from an existing"
                 + " cluster: create another RedisCluster and migrate the data",
         fieldPath = ".tls",
+        reason = "FieldValueForbidden")
+@ValidationRule(
+        value = "!has(self.bootstrap) || has(oldSelf.bootstrap)",
+        message = "bootstrap cannot be added to an existing cluster: use slotkeeper restore or slotkeeper import",
+        fieldPath = ".bootstrap",
         reason = "FieldValueForbidden")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisClusterSpec(
@@ -149,27 +157,41 @@ public record RedisClusterSpec(
         @JsonPropertyDescription(
                 "If true, the Kubernetes operator stops applying this spec and only reports the status.")
         @Default("false")
-        Boolean paused) {
+        Boolean paused,
+
+        @JsonPropertyDescription("Labels and annotations of all volume claims. Default: none.")
+        MetadataSpec volumeClaimMetadata,
+
+        @JsonPropertyDescription("Backup or running server whose data a new cluster starts with. Cannot be added later."
+                + " Default: it starts empty.")
+        BootstrapSpec bootstrap,
+
+        @JsonPropertyDescription(
+                "Encryption of the connections to the coordinators. Default: mutual TLS between agents and"
+                        + " coordinators for a new resource.")
+        EncryptionSpec encryption) {
 
     /** Replaces omitted fields with the defaults of the CRD schema. */
     public RedisClusterSpec {
         shards = Objects.requireNonNullElse(shards, 3);
         replicasPerShard = Objects.requireNonNullElse(replicasPerShard, 1);
-        redis = Objects.requireNonNullElseGet(redis, () -> new RedisSpec(null, null, null));
+        redis = Objects.requireNonNullElseGet(redis, () -> new RedisSpec(null, null, null, null, null));
         placement = Objects.requireNonNullElseGet(placement, () -> new PlacementSpec(null, null, null, null, null));
         imagePullSecrets = imagePullSecrets == null ? List.of() : List.copyOf(imagePullSecrets);
         users = users == null ? List.of() : List.copyOf(users);
         coordinators = Objects.requireNonNullElseGet(
-                coordinators, () -> new CoordinatorsSpec(null, null, null, null, null, null));
+                coordinators, () -> new CoordinatorsSpec(null, null, null, null, null, null, null, null));
         agent = Objects.requireNonNullElseGet(agent, () -> new AgentSpec(null, null));
-        failover = Objects.requireNonNullElseGet(failover, () -> new FailoverSpec(null, null, null, null, null, null));
+        failover = Objects.requireNonNullElseGet(
+                failover, () -> new FailoverSpec(null, null, null, null, null, null, null, null));
         migration = Objects.requireNonNullElseGet(migration, () -> new MigrationSpec(null, null, null));
         update = Objects.requireNonNullElseGet(update, () -> new UpdateSpec(null, null, null));
         maintenanceWindows = maintenanceWindows == null ? List.of() : List.copyOf(maintenanceWindows);
-        monitoring = Objects.requireNonNullElseGet(monitoring, () -> new MonitoringSpec(null, null, null));
-        network = Objects.requireNonNullElseGet(network, () -> new NetworkSpec(null, null));
+        monitoring = Objects.requireNonNullElseGet(monitoring, () -> new MonitoringSpec(null, null, null, null));
+        network = Objects.requireNonNullElseGet(network, () -> new NetworkSpec(null, null, null, null));
         whenDeleted = Objects.requireNonNullElse(whenDeleted, VolumePolicy.Retain);
         paused = Objects.requireNonNullElse(paused, false);
+        encryption = Objects.requireNonNullElseGet(encryption, () -> new EncryptionSpec(null, null, null));
     }
 
     /** Returns the number of Redis pods in each shard: the primary and its replicas. */

@@ -73,6 +73,9 @@ public final class RedisGroup extends CustomResource<RedisGroupSpec, RedisGroupS
 
     @Override
     public Optional<String> masterName() {
-        return Optional.of(getSpec().masterName());
+        return Optional.of(
+                clusterSpec().coordinators().shared() == null
+                        ? getSpec().masterName()
+                        : getMetadata().getName());
     }
 }

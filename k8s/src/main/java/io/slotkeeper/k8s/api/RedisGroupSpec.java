@@ -41,6 +41,9 @@ import java.util.Objects;
  * @param network the network policies and external addresses
  * @param whenDeleted whether the volumes are deleted together with this resource
  * @param paused whether the Kubernetes operator stops making changes and only reports the status
+ * @param volumeClaimMetadata additions to all volume claims; null for none
+ * @param bootstrap the data to start with; null for none
+ * @param encryption the encryption of the connections to the coordinators
  */
 @ValidationRule(
         value = "has(self.storage) == has(oldSelf.storage)",
@@ -51,7 +54,7 @@ import java.util.Objects;
 @ValidationRule(
         value = "has(self.auth) == has(oldSelf.auth)",
         message = "a password cannot be added to or removed from an existing"
-                + " group; to rotate the password, see docs/kubernetes.md",
+                + " group; to rotate the password, see docs/kubernetes/security.md",
         fieldPath = ".auth",
         reason = "FieldValueForbidden")
 @ValidationRule(
@@ -59,6 +62,11 @@ import java.util.Objects;
         message = "TLS cannot be added to or removed from an existing"
                 + " group: create another RedisGroup and migrate the data",
         fieldPath = ".tls",
+        reason = "FieldValueForbidden")
+@ValidationRule(
+        value = "!has(self.bootstrap) || has(oldSelf.bootstrap)",
+        message = "bootstrap cannot be added to an existing group: use slotkeeper restore or slotkeeper import",
+        fieldPath = ".bootstrap",
         reason = "FieldValueForbidden")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisGroupSpec(
@@ -70,7 +78,8 @@ public record RedisGroupSpec(
         @Default("1")
         Integer replicas,
 
-        @JsonPropertyDescription("Master name that Sentinel clients ask for. Cannot be changed later.")
+        @JsonPropertyDescription("Master name that Sentinel clients ask for. Cannot be changed later."
+                + " With coordinators.shared, it is always the name of the resource.")
         @Default(GroupReport.DEFAULT_NAME)
         @Size(max = 64)
         @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$")
@@ -151,7 +160,19 @@ public record RedisGroupSpec(
         @JsonPropertyDescription(
                 "If true, the Kubernetes operator stops applying this spec and only reports the status.")
         @Default("false")
-        Boolean paused) {
+        Boolean paused,
+
+        @JsonPropertyDescription("Labels and annotations of all volume claims. Default: none.")
+        MetadataSpec volumeClaimMetadata,
+
+        @JsonPropertyDescription("Backup or running server whose data a new group starts with. Cannot be added later."
+                + " Default: it starts empty.")
+        BootstrapSpec bootstrap,
+
+        @JsonPropertyDescription(
+                "Encryption of the connections to the coordinators. Default: mutual TLS between agents and"
+                        + " coordinators for a new resource.")
+        EncryptionSpec encryption) {
     /** The highest number of replicas. */
     public static final int MAX_REPLICAS = 5;
 
@@ -185,6 +206,9 @@ public record RedisGroupSpec(
                 monitoring,
                 network,
                 whenDeleted,
-                paused);
+                paused,
+                volumeClaimMetadata,
+                bootstrap,
+                encryption);
     }
 }

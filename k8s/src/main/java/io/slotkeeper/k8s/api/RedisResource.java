@@ -7,11 +7,11 @@ import java.util.Optional;
 
 /**
  * A custom resource that the Kubernetes operator reconciles. A {@link RedisGroup} presents itself as a cluster with one
- * shard, so both kinds share the rendering, the updates, the scaling and the conditions.
+ * shard, and a {@link RedisCoordinatorSet} as one without shards, so all kinds share the rendering, the updates, the scaling and the conditions.
  */
 // Jackson would otherwise prefer the untyped deserializer that HasMetadata inherits to that of CustomResource.
 @JsonDeserialize(using = JsonDeserializer.None.class)
-public sealed interface RedisResource extends HasMetadata permits RedisCluster, RedisGroup {
+public sealed interface RedisResource extends HasMetadata permits RedisCluster, RedisGroup, RedisCoordinatorSet {
     /** Returns the desired state, with all defaults. */
     RedisClusterSpec clusterSpec();
 

@@ -3,9 +3,11 @@ package io.slotkeeper.k8s.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +22,8 @@ import java.util.TreeMap;
  * @param config {@code redis.conf} directives other than the {@link ReservedDirectives}; values may have any type, because
  *     YAML parses an unquoted {@code yes} as a boolean
  * @param resources the Redis container's requests and limits; null for the defaults
+ * @param modules the arguments of {@code loadmodule} directives, or {@link #BUNDLED_MODULES}
+ * @param podTemplate additions to the pods; null for none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RedisSpec(
@@ -38,12 +42,28 @@ public record RedisSpec(
 
         @JsonPropertyDescription("Resource requests and limits of the Redis container."
                 + " Default: a request of 250m CPU, and no limits.")
-        ResourceRequirements resources) {
+        ResourceRequirements resources,
+
+        @JsonPropertyDescription(
+                "Modules to load. Each is the path of a file in the image, with its arguments, or the word"
+                        + " bundled for all modules of the Redis 8 image or of Valkey's bundle. Default: none.")
+        @Size(max = 32)
+        List<String> modules,
+
+        @JsonPropertyDescription(
+                "Pod template that is merged into the Redis pods, such as labels, a priority class or more containers."
+                        + " It cannot replace what Slotkeeper depends on. Default: none.")
+        @PreserveUnknownFields
+        JsonNode podTemplate) {
+    /** The entry of {@code modules} that stands for those which the image's own entry point would load. */
+    public static final String BUNDLED_MODULES = "bundled";
+
     /** The default image. */
     static final String IMAGE = "redis:7.2";
 
     /** Sorts the directives, so that reordering them in the spec does not restart any pod. */
     public RedisSpec {
+        modules = modules == null ? List.of() : List.copyOf(modules);
         image = Objects.requireNonNullElse(image, IMAGE);
         config = new TreeMap<>(Objects.requireNonNullElse(config, Map.of()));
     }

@@ -15,6 +15,7 @@ import io.fabric8.generator.annotation.ValidationRule;
  * @param secretName Secret with access keys; the operator only refers to it and never reads it
  * @param serviceAccountName service account of the backup pods, for credentials that the platform injects
  * @param caSecretName Secret with the key {@code ca.crt}
+ * @param encryption the server-side encryption to request
  */
 @ValidationRule(
         value = "has(self.secretName) || has(self.serviceAccountName)",
@@ -57,7 +58,13 @@ public record S3Spec(
         @JsonPropertyDescription("Name of a Secret whose key ca.crt holds the CA of"
                 + " the endpoint in PEM format. Default: the public CAs.")
         @Size(min = 1, max = 253)
-        String caSecretName) {
+        String caSecretName,
+
+        @JsonPropertyDescription(
+                "Server-side encryption to request: AES256, aws:kms or aws:kms:KEY. Default: that of the bucket.")
+        @Size(max = 2048)
+        @Pattern("^(AES256|aws:kms(:[A-Za-z0-9_:/.-]+)?)$")
+        String encryption) {
     /**
      * The validation message for a spec without credentials. The CRD schema and the Kubernetes operator both use it.
      */

@@ -71,6 +71,12 @@ final class LeaveCommand implements Callable<Integer> {
     Path apiTokenFile;
 
     @Option(
+            names = "--api-ca-file",
+            paramLabel = "FILE",
+            description = "CA certificates (PEM) for https URLs. Default: Java's trust store.")
+    Path apiCaFile;
+
+    @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = "20s",
@@ -98,7 +104,7 @@ final class LeaveCommand implements Callable<Integer> {
 
     private int leave() {
         CoordinatorClient client = new CoordinatorClient(
-                coordinators, ClientAccess.read(apiTokenFile, System.getenv(ClientAccess.VARIABLE), null));
+                coordinators, ClientAccess.read(apiTokenFile, System.getenv(ClientAccess.VARIABLE), apiCaFile));
         long startNanos = System.nanoTime();
         long lastResponseNanos = startNanos;
         String failure = "";

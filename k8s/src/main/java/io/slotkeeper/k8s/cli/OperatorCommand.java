@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Runs the Kubernetes operator, which creates and reconciles the pods of"
-                + " each RedisCluster and RedisGroup resource. Connects to the API server as kubectl does:"
+                + " each RedisCluster, RedisGroup and RedisCoordinatorSet. Connects to the API server as kubectl does:"
                 + " with the service account inside a pod, otherwise with the kubeconfig.")
 final class OperatorCommand implements Callable<Integer> {
     @Spec
@@ -66,7 +66,7 @@ final class OperatorCommand implements Callable<Integer> {
             paramLabel = "PORT",
             defaultValue = "0",
             description =
-                    "Port of the health endpoints, on all interfaces. 0 disables them. Default: ${DEFAULT-VALUE}.")
+                    "Port of the metrics and the health endpoints, on all interfaces. 0 disables them. Default: ${DEFAULT-VALUE}.")
     int httpPort;
 
     @Option(
@@ -93,7 +93,7 @@ final class OperatorCommand implements Callable<Integer> {
             start(operator, server);
             terminal.message("operator is running against the API server " + server.getMasterUrl()
                     + "; press Ctrl-C to stop it");
-            CompletableFuture.anyOf(signal.received(), operator.leadershipLost(), operator.groupsInstalled())
+            CompletableFuture.anyOf(signal.received(), operator.leadershipLost(), operator.kindInstalled())
                     .join();
             if (!signal.isStopped()) {
                 throw new CommandFailure(
@@ -101,7 +101,7 @@ final class OperatorCommand implements Callable<Integer> {
                         "This instance of the Kubernetes operator "
                                 + (operator.leadershipLost().isDone()
                                         ? "has lost the leadership and exits."
-                                        : "exits, because the CRD of RedisGroup has been installed.")
+                                        : "exits, because a missing CRD has been installed.")
                                 + " Its supervisor should restart it.");
             }
             terminal.message("operator is stopping");

@@ -99,4 +99,11 @@ public interface CoordinatorApi {
      * @throws CoordinatorsException if the request was refused or its outcome is unknown
      */
     void removeCoordinator(String id);
+
+    /**
+     * Removes a group whose agents are all gone from the map.
+     *
+     * @throws CoordinatorsException if the request was refused or its outcome is unknown
+     */
+    void removeGroup(String name);
 }

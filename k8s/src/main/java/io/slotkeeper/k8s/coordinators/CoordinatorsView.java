@@ -145,6 +145,12 @@ public record CoordinatorsView(
      */
     public record Progress(int slots, int slotsDone) {}
 
+    /** Returns the view of shared coordinators themselves, which no group affects. */
+    public CoordinatorsView withoutGroups() {
+        String summary = leader.isPresent() ? "The coordinators have a leader." : "The coordinators have no leader.";
+        return new CoordinatorsView(leader, version, leader.isPresent(), summary, List.of(), List.of(), List.of());
+    }
+
     /** Returns the nodes of a shard. */
     public List<Node> nodesOf(String shard) {
         return nodes.stream()

@@ -2,6 +2,7 @@ package io.slotkeeper.k8s.coordinators;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.slotkeeper.k8s.render.Encryption;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,11 +18,11 @@ public final class PodAddresses {
      * Returns a client for the coordinators in these pods, or empty if no pod has an IP address yet.
      *
      * @param httpPort the port of the REST API
-     * @param token the API token; empty if none is required
+     *
      */
-    public static Optional<CoordinatorApi> coordinators(List<Pod> pods, int httpPort, Optional<String> token) {
+    public static Optional<CoordinatorApi> coordinators(List<Pod> pods, int httpPort, ApiAccess access) {
         Map<String, URI> addresses = urls(pods, httpPort);
-        return addresses.isEmpty() ? Optional.empty() : Optional.of(new RestCoordinators(addresses, token));
+        return addresses.isEmpty() ? Optional.empty() : Optional.of(new RestCoordinators(addresses, access));
     }
 
     /** Returns the base URL of each pod that has an IP address, by pod name. Ready pods come first. */
@@ -32,7 +33,8 @@ public final class PodAddresses {
                 .sorted(Comparator.comparing(pod -> !Readiness.isPodReady(pod)))
                 .forEach(pod -> addresses.put(
                         pod.getMetadata().getName(),
-                        URI.create("http://" + bracketed(pod.getStatus().getPodIP()) + ":" + httpPort)));
+                        URI.create((Encryption.hasApiTls(pod) ? "https://" : "http://")
+                                + bracketed(pod.getStatus().getPodIP()) + ":" + httpPort)));
         return addresses;
     }
 

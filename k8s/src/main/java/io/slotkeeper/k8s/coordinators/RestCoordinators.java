@@ -3,8 +3,8 @@ package io.slotkeeper.k8s.coordinators;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slotkeeper.admin.ClientAccess;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
@@ -13,6 +13,7 @@ import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Operation;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Progress;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Shard;
+import io.slotkeeper.k8s.render.ResourceNames;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,7 @@ public final class RestCoordinators implements CoordinatorApi {
     private static final String BOOT_GUARD_MISSING = "BOOT_GUARD_MISSING";
 
     private final CoordinatorClient client;
+    private final Optional<ResourceNames> group;
 
     private final Map<String, CoordinatorClient> byId = new LinkedHashMap<>();
 
@@ -46,8 +48,9 @@ public final class RestCoordinators implements CoordinatorApi {
      * Creates a client from the base URLs of the coordinators, keyed by coordinator ID. If a coordinator is down, the
      * next one is tried.
      */
-    public RestCoordinators(Map<String, URI> addresses, Optional<String> token) {
-        this.client = new CoordinatorClient(List.copyOf(addresses.values()), new ClientAccess(token, Optional.empty()));
+    public RestCoordinators(Map<String, URI> addresses, ApiAccess access) {
+        this.group = access.group();
+        this.client = new CoordinatorClient(List.copyOf(addresses.values()), access.client());
         Iterator<CoordinatorClient> each = client.perCoordinator().iterator();
         addresses.keySet().forEach(id -> byId.put(id, each.next()));
     }
@@ -134,22 +137,22 @@ public final class RestCoordinators implements CoordinatorApi {
 
     @Override
     public void declareUser(String name, String rules) {
-        post("/v1/declared", JSON.createObjectNode().put("user", name).put("rules", rules));
+        declare(JSON.createObjectNode().put("user", name).put("rules", rules));
     }
 
     @Override
     public void removeUser(String name) {
-        post("/v1/declared", JSON.createObjectNode().put("user", name).put("remove", true));
+        declare(JSON.createObjectNode().put("user", name).put("remove", true));
     }
 
     @Override
     public void declareSetting(String name, String value) {
-        post("/v1/declared", JSON.createObjectNode().put("setting", name).put("value", value));
+        declare(JSON.createObjectNode().put("setting", name).put("value", value));
     }
 
     @Override
     public void resetSetting(String name) {
-        post("/v1/declared", JSON.createObjectNode().put("setting", name).put("remove", true));
+        declare(JSON.createObjectNode().put("setting", name).put("remove", true));
     }
 
     @Override
@@ -191,6 +194,16 @@ public final class RestCoordinators implements CoordinatorApi {
         call(() -> client.delete("/v1/coordinators/" + id, GROUP_CHANGE_TIMEOUT));
     }
 
+    @Override
+    public void removeGroup(String name) {
+        post("/v1/release", JSON.createObjectNode().put("group", name));
+    }
+
+    private void declare(ObjectNode body) {
+        group.ifPresent(names -> body.put("group", names.cluster()));
+        post("/v1/declared", body);
+    }
+
     private void post(String path, ObjectNode body) {
         call(() -> client.post(path, body.toString(), RESPONSE_TIMEOUT));
     }
@@ -215,7 +228,23 @@ public final class RestCoordinators implements CoordinatorApi {
         }
     }
 
-    private static CoordinatorsView parse(Optional<String> leader, JsonNode status, JsonNode all) {
+    /**
+     * Removes all that is about other groups. The names of the pods decide, because a new leader does not know the group of a node that is
+     * down and has been removed.
+     */
+    private static void keepOnly(ResourceNames group, ObjectNode status, JsonNode all) {
+        String name = group.cluster();
+        status.withArray("shards").removeIf(shard -> !shard.path("id").asText().equals(name));
+        status.withArray("nodes").removeIf(node -> !node.path("agent").asText().matches(group.shardSet(0) + "-[0-9]+"));
+        all.<ArrayNode>withArray("operations")
+                .removeIf(operation -> !operation.path("shard").asText().equals(name));
+        String refusal = status.path("shards").path(0).path("refusal").asText("Group " + name + " is not formed yet.");
+        status.put("ready", refusal.isEmpty())
+                .put("text", refusal.isEmpty() ? "Group " + name + " is serving clients." : refusal);
+    }
+
+    private CoordinatorsView parse(Optional<String> leader, JsonNode status, JsonNode all) {
+        group.ifPresent(names -> keepOnly(names, (ObjectNode) status, all));
         List<Shard> shards = new ArrayList<>();
         status.path("shards").forEach(each -> shards.add(shard(each)));
         List<Node> nodes = new ArrayList<>();

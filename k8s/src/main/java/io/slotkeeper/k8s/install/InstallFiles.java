@@ -83,8 +83,15 @@ public final class InstallFiles {
             if (resource instanceof Deployment deployment) {
                 addPlaceholders(deployment.getSpec().getTemplate().getSpec());
             }
-            files.put(CHART + "templates/" + fileName(resource), template(resource));
+            files.put(CHART + "templates/" + fileName(resource), forWatchedNamespaces(resource));
         }
+        files.put(
+                CHART + "templates/watched-namespaces.yaml",
+                withValues.rightsIn("{{ $watched }}").stream()
+                        .map(InstallFiles::template)
+                        .collect(Collectors.joining(
+                                "", "{{- range $watched := .Values.watchNamespaces }}\n", "{{- end }}\n"))
+                        .replace("{{ .Release.", "{{ $.Release."));
         // Helm installs the files in crds/ but never upgrades them. See docs/kubernetes.md for upgrades.
         files.put(CHART + "crds/crd.yaml", crds());
         files.put(CHART + "Chart.yaml", """
@@ -103,6 +110,9 @@ public final class InstallFiles {
                   operator: %s
                   coordinator: %s
                   agent: %s
+
+                # Namespaces to watch, with Roles only. They must exist. Empty: all namespaces, with a ClusterRole.
+                watchNamespaces: []
 
                 # Pull secrets for the operator's image, as [{name: …}]. Each RedisCluster or RedisGroup lists its own.
                 imagePullSecrets: []
@@ -128,6 +138,17 @@ public final class InstallFiles {
                         Installation.CPU,
                         Installation.MEMORY,
                         Installation.MEMORY_LIMIT));
+    }
+
+    /** Returns the template of a resource. With {@code watchNamespaces}, the chart has nothing that is cluster-wide. */
+    private static String forWatchedNamespaces(HasMetadata resource) {
+        String template = template(resource);
+        if (resource.getMetadata().getNamespace() == null) {
+            return "{{- if not .Values.watchNamespaces }}\n" + template + "{{- end }}\n";
+        }
+        return template.replaceFirst(
+                "( *- )\"--http-port=.*\n",
+                "$0{{- with .Values.watchNamespaces }}\n$1\"--namespaces={{ join `,` . }}\"\n{{- end }}\n");
     }
 
     /**
@@ -189,6 +210,17 @@ public final class InstallFiles {
     /** Returns the names of the sample files, which are not generated. */
     static List<String> samples() {
         return List.of(
-                "minimal.yaml", "production.yaml", "cache.yaml", "s3-backup.yaml", "autoscaling.yaml", "group.yaml");
+                "minimal.yaml",
+                "shared.yaml",
+                "cert-manager.yaml",
+                "production.yaml",
+                "cache.yaml",
+                "s3-backup.yaml",
+                "autoscaling.yaml",
+                "group.yaml",
+                "platform.yaml",
+                "modules.yaml",
+                "external-clients.yaml",
+                "bootstrap.yaml");
     }
 }

@@ -69,6 +69,23 @@ record Installation(String namespace, String operatorImage, Images images) {
                 deployment());
     }
 
+    /** Returns what replaces the resources without a namespace, for one watched namespace. */
+    List<HasMetadata> rightsIn(String watched) {
+        ObjectMeta metadata = new ObjectMetaBuilder(metadata(watched))
+                .withName(ResourceNames.MANAGER + "-resources")
+                .build();
+        return List.of(
+                new RoleBuilder()
+                        .withMetadata(metadata)
+                        .withRules(OperatorRights.namespaceRules())
+                        .build(),
+                new RoleBindingBuilder()
+                        .withMetadata(metadata)
+                        .withNewRoleRef(RBAC, "Role", metadata.getName())
+                        .withSubjects(serviceAccountSubject())
+                        .build());
+    }
+
     /**
      * Returns a ClusterRole that Kubernetes aggregates into the built-in role of the given name and into the broader
      * built-in roles. Users who have such a role in a namespace get these rules there.

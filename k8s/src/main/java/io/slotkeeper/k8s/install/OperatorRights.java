@@ -20,28 +20,49 @@ public final class OperatorRights {
     /** Returns the rules for every watched namespace. */
     public static List<PolicyRule> clusterRules() {
         return List.of(
-                rule("slotkeeper.io", List.of("redisclusters", "redisgroups"), "get", "list", "watch"),
-                rule("slotkeeper.io", List.of("redisclusters/status", "redisgroups/status"), "patch"),
+                rule(
+                        "slotkeeper.io",
+                        List.of("redisclusters", "redisgroups", "rediscoordinatorsets"),
+                        "get",
+                        "list",
+                        "watch"),
+                rule(
+                        "slotkeeper.io",
+                        List.of("redisclusters/status", "redisgroups/status", "rediscoordinatorsets/status"),
+                        "patch"),
                 // Some API servers require this permission to set owner references with blockOwnerDeletion.
-                rule("slotkeeper.io", List.of("redisclusters/finalizers", "redisgroups/finalizers"), "update"),
+                rule(
+                        "slotkeeper.io",
+                        List.of(
+                                "redisclusters/finalizers",
+                                "redisgroups/finalizers",
+                                "rediscoordinatorsets/finalizers"),
+                        "update"),
                 rule("apps", List.of("statefulsets"), APPLY),
                 rule("", List.of("configmaps", "services", "serviceaccounts"), APPLY),
                 rule("policy", List.of("poddisruptionbudgets"), APPLY),
                 rule("networking.k8s.io", List.of("networkpolicies"), APPLY),
                 rule("batch", List.of("cronjobs"), APPLY),
-                // The CronJob creates the Jobs. The operator only reports the result of the last one.
-                rule("batch", List.of("jobs"), "list", "watch"),
+                // The operator runs the bootstrap Job, and reports the result of the last backup.
+                rule("batch", List.of("jobs"), "list", "watch", "create", "delete"),
                 // The StatefulSets create the pods. The operator annotates them with their zone and replaces them.
                 rule("", List.of("pods"), "get", "list", "watch", "patch", "delete"),
                 // The StatefulSets create the claims. The operator annotates and expands them, and deletes those of
                 // removed pods.
                 rule("", List.of("persistentvolumeclaims"), "list", "patch", "delete"),
-                // Secrets are read by name only: those that a spec refers to, and its API token Secret, which
-                // the operator creates if it is missing.
-                rule("", List.of("secrets"), "get", "create"),
+                // Secrets are read by name only: those that a spec refers to, and those with the tokens
+                // and certificates that the operator creates and renews.
+                rule("", List.of("secrets"), "get", "create", "update"),
                 rule("", List.of("nodes"), "get"),
                 rule("", List.of("events"), "list", "create"),
                 rule("monitoring.coreos.com", List.of("servicemonitors"), "get", "create", "patch", "delete"));
+    }
+
+    /** Returns those of the {@link #clusterRules} that a Role can grant. */
+    static List<PolicyRule> namespaceRules() {
+        return clusterRules().stream()
+                .filter(rule -> !rule.getResources().contains("nodes"))
+                .toList();
     }
 
     /**
@@ -61,7 +82,9 @@ public final class OperatorRights {
                         "redisclusters/status",
                         "redisclusters/scale",
                         "redisgroups",
+                        "rediscoordinatorsets",
                         "redisgroups/status",
+                        "rediscoordinatorsets/status",
                         "redisgroups/scale"),
                 "get",
                 "list",
@@ -73,7 +96,7 @@ public final class OperatorRights {
         return List.of(
                 rule(
                         "slotkeeper.io",
-                        List.of("redisclusters", "redisgroups"),
+                        List.of("redisclusters", "redisgroups", "rediscoordinatorsets"),
                         "create",
                         "update",
                         "patch",

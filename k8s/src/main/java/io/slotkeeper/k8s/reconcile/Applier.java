@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -176,12 +177,27 @@ public final class Applier {
 
     /** Annotates a pod with the zone of its Kubernetes node. The agent reads the zone from this annotation. */
     void annotateZone(Pod pod, String zoneLabel) {
-        Node kubernetesNode =
-                client.nodes().withName(pod.getSpec().getNodeName()).get();
-        String zone = Optional.ofNullable(kubernetesNode)
-                .map(node -> node.getMetadata().getLabels().get(zoneLabel))
-                .orElse("unknown");
-        annotate(pod, Map.of(ResourceNames.ZONE, zone));
+        annotate(pod, Map.of(ResourceNames.ZONE, machineLabels(pod).getOrDefault(zoneLabel, "unknown")));
+    }
+
+    /** An operator with Roles only may not read nodes. Kubernetes 1.35 copies their topology labels to the pods. */
+    private Map<String, String> machineLabels(Pod pod) {
+        try {
+            Node machine = client.nodes().withName(pod.getSpec().getNodeName()).get();
+            return machine == null ? Map.of() : machine.getMetadata().getLabels();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != FORBIDDEN) {
+                throw e;
+            }
+            return pod.getMetadata().getLabels();
+        }
+    }
+
+    /** Sets an annotation of a pod, unless it has that value. A merge patch leaves the applied annotations alone. */
+    void annotate(Pod pod, String name, String value) {
+        if (!value.equals(pod.getMetadata().getAnnotations().get(name))) {
+            mergeMetadata(pod, Map.of("uid", pod.getMetadata().getUid(), "annotations", Map.of(name, value)));
+        }
     }
 
     /**
@@ -211,8 +227,11 @@ public final class Applier {
      * the next apply of the annotations would remove the label.
      */
     void label(Pod pod, String label, String value) {
-        Map<String, Object> metadata =
-                Map.of("resourceVersion", pod.getMetadata().getResourceVersion(), "labels", Map.of(label, value));
+        mergeMetadata(
+                pod, Map.of("resourceVersion", pod.getMetadata().getResourceVersion(), "labels", Map.of(label, value)));
+    }
+
+    private void mergeMetadata(Pod pod, Map<String, Object> metadata) {
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         tryUnlessChanged(() -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
     }
@@ -273,9 +292,32 @@ public final class Applier {
                 client.configMaps().inNamespace(namespace).withName(name).get());
     }
 
-    /** Creates a Secret that does not exist yet. */
-    void create(Secret secret) {
-        client.resource(secret).create();
+    /** Creates a Job, unless one of that name exists. A Job cannot be changed. */
+    void createIfAbsent(Job job) {
+        tryUnlessChanged(() -> client.resource(job).create());
+    }
+
+    /** Creates a Secret, or replaces the version that it was read with. Returns false if the Secret has changed meanwhile. */
+    boolean save(Secret secret) {
+        return tryUnlessChanged(
+                secret.getMetadata().getResourceVersion() == null
+                        ? client.resource(secret)::create
+                        : client.resource(secret)::update);
+    }
+
+    /** Reads a custom resource from the API server; empty if it does not exist. */
+    <R extends RedisResource> Optional<R> resource(Class<R> kind, String namespace, String name) {
+        return Optional.ofNullable(
+                client.resources(kind).inNamespace(namespace).withName(name).get());
+    }
+
+    /** Reads the pods of another resource from the API server. */
+    List<Pod> pods(ResourceNames names, String component) {
+        return client.pods()
+                .inNamespace(names.namespace())
+                .withLabels(names.selector(component))
+                .list()
+                .getItems();
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.slotkeeper.k8s.reconcile;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -7,10 +9,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.slotkeeper.k8s.api.MetadataSpec;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +24,8 @@ import org.slf4j.LoggerFactory;
 final class Claims {
     private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
     private static final int FORBIDDEN = 403;
+    private static final String ADDED_LABELS = "slotkeeper.io/added-labels";
+    private static final String ADDED_ANNOTATIONS = "slotkeeper.io/added-annotations";
 
     private final KubernetesClient client;
     private final ResourceNames names;
@@ -88,6 +96,43 @@ final class Claims {
             Applier.tryUnlessChanged(() ->
                     patch(claim, Map.of("metadata", Map.of("uid", metadata.getUid(), "annotations", annotations))));
         }
+    }
+
+    /**
+     * Gives all claims the user's labels and annotations, because the claim templates of a StatefulSet cannot change. An annotation lists
+     * the keys, so that they can be removed later.
+     */
+    void addMetadata(MetadataSpec desired) {
+        for (PersistentVolumeClaim claim : Stream.concat(
+                        of(ResourceNames.REDIS).stream(), of(ResourceNames.COORDINATOR).stream())
+                .toList()) {
+            ObjectMeta metadata = claim.getMetadata();
+            Map<String, String> annotations =
+                    changes(metadata, ADDED_ANNOTATIONS, metadata.getAnnotations(), desired.annotations());
+            Map<String, String> labels = changes(metadata, ADDED_LABELS, metadata.getLabels(), desired.labels());
+            if (!annotations.isEmpty() || !labels.isEmpty()) {
+                annotations.put(
+                        ADDED_ANNOTATIONS,
+                        String.join(",", desired.annotations().keySet()));
+                annotations.put(ADDED_LABELS, String.join(",", desired.labels().keySet()));
+                // In a merge patch, null removes a key. Only a tree keeps it through the serialization.
+                ObjectNode change = JsonNodeFactory.instance.objectNode().put("uid", metadata.getUid());
+                annotations.forEach(change.putObject("annotations")::put);
+                labels.forEach(change.putObject("labels")::put);
+                Applier.tryUnlessChanged(() -> patch(claim, Map.of("metadata", change)));
+            }
+        }
+    }
+
+    /** Returns the entries to set, and null for those that were added earlier and are no longer desired. */
+    private static Map<String, String> changes(
+            ObjectMeta metadata, String addedKeys, Map<String, String> live, Map<String, String> desired) {
+        Map<String, String> changes = new TreeMap<>();
+        Stream.of(metadata.getAnnotations().getOrDefault(addedKeys, "").split(",", -1))
+                .forEach(key -> changes.put(key, null));
+        changes.putAll(desired);
+        changes.entrySet().removeIf(entry -> Objects.equals(live.get(entry.getKey()), entry.getValue()));
+        return changes;
     }
 
     private void patch(PersistentVolumeClaim claim, Map<String, ?> fields) {

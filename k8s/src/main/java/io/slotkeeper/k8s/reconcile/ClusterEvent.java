@@ -29,7 +29,7 @@ record ClusterEvent(boolean warning, String reason, String text) {
         boolean wasTrue = before.filter(ClusterEvent::isTrue).isPresent();
         boolean isNew =
                 switch (ConditionType.valueOf(now.getType())) {
-                    case Progressing -> false;
+                    case Progressing, Bootstrapped -> false;
                     case Ready -> isTrue != wasTrue;
                     case Degraded, ScalingBlocked, UpdateBlocked, BackupFailed, PodsColocated ->
                         isTrue && !(wasTrue && before.get().getReason().equals(now.getReason()));

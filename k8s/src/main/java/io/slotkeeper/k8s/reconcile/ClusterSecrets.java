@@ -48,7 +48,7 @@ record ClusterSecrets(Optional<String> caCertificates, Optional<PasswordSecret> 
      */
     static boolean ensureTokens(ClusterActions actions, Optional<Secret> tokens) {
         if (tokens.isEmpty()) {
-            actions.applier().create(ApiTokens.create(actions.cluster(), new SecureRandom()));
+            actions.applier().save(ApiTokens.create(actions.cluster(), new SecureRandom()));
             return true;
         }
         if (ApiTokens.belongsToOtherKind(tokens.get(), actions.names())) {

@@ -38,7 +38,9 @@ final class Conditions {
         /** The last scheduled backup has failed or cannot start. */
         BackupFailed,
         /** One Kubernetes node runs a quorum of the coordinators, or all pods of a shard that has replicas. */
-        PodsColocated
+        PodsColocated,
+        /** The data of {@code spec.bootstrap} has been loaded. Only a resource with that field has this condition. */
+        Bootstrapped
     }
 
     Conditions(List<Condition> before, long generation, Instant now) {
@@ -46,7 +48,9 @@ final class Conditions {
         this.generation = generation;
         this.now = now.truncatedTo(ChronoUnit.SECONDS);
         for (ConditionType type : ConditionType.values()) {
-            set(type, false, "AsExpected", "");
+            if (type != ConditionType.Bootstrapped) {
+                set(type, false, "AsExpected", "");
+            }
         }
     }
 
@@ -72,7 +76,12 @@ final class Conditions {
     }
 
     boolean isTrue(ConditionType type) {
-        return conditions.get(type).getStatus().equals("True");
+        return conditions.containsKey(type) && conditions.get(type).getStatus().equals("True");
+    }
+
+    /** Keeps a condition as it was, if there was one. */
+    void keep(ConditionType type) {
+        previous(type).ifPresent(condition -> conditions.put(type, condition));
     }
 
     private Optional<Condition> previous(ConditionType type) {

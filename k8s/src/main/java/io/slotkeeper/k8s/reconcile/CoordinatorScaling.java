@@ -1,5 +1,6 @@
 package io.slotkeeper.k8s.reconcile;
 
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.slotkeeper.k8s.api.CoordinatorsSpec;
@@ -12,7 +13,6 @@ import io.slotkeeper.k8s.scale.GroupPlanner;
 import io.slotkeeper.k8s.scale.ScalePlan;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -136,8 +136,9 @@ final class CoordinatorScaling {
     }
 
     private static boolean hasExited(Pod pod) {
-        return pod.getStatus() != null
-                && pod.getStatus().getContainerStatuses().stream()
-                        .anyMatch(container -> Objects.requireNonNullElse(container.getRestartCount(), 0) > 0);
+        return PodDiagnosis.mainContainer(pod)
+                        .map(ContainerStatus::getRestartCount)
+                        .orElse(0)
+                > 0;
     }
 }

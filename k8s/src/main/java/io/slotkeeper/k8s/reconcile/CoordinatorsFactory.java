@@ -1,6 +1,7 @@
 package io.slotkeeper.k8s.reconcile;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.slotkeeper.k8s.coordinators.ApiAccess;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +11,6 @@ import java.util.Optional;
 public interface CoordinatorsFactory {
     /**
      * Returns a client for the coordinators in these pods, or empty if no pod has an IP address yet.
-     *
-     * @param token the admin API token
      */
-    Optional<CoordinatorApi> of(List<Pod> pods, Optional<String> token);
+    Optional<CoordinatorApi> of(List<Pod> pods, ApiAccess access);
 }

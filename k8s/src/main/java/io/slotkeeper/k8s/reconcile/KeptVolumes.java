@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares a spec with what the volumes hold. Volumes outlive their resource, and the CRD's rules about changes
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
  * smaller volumes, other storage class  reported; the volumes stay as they are
  * no storage, other persistence files   refused, because the servers would start without their keys
  * another master name                   refused, because the coordinators know the servers by the old one
+ * other coordinators                    refused, because they do not know the primary
  * </pre>
  *
  * <p>Performs no I/O.
@@ -40,6 +42,7 @@ record KeptVolumes(RedisResource cluster, List<PersistentVolumeClaim> coordinato
 
     private static final String DIRECTIVES = "slotkeeper.io/applied-directives";
     private static final String MASTER_NAME = "slotkeeper.io/master-name";
+    private static final String SHARED = "slotkeeper.io/shared-coordinators";
     private static final String USERS = "slotkeeper.io/applied-users";
 
     /** The directives that decide which files a starting server loads, with their defaults. */
@@ -54,6 +57,7 @@ record KeptVolumes(RedisResource cluster, List<PersistentVolumeClaim> coordinato
         Map<String, String> state = new TreeMap<>(
                 Map.of(DIRECTIVES, Directives.text(directives.written()), USERS, String.join("\n", users)));
         cluster.masterName().ifPresent(name -> state.put(MASTER_NAME, name));
+        shared().ifPresent(name -> state.put(SHARED, name));
         return state;
     }
 
@@ -91,6 +95,13 @@ record KeptVolumes(RedisResource cluster, List<PersistentVolumeClaim> coordinato
         String kept = "the volumes of an earlier " + (names.standalone() ? "group " : "cluster ") + names.cluster();
         String discard = ". If their data is not needed, run kubectl delete pvc -n " + names.namespace() + " -l "
                 + names.ownerLabel() + "=" + names.cluster();
+        Optional<String> managedBy = annotation(SHARED);
+        if ((managedBy.isPresent() || !coordinators.isEmpty()) && !managedBy.equals(shared())) {
+            return Optional.of(kept
+                    + " belong to other coordinators, which alone know their primary: create the resource again "
+                    + managedBy.map(name -> "with coordinators.shared: " + name).orElse("without coordinators.shared")
+                    + discard);
+        }
         Optional<String> masterName = annotation(MASTER_NAME);
         if (masterName.isPresent() && !masterName.equals(cluster.masterName())) {
             return Optional.of(kept + " have the master name " + masterName.get()
@@ -135,11 +146,16 @@ record KeptVolumes(RedisResource cluster, List<PersistentVolumeClaim> coordinato
                         claim -> "the kept volume " + claim.getMetadata().getName() + " has " + Claims.size(claim)
                                 + " of class " + claim.getSpec().getStorageClassName()
                                 + ", and can neither shrink nor change its"
-                                + " class: match the spec to it, or replace the volumes one at a time as docs/kubernetes.md describes");
+                                + " class: match the spec to it, or replace the volumes one at a time as docs/kubernetes/scaling.md describes");
     }
 
+    private Optional<String> shared() {
+        return Optional.ofNullable(cluster.clusterSpec().coordinators().shared());
+    }
+
+    /** A group with shared coordinators has its record on the Redis claims. */
     private Optional<String> annotation(String name) {
-        return coordinators.stream()
+        return Stream.concat(coordinators.stream(), redis.stream())
                 .map(claim -> claim.getMetadata().getAnnotations().get(name))
                 .filter(Objects::nonNull)
                 .findFirst();

@@ -60,6 +60,6 @@ final class PasswordRotationCheck {
 
     private static Optional<Blocked> notAccepted(String text) {
         return Optional.of(new Blocked(
-                Reason.PasswordNotAccepted, text + "; see the password rotation steps in docs/kubernetes.md"));
+                Reason.PasswordNotAccepted, text + "; see the password rotation steps in docs/kubernetes/security.md"));
     }
 }

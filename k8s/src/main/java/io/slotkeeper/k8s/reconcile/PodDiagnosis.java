@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,13 +76,23 @@ final class PodDiagnosis {
 
     /**
      * Returns whether the pod's server is not running and cannot start until the cause is fixed. Replacing such a pod
-     * loses nothing. A crashing agent alone does not count, because the server still serves requests and holds keys.
+     * loses nothing. A crashing agent or sidecar alone does not count, because the server still serves requests and holds keys.
      */
     static boolean cannotStart(Pod pod) {
         return of(pod).isPresent()
-                && pod.getStatus().getContainerStatuses().stream()
-                        .noneMatch(container -> container.getState() != null
-                                && container.getState().getRunning() != null);
+                && mainContainer(pod)
+                        .filter(container -> container.getState() != null
+                                && container.getState().getRunning() != null)
+                        .isEmpty();
+    }
+
+    /** Returns the status of the container that has the name of the pod's component. The others are sidecars. */
+    static Optional<ContainerStatus> mainContainer(Pod pod) {
+        String component = pod.getMetadata().getLabels().get(ResourceNames.COMPONENT);
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status -> status.getContainerStatuses().stream())
+                .filter(container -> container.getName().equals(component))
+                .findFirst();
     }
 
     private static Stream<String> unschedulable(Pod pod) {

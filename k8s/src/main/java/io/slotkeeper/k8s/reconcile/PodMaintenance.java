@@ -2,11 +2,15 @@ package io.slotkeeper.k8s.reconcile;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.slotkeeper.k8s.api.NetworkSpec;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +39,38 @@ final class PodMaintenance {
         activePods.stream()
                 .filter(pod -> pod.getSpec().getNodeName() != null && !hasZone(pod))
                 .forEach(pod -> applier.annotateZone(pod, zoneLabel));
+    }
+
+    /** Annotates each pod with the address that Kubernetes has assigned to its own Service, if it has one. */
+    void annotateOutsideAddresses(List<Service> services) {
+        for (Pod pod : activePods) {
+            services.stream()
+                    .filter(service -> service.getMetadata()
+                            .getName()
+                            .equals(ResourceNames.outside(pod.getMetadata().getName())))
+                    .flatMap(service -> outsideAddress(service, pod))
+                    .findFirst()
+                    .ifPresent(address -> applier.annotate(pod, ResourceNames.OUTSIDE, address));
+        }
+    }
+
+    private static Stream<String> outsideAddress(Service service, Pod pod) {
+        ServicePort port = service.getSpec().getPorts().get(0);
+        if (service.getSpec().getType().equals(NetworkSpec.ServiceType.NodePort.name())) {
+            return Stream.ofNullable(pod.getStatus())
+                    .flatMap(status -> Stream.ofNullable(status.getHostIP()))
+                    .map(host -> address(host, port.getNodePort()));
+        }
+        return Stream.ofNullable(service.getStatus())
+                .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
+                .flatMap(balancer -> balancer.getIngress().stream())
+                .flatMap(ingress ->
+                        Stream.of(ingress.getHostname(), ingress.getIp()).filter(Objects::nonNull))
+                .map(host -> address(host, port.getPort()));
+    }
+
+    private static String address(String host, int port) {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
     /**

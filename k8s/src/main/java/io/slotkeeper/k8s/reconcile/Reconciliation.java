@@ -8,14 +8,19 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.slotkeeper.k8s.api.RedisClusterStatus;
 import io.slotkeeper.k8s.api.RedisResource;
+import io.slotkeeper.k8s.coordinators.ApiAccess;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.redis.PasswordProbe;
 import io.slotkeeper.k8s.render.ApiTokens;
+import io.slotkeeper.k8s.render.Encryption;
 import io.slotkeeper.k8s.render.Images;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +47,7 @@ final class Reconciliation {
     private final StatusReport report;
     private final ClusterActions actions;
     private final FormerCluster former;
+    private final Map<String, Optional<Secret>> secrets = new HashMap<>();
     private Optional<CoordinatorsView> view = Optional.empty();
 
     Reconciliation(
@@ -88,24 +94,91 @@ final class Reconciliation {
 
     private void reconcile(Images images, CoordinatorsFactory factory) {
         ClusterPods pods = pods();
-        Optional<Secret> tokens =
-                applier.secret(actions.names().namespace(), actions.names().api());
+        Bootstrap bootstrap = new Bootstrap(actions, live, pods);
+        bootstrap.report();
+        String name = cluster.clusterSpec().coordinators().shared();
+        Optional<SharedCoordinators> shared =
+                Optional.ofNullable(name).flatMap(set -> SharedCoordinators.find(actions, set));
+        if (name != null && shared.isEmpty()) {
+            return;
+        }
+        RedisResource owner = shared.<RedisResource>map(SharedCoordinators::set).orElse(cluster);
+        Optional<CoordinatorApi> coordinators = query(
+                factory,
+                owner,
+                shared.map(SharedCoordinators::pods).orElseGet(() -> pods.of(ResourceNames.COORDINATOR)));
+        // Label the pods even if the cluster is paused. Otherwise Kubernetes nodes could not be drained.
+        view.ifPresent(new PodMaintenance(applier, pods.of(ResourceNames.REDIS))::labelJoined);
+        if (cluster.clusterSpec().paused()) {
+            // Expired certificates would cut the agents off.
+            if (pods.all().stream()
+                    .anyMatch(pod -> Encryption.of(pod.getMetadata(), pod.getSpec()) != Encryption.OFF)) {
+                new Certificates(actions, owner).ensure();
+            }
+            report.paused();
+            return;
+        }
+        Optional<Secret> tokens = secret(actions.names().api());
+        if (ClusterSecrets.ensureTokens(actions, tokens)
+                && shared.map(set -> join(set, coordinators, tokens)).orElse(true)) {
+            ClusterSecrets.read(actions)
+                    .ifPresent(named -> new SpecRollout(actions, live, pods, owner, coordinators, view)
+                            .run(images, named, passwordProbe, bootstrap));
+        }
+    }
+
+    /** Sets the {@link #view}, and returns the client if a coordinator has answered. */
+    private Optional<CoordinatorApi> query(CoordinatorsFactory factory, RedisResource owner, List<Pod> pods) {
         Optional<CoordinatorApi> coordinators =
-                factory.of(pods.of(ResourceNames.COORDINATOR), tokens.flatMap(ApiTokens::admin));
+                factory.of(pods, ApiAccess.read(this::secret, ResourceNames.of(owner), pods, actions.names()));
         try {
             view = coordinators.map(CoordinatorApi::view);
         } catch (CoordinatorsException e) {
             report.unreachable(e.getMessage());
         }
-        // Label the pods even if the cluster is paused. Otherwise Kubernetes nodes could not be drained.
-        view.ifPresent(new PodMaintenance(applier, pods.of(ResourceNames.REDIS))::labelJoined);
-        if (cluster.clusterSpec().paused()) {
-            report.paused();
-        } else if (ClusterSecrets.ensureTokens(actions, tokens)) {
-            ClusterSecrets.read(actions).ifPresent(secrets -> new SpecRollout(
-                            actions, live, pods, coordinators.filter(api -> view.isPresent()), view)
-                    .run(images, secrets, passwordProbe));
+        if (!actions.names().hasNodes()) {
+            view.filter(all ->
+                            all.leader().isPresent() && !cluster.clusterSpec().paused())
+                    .ifPresent(all -> SharedCoordinators.removeDeletedGroups(actions, coordinators.orElseThrow(), all));
+            view = view.map(CoordinatorsView::withoutGroups);
         }
+        return coordinators.filter(api -> view.isPresent());
+    }
+
+    /** Returns whether a group may have pods. A new one waits until the leader knows no deleted group of its name, whose data it would lack. */
+    private boolean join(SharedCoordinators set, Optional<CoordinatorApi> coordinators, Optional<Secret> tokens) {
+        set.admit(
+                actions,
+                tokens.or(() -> applier.secret(
+                                actions.names().namespace(), actions.names().api()))
+                        .flatMap(ApiTokens::admin));
+        if (!report.before().shards().isEmpty()
+                || live.all(StatefulSet.class).findAny().isPresent()
+                || !actions.claims().of(ResourceNames.REDIS).isEmpty()) {
+            return true;
+        }
+        if (view.flatMap(CoordinatorsView::leader).isEmpty()) {
+            view = Optional.empty();
+            report.unreachable("the shared coordinators have no leader yet");
+            return false;
+        }
+        if (view.get().shards().isEmpty()
+                || !applier.statefulSets(actions.names()).isEmpty()) {
+            return true;
+        }
+        if (SharedCoordinators.isEmpty(applier, actions.names())) {
+            SharedCoordinators.forget(actions, coordinators.orElseThrow(), view.get(), actions.names());
+        }
+        view = Optional.empty();
+        report.refused(
+                "FormerClusterRemains",
+                "the coordinators still have a group with this name: this one is created when its pods are gone");
+        return false;
+    }
+
+    private Optional<Secret> secret(String name) {
+        return secrets.computeIfAbsent(
+                name, absent -> applier.secret(actions.names().namespace(), name));
     }
 
     private void writeStatus() {

@@ -1,16 +1,31 @@
 package io.slotkeeper.k8s.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.k8s.api.BackupSpec;
+import io.slotkeeper.k8s.api.CoordinatorsSpec;
+import io.slotkeeper.k8s.api.EncryptionSpec;
+import io.slotkeeper.k8s.api.FailoverSpec;
+import io.slotkeeper.k8s.api.NetworkSpec;
+import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisClusterSpec;
+import io.slotkeeper.k8s.api.RedisCoordinatorSet;
+import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.api.RedisSpec;
 import io.slotkeeper.k8s.api.ReservedDirectives;
 import io.slotkeeper.k8s.api.S3Spec;
 import io.slotkeeper.k8s.api.UnsafeValues;
+import io.slotkeeper.k8s.render.Images;
+import io.slotkeeper.k8s.render.InvalidSpecException;
 import io.slotkeeper.k8s.render.Ports;
+import io.slotkeeper.k8s.render.RenderRequest;
+import io.slotkeeper.k8s.render.Rendering;
 import io.slotkeeper.k8s.render.ResourceNames;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Validates the parts of a spec that the CRD schema cannot check, or could check only at too high a cost. Performs no
@@ -26,13 +41,18 @@ final class SpecChecks {
     static Optional<String> problem(RedisResource cluster) {
         String name = cluster.getMetadata().getName();
         boolean standalone = cluster.masterName().isPresent();
-        int maxLength = ResourceNames.maxNameLength(standalone);
+        int maxLength = ResourceNames.of(cluster).kind().maxNameLength();
         if (!NAME.matcher(name).matches() || name.length() > maxLength) {
             return Optional.of("the name " + name + " cannot be used in the names of Services and pods: use at most "
                     + maxLength
                     + " lower-case letters, digits and dashes, beginning with a letter");
         }
-        if (standalone && cluster.clusterSpec().coordinators().bridgePort() == Ports.TOPOLOGY) {
+        Optional<String> coordinators = sharingProblem(cluster).or(() -> encryptionProblem(cluster));
+        if (coordinators.isPresent()) {
+            return coordinators;
+        }
+        if (!(cluster instanceof RedisCluster)
+                && cluster.clusterSpec().coordinators().bridgePort() == Ports.TOPOLOGY) {
             return Optional.of(
                     "coordinators.bridgePort: " + Ports.TOPOLOGY + " is the Sentinel port; choose another one");
         }
@@ -41,10 +61,79 @@ final class SpecChecks {
         if (backup.isPresent()) {
             return backup;
         }
-        return cluster.clusterSpec().redis().config().entrySet().stream()
+        NetworkSpec network = cluster.clusterSpec().network();
+        if (network.outside() != null && network.podServices() != null) {
+            return Optional.of("network: set either outside or podServices");
+        }
+        RedisSpec redis = cluster.clusterSpec().redis();
+        return redis.config().entrySet().stream()
                 .flatMap(entry -> problem(entry.getKey(), entry.getValue(), standalone).stream())
                 .findFirst()
-                .map(text -> "redis.config: " + text);
+                .map(text -> "redis.config: " + text)
+                .or(() -> redis.modules().stream()
+                        .filter(module -> !module.equals(RedisSpec.BUNDLED_MODULES) && !module.matches("/.+"))
+                        .findFirst()
+                        .map(module -> "redis.modules: '" + module + "' must be an absolute path with its arguments on"
+                                + " one line, or the word " + RedisSpec.BUNDLED_MODULES))
+                .or(() -> renderingProblem(cluster));
+    }
+
+    /** A field that would have no effect is refused. */
+    private static Optional<String> sharingProblem(RedisResource cluster) {
+        RedisClusterSpec spec = cluster.clusterSpec();
+        String shared = spec.coordinators().shared();
+        if (shared == null) {
+            return Optional.empty();
+        }
+        if (!(cluster instanceof RedisGroup group)) {
+            return Optional.of("coordinators.shared: only a RedisGroup can share its coordinators");
+        }
+        if (!List.of(GroupReport.DEFAULT_NAME, group.getMetadata().getName())
+                .contains(group.getSpec().masterName())) {
+            return Optional.of(
+                    "masterName: with shared coordinators, the master name is the name of the resource; remove it");
+        }
+        boolean defaults =
+                spec.coordinators().equals(new CoordinatorsSpec(null, null, null, null, null, null, null, shared))
+                        && spec.failover().equals(new FailoverSpec(null, null, null, null, null, null, null, null))
+                        && spec.encryption().equals(new EncryptionSpec(null, null, null))
+                        && (spec.backup() == null || spec.backup().maxAgeHours() == null);
+        return defaults
+                ? Optional.empty()
+                : Optional.of(
+                        "the RedisCoordinatorSet " + shared
+                                + " has the settings of its coordinators: remove failover, encryption, backup.maxAgeHours and the other fields of coordinators");
+    }
+
+    private static Optional<String> encryptionProblem(RedisResource cluster) {
+        RedisClusterSpec spec = cluster.clusterSpec();
+        boolean set = cluster instanceof RedisCoordinatorSet;
+        if (set && spec.encryption().requested().equals(Optional.of(false))) {
+            return Optional.of(
+                    "encryption.enabled: shared coordinators need certificates, which keep each agent to its group");
+        }
+        return pinsEarlierRelease(spec)
+                        && (set
+                                || spec.coordinators().shared() != null
+                                || spec.encryption().requested().orElse(false))
+                ? Optional.of("encryption and shared coordinators need the images of release 0.4 or later")
+                : Optional.empty();
+    }
+
+    /** Returns whether the spec names an image whose tag is a release before 0.4. */
+    static boolean pinsEarlierRelease(RedisClusterSpec spec) {
+        return Stream.of(spec.agent().image(), spec.coordinators().image())
+                .anyMatch(image -> image != null && image.matches(".*:v?0\\.[123]\\.[0-9][^/]*"));
+    }
+
+    /** Renders the spec once, so that a refused template stops the reconciliation before it has changed anything. */
+    private static Optional<String> renderingProblem(RedisResource cluster) {
+        try {
+            Rendering.of(RenderRequest.ofSpec(cluster, Images.ofRelease(Images.VERSION), ""));
+            return Optional.empty();
+        } catch (InvalidSpecException e) {
+            return Optional.of(e.getMessage());
+        }
     }
 
     /**
@@ -67,6 +156,9 @@ final class SpecChecks {
         if (!DIRECTIVE.matcher(directive).matches()) {
             return Optional.of("'" + directive + "' is not a redis.conf directive: write the name in"
                     + " lower case, and put its arguments after the colon");
+        }
+        if (directive.equals("loadmodule")) {
+            return Optional.of("list modules in redis.modules instead");
         }
         if (ReservedDirectives.contains(directive)) {
             return Optional.of("'" + directive + "' is set by Slotkeeper: remove it");

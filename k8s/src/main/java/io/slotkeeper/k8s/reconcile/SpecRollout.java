@@ -3,14 +3,21 @@ package io.slotkeeper.k8s.reconcile;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.slotkeeper.k8s.api.MetadataSpec;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
+import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.coordinators.CoordinatorApi;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.redis.PasswordProbe;
 import io.slotkeeper.k8s.render.Directives;
+import io.slotkeeper.k8s.render.Encryption;
 import io.slotkeeper.k8s.render.Images;
+import io.slotkeeper.k8s.render.Inherited;
 import io.slotkeeper.k8s.render.RenderRequest;
 import io.slotkeeper.k8s.render.Rendering;
 import io.slotkeeper.k8s.render.ResourceNames;
@@ -20,8 +27,10 @@ import io.slotkeeper.k8s.roll.RollPlanner;
 import io.slotkeeper.k8s.roll.ShardPods;
 import io.slotkeeper.k8s.scale.ScalePlan;
 import io.slotkeeper.k8s.scale.ScalePlanner;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -32,14 +41,16 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>Refuse a new resource that does not fit the volumes of its predecessor ({@link KeptVolumes}).
+ *   <li>Issue and renew the {@link Certificates}.
  *   <li>Apply changed Redis settings that need no restart.
  *   <li>Apply the resources that are missing or differ, and delete those that are no longer needed.
  *   <li>Annotate new pods with their zone, and undo the drains that agent restarts have left ({@link PodMaintenance}).
+ *   <li>Stop here while processes restart to change their encryption ({@link EncryptionSwitch}).
  *   <li>Take one scaling step for the coordinators ({@link GroupPlanner}) and one for the shards ({@link ScalePlanner}).
  *   <li>If the shards' scaling needs nothing from the coordinators, replace a limited number of outdated pods
  *       ({@link RollPlanner}).
- *   <li>Apply the ACL users of the spec.
- *   <li>Expand the volumes and apply the ServiceMonitor. A failure of either affects nothing else.
+ *   <li>Apply the ACL users of the spec, and load the initial data ({@link Bootstrap}).
+ *   <li>Expand and label the volumes, and apply the ServiceMonitor. A failure of these affects nothing else.
  * </ol>
  *
  * <p>An instance is used once, by one thread, and blocks.
@@ -52,6 +63,7 @@ final class SpecRollout {
     private final StatusReport report;
     private final LiveResources live;
     private final ClusterPods pods;
+    private final RedisResource coordinatorOwner;
     private final List<Pod> redisPods;
     private final Optional<CoordinatorApi> coordinators;
     private final Optional<CoordinatorsView> view;
@@ -59,7 +71,7 @@ final class SpecRollout {
     private final List<StatefulSet> allSets;
     private final List<StatefulSet> redisSets;
 
-    /** Whether the cluster has ever had a slot map. */
+    /** Whether the cluster has ever had a slot map, or shared coordinators a leader. */
     private final boolean formed;
 
     /** Reads the StatefulSets and the volume claims. {@code coordinators} and {@code view} are empty if no coordinator answers. */
@@ -67,6 +79,7 @@ final class SpecRollout {
             ClusterActions actions,
             LiveResources live,
             ClusterPods pods,
+            RedisResource coordinatorOwner,
             Optional<CoordinatorApi> coordinators,
             Optional<CoordinatorsView> view) {
         this.actions = actions;
@@ -76,6 +89,7 @@ final class SpecRollout {
         this.report = actions.report();
         this.live = live;
         this.pods = pods;
+        this.coordinatorOwner = coordinatorOwner;
         this.redisPods = pods.of(ResourceNames.REDIS);
         this.coordinators = coordinators;
         this.view = view;
@@ -87,11 +101,14 @@ final class SpecRollout {
         // operator has started.
         this.allSets = applier.statefulSets(names);
         this.redisSets = allSets.stream().filter(StatefulSetSizes::isRedis).toList();
-        this.formed = !report.before().shards().isEmpty()
-                || view.filter(snapshot -> !snapshot.shards().isEmpty()).isPresent();
+        this.formed = names.hasNodes()
+                ? !report.before().shards().isEmpty()
+                        || view.filter(snapshot -> !snapshot.shards().isEmpty()).isPresent()
+                : !kept.formerVoters().isEmpty()
+                        || view.flatMap(CoordinatorsView::leader).isPresent();
     }
 
-    void run(Images images, ClusterSecrets secrets, PasswordProbe passwordProbe) {
+    void run(Images images, ClusterSecrets secrets, PasswordProbe passwordProbe, Bootstrap bootstrap) {
         Optional<String> refusal = formed || !redisSets.isEmpty() ? Optional.empty() : kept.refusal();
         if (refusal.isPresent()) {
             report.refused(KeptVolumes.REASON, refusal.get());
@@ -99,6 +116,16 @@ final class SpecRollout {
         }
         if (kept.groupSize() > 0) {
             report.expectLeader();
+        }
+        EncryptionSwitch encryption = new EncryptionSwitch(actions, allSets, pods, view);
+        Inherited inherited = new Inherited(
+                encryption.desired(isMaintenanceWindowOpen()),
+                TlsSecret.nodeDomain(actions, redisSets),
+                redisSets.stream()
+                        .map(set -> LivePods.digest(set.getSpec().getTemplate().getMetadata()))
+                        .collect(Collectors.toSet()));
+        if (inherited.encryption() != Encryption.OFF && !new Certificates(actions, coordinatorOwner).ensure()) {
+            return;
         }
         MemoryLimits memory = new MemoryLimits(spec.redis(), redisSets, redisPods);
         RedisConfigUpdater settings = new RedisConfigUpdater(
@@ -108,16 +135,23 @@ final class SpecRollout {
                 applier.configMap(names.namespace(), names.nodes()),
                 redisSets,
                 kept.directives());
-        Directives directives = settings.apply(memory);
+        Directives directives = names.hasNodes() ? settings.apply(memory) : Directives.of(spec);
         CoordinatorScaling group = new CoordinatorScaling(actions, kept, pods.of(ResourceNames.COORDINATOR));
-        view.ifPresent(snapshot -> group.query(coordinators.orElseThrow(), snapshot));
+        boolean ownsCoordinators = spec.coordinators().shared() == null;
+        view.filter(snapshot -> ownsCoordinators)
+                .ifPresent(snapshot -> group.query(coordinators.orElseThrow(), snapshot));
         CoordinatorRestarts restarts = new CoordinatorRestarts(
                 pods.of(ResourceNames.COORDINATOR), group.podCount(coordinatorSet(allSets.stream()), formed), formed);
-        List<HasMetadata> desired = render(images, directives, secrets, restarts);
+        List<HasMetadata> desired = new ArrayList<>(render(images, directives, secrets, restarts, inherited));
+        // A backup of the incomplete data would become the newest one.
+        desired.removeIf(resource -> resource instanceof CronJob && bootstrap.isPending());
         if (!applyResources(desired, restarts)) {
             return;
         }
         maintainPods();
+        if (!encryption.advance(inherited.encryption())) {
+            return;
+        }
         report.users(Stream.concat(report.users().stream(), kept.users().stream())
                 .distinct()
                 .sorted()
@@ -134,33 +168,53 @@ final class SpecRollout {
             declareUsers(coordinators.orElseThrow());
         }
         // Record first: the mark on a voter's claim is what gets the volume deleted after the voter's removal.
-        group.recordOnClaims(formed ? kept.appliedState(directives, report.users()) : Map.of());
-        report.scaling(group.advance(restarts.count()));
+        Map<String, String> applied =
+                formed && names.hasNodes() ? kept.appliedState(directives, report.users()) : Map.of();
+        if (ownsCoordinators) {
+            group.recordOnClaims(applied);
+            report.scaling(group.advance(restarts.count()));
+        } else {
+            kept.redis().forEach(claim -> actions.claims().annotate(claim, applied));
+        }
+        desired.stream()
+                .filter(Job.class::isInstance)
+                .forEach(job -> bootstrap.advance(
+                        (Job) job, view.filter(CoordinatorsView::ready).isPresent()));
         tolerateFailure(this::expandVolumes);
+        tolerateFailure(() -> actions.claims()
+                .addMetadata(Objects.requireNonNullElse(spec.volumeClaimMetadata(), MetadataSpec.NONE)));
         tolerateFailure(() -> applyServiceMonitor(desired));
         kept.mismatch().ifPresent(text -> report.degraded(KeptVolumes.REASON, text));
     }
 
     private List<HasMetadata> render(
-            Images images, Directives directives, ClusterSecrets secrets, CoordinatorRestarts restarts) {
+            Images images,
+            Directives directives,
+            ClusterSecrets secrets,
+            CoordinatorRestarts restarts,
+            Inherited inherited) {
         return Rendering.of(new RenderRequest(
                 actions.cluster(),
                 images,
                 StatefulSetSizes.of(spec, names, redisSets, view, formed),
-                restarts.count(),
+                spec.coordinators().shared() == null
+                        ? restarts.count()
+                        : coordinatorOwner.clusterSpec().coordinators().count(),
                 directives,
                 secrets.password().map(PasswordSecret::digest).orElse(""),
                 isMaintenanceWindowOpen(),
                 restarts.runningTemplateHashes(),
                 restarts.mustWait(),
                 restarts.initialSize(spec, allSets),
-                RedisVolumes.templateSize(spec, redisSets)));
+                RedisVolumes.templateSize(spec, redisSets),
+                coordinatorOwner,
+                inherited));
     }
 
-    /** Applies the resources of built-in types. Returns false, and applies nothing, if one of their names is taken. */
+    /** Applies the resources of built-in types, except the bootstrap Job. Returns false, and applies nothing, if one of their names is taken. */
     private boolean applyResources(List<HasMetadata> desired, CoordinatorRestarts restarts) {
         List<HasMetadata> builtIn = desired.stream()
-                .filter(resource -> !(resource instanceof GenericKubernetesResource))
+                .filter(resource -> !(resource instanceof GenericKubernetesResource) && !(resource instanceof Job))
                 .toList();
         Optional<HasMetadata> taken = builtIn.stream()
                 .filter(resource -> applier.isNameTaken(resource, live))
@@ -188,8 +242,11 @@ final class SpecRollout {
     }
 
     private int outdatedCoordinators(List<HasMetadata> desired) {
-        return new PodOverview(allSets, pods.all(), applier::podCreationFailure, report.now())
-                .outdatedCoordinators(coordinatorSet(desired.stream()).orElseThrow());
+        return coordinatorSet(desired.stream())
+                .map(
+                        new PodOverview(allSets, pods.all(), applier::podCreationFailure, report.now())
+                                ::outdatedCoordinators)
+                .orElse(0);
     }
 
     private void restartCoordinators(CoordinatorRestarts restarts, StatefulSet set) {
@@ -225,6 +282,8 @@ final class SpecRollout {
 
     private void maintainPods() {
         PodMaintenance maintenance = new PodMaintenance(applier, redisPods);
+        // This comes first, because a new agent starts as soon as it has its zone.
+        maintenance.annotateOutsideAddresses(live.all(Service.class).toList());
         maintenance.annotateZones(spec.placement().zoneLabel());
         view.ifPresent(snapshot -> maintenance.undoDrainsOfRestartedAgents(coordinators.orElseThrow(), snapshot));
     }

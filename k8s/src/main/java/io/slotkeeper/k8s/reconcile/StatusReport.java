@@ -1,6 +1,7 @@
 package io.slotkeeper.k8s.reconcile;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.api.RedisClusterStatus;
 import io.slotkeeper.k8s.api.RedisClusterStatus.OperationSummary;
 import io.slotkeeper.k8s.api.RedisClusterStatus.ShardSummary;
@@ -22,6 +23,8 @@ import java.util.stream.Collectors;
 
 /** Collects the results of one reconciliation and builds the cluster's status from them. Not thread-safe. */
 final class StatusReport {
+    private static final String AWAITS_REPLICAS = "WaitingForReplicas";
+
     private final RedisResource cluster;
     private final RedisClusterStatus before;
     private final Conditions conditions;
@@ -50,6 +53,21 @@ final class StatusReport {
                 before.conditions(),
                 Objects.requireNonNullElse(cluster.getMetadata().getGeneration(), 0L),
                 now);
+        if (cluster.clusterSpec().bootstrap() != null) {
+            conditions.keep(ConditionType.Bootstrapped);
+        }
+    }
+
+    boolean isBootstrapped() {
+        return conditions.isTrue(ConditionType.Bootstrapped);
+    }
+
+    void bootstrapped() {
+        conditions.set(ConditionType.Bootstrapped, true, "DataLoaded", "");
+    }
+
+    void bootstrapping(String text) {
+        conditions.set(ConditionType.Bootstrapped, false, "Bootstrapping", text);
     }
 
     Instant now() {
@@ -157,7 +175,19 @@ final class StatusReport {
         view = seen;
         String text = view.map(CoordinatorsView::text)
                 .orElseGet(() -> unreachable.orElse("no coordinator pod has an IP address yet"));
-        conditions.set(ConditionType.Ready, serves(), serves() ? "AllShardsServe" : notReadyReason(), text);
+        conditions.set(
+                ConditionType.Ready,
+                serves(),
+                serves() ? (ResourceNames.of(cluster).hasNodes() ? "AllShardsServe" : "HasLeader") : notReadyReason(),
+                text);
+        if (serves() && cluster.clusterSpec().bootstrap() != null && !isBootstrapped()) {
+            conditions.set(
+                    ConditionType.Ready, false, "Bootstrapping", "the data of spec.bootstrap has not been loaded yet");
+        }
+        if (awaitsReplicas()) {
+            conditions.set(
+                    ConditionType.Ready, false, AWAITS_REPLICAS, "the replicas of the new group are not in sync yet");
+        }
         pods.colocation().ifPresent(shared -> conditions.set(ConditionType.PodsColocated, true, "SharedNode", shared));
         if (cluster.clusterSpec().paused()) {
             return;
@@ -192,6 +222,23 @@ final class StatusReport {
         }
     }
 
+    /** Shared coordinators form a group from its first node, because they do not know its size. */
+    private boolean awaitsReplicas() {
+        RedisClusterSpec spec = cluster.clusterSpec();
+        boolean isNew = before.shards().isEmpty()
+                || before.conditions().stream().anyMatch(condition -> AWAITS_REPLICAS.equals(condition.getReason()));
+        return spec.coordinators().shared() != null
+                && isNew
+                && view.filter(snapshot -> !snapshot.shards().isEmpty())
+                        .filter(snapshot -> snapshot.operations().stream()
+                                        .anyMatch(CoordinatorsView.Operation::isInProgress)
+                                || snapshot.nodesOf(cluster.getMetadata().getName()).stream()
+                                                .filter(CoordinatorsView.Node::isHealthy)
+                                                .count()
+                                        < spec.podsPerShard())
+                        .isPresent();
+    }
+
     private boolean serves() {
         return view.filter(CoordinatorsView::ready).isPresent();
     }
@@ -215,7 +262,9 @@ final class StatusReport {
     }
 
     private String notReadyReason() {
-        return stopReason.orElseGet(() -> view.isEmpty() ? "CoordinatorsUnreachable" : "ShardsNotServing");
+        return stopReason.orElseGet(() -> view.isEmpty()
+                ? "CoordinatorsUnreachable"
+                : ResourceNames.of(cluster).hasNodes() ? "ShardsNotServing" : "NoLeader");
     }
 
     /** Returns the most urgent finding of the first shard that has one. Ignores a replica that is missing while its pod restarts. */
@@ -230,7 +279,7 @@ final class StatusReport {
     }
 
     boolean isInProgress() {
-        return conditions.isTrue(ConditionType.Progressing) || !serves();
+        return conditions.isTrue(ConditionType.Progressing) || !conditions.isTrue(ConditionType.Ready);
     }
 
     RedisClusterStatus toStatus() {

@@ -3,18 +3,19 @@ package io.slotkeeper.k8s.render;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.slotkeeper.k8s.api.RedisResource;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.util.Base64;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Creates and reads the Secret that holds the tokens for the coordinators' API. The Kubernetes operator creates the
- * Secret once and never changes it, so users may edit it.
+ * Secret once and changes only the lines of groups, so users may edit it.
  */
 public final class ApiTokens {
     /** The key of the token file that the coordinators read. */
@@ -22,6 +23,8 @@ public final class ApiTokens {
 
     /** The key of the admin token, which the operator, the preStop hook and commands under {@code kubectl exec} use. */
     static final String ADMIN = "admin";
+
+    private static final String PODS = "pods:";
 
     private static final int BYTES = 32;
 
@@ -32,17 +35,8 @@ public final class ApiTokens {
         byte[] token = new byte[BYTES];
         random.nextBytes(token);
         String admin = HexFormat.of().formatHex(token);
-        ResourceNames names = ResourceNames.of(cluster);
-        return new SecretBuilder()
-                .withNewMetadata()
-                .withName(names.api())
-                .withNamespace(names.namespace())
-                .withLabels(names.labels())
-                .withOwnerReferences(Rendering.owner(cluster))
-                .endMetadata()
-                .withType("Opaque")
-                .withData(Map.of(FILE, encoded("admin " + admin + "\nread *\n"), ADMIN, encoded(admin)))
-                .build();
+        return Secrets.create(
+                cluster, ResourceNames.of(cluster).api(), Map.of(FILE, "admin " + admin + "\nread *\n", ADMIN, admin));
     }
 
     /** Returns whether the Kubernetes operator has created this Secret. Any other may belong to an application. */
@@ -53,27 +47,53 @@ public final class ApiTokens {
     /** Returns whether the Kubernetes operator has created this Secret for a resource of the other kind. */
     public static boolean belongsToOtherKind(Secret secret, ResourceNames names) {
         return isCreatedByOperator(secret)
-                && secret.getMetadata()
-                        .getLabels()
-                        .containsKey(names.standalone() ? ResourceNames.CLUSTER : ResourceNames.GROUP);
+                && Arrays.stream(ResourceNames.Kind.values())
+                        .filter(kind -> kind != names.kind())
+                        .anyMatch(kind -> secret.getMetadata()
+                                .getLabels()
+                                .containsKey(new ResourceNames("", "", kind).ownerLabel()));
     }
 
     /** Returns the keys that a Secret needs in order to be usable, but lacks. */
     public static List<String> missingKeys(Secret secret) {
-        return Stream.of(FILE, ADMIN).filter(key -> data(secret, key).isEmpty()).toList();
+        return Stream.of(FILE, ADMIN)
+                .filter(key -> Secrets.text(secret, key).isEmpty())
+                .toList();
     }
 
     /** Returns the admin token. */
     public static Optional<String> admin(Secret secret) {
-        return data(secret, ADMIN)
-                .map(text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8).strip());
+        return Secrets.text(secret, ADMIN).map(String::strip);
     }
 
-    private static Optional<String> data(Secret secret, String key) {
-        return Optional.ofNullable(secret.getData()).map(data -> data.get(key)).filter(text -> !text.isEmpty());
+    /**
+     * Returns the Secret of shared coordinators with another token for the pods of a group, or without one. Returns empty if nothing
+     * changes. The lines of users stay as they are.
+     */
+    public static Optional<Secret> withGroupToken(Secret shared, String group, Optional<String> token) {
+        String end = " name=" + PODS + group + " group=" + group;
+        List<String> lines = Secrets.text(shared, FILE).orElse("").lines().toList();
+        List<String> desired =
+                token
+                        .filter(text -> text.matches("[A-Za-z0-9._~+/-]{16,512}=*"))
+                        .map(text -> "admin " + text + end)
+                        .stream()
+                        .toList();
+        if (lines.stream().filter(line -> line.endsWith(end)).toList().equals(desired)) {
+            return Optional.empty();
+        }
+        String file = Stream.concat(lines.stream().filter(line -> !line.endsWith(end)), desired.stream())
+                .collect(Collectors.joining("\n", "", "\n"));
+        return Optional.of(
+                new SecretBuilder(shared).addToData(FILE, Secrets.encoded(file)).build());
     }
 
-    private static String encoded(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    /** Returns the groups that {@link #withGroupToken} has added. */
+    public static List<String> groups(Secret shared) {
+        return Pattern.compile(" name=" + PODS + "(\\S+) group=\\1$", Pattern.MULTILINE)
+                .matcher(Secrets.text(shared, FILE).orElse(""))
+                .results()
+                .map(line -> line.group(1))
+                .toList();
     }
 }

@@ -1,19 +1,14 @@
 package io.slotkeeper.k8s.render;
 
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
-import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
 import io.slotkeeper.k8s.api.BackupSpec;
-import io.slotkeeper.k8s.api.RedisClusterSpec;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Renders the CronJob that runs {@code slotkeeper backup}. */
 final class BackupJob {
@@ -25,20 +20,14 @@ final class BackupJob {
     private static final int RETRIES = 2;
 
     private final RenderRequest request;
-    private final RedisClusterSpec spec;
     private final BackupSpec backup;
     private final ResourceNames names;
-    private final TopologyAccess access;
-    private final BackupTarget target;
 
     /** Creates the renderer. The spec must have a {@code backup} section. */
     BackupJob(RenderRequest request) {
         this.request = request;
-        this.spec = request.spec();
-        this.backup = spec.backup();
+        this.backup = request.spec().backup();
         this.names = request.names();
-        this.access = new TopologyAccess(spec);
-        this.target = BackupTarget.of(backup, names);
     }
 
     CronJob render() {
@@ -59,73 +48,35 @@ final class BackupJob {
                 .withNewSpec()
                 .withBackoffLimit(RETRIES)
                 .withActiveDeadlineSeconds(ACTIVE_DEADLINE_SECONDS)
-                .withTemplate(template(labels))
+                .withTemplate(template())
                 .endSpec()
                 .endJobTemplate()
                 .endSpec()
                 .build();
     }
 
-    private PodTemplateSpec template(Map<String, String> labels) {
-        return new PodTemplateSpecBuilder()
-                .withNewMetadata()
-                .withLabels(labels)
-                .endMetadata()
-                .withNewSpecLike(Pods.baseSpec(request))
-                .withServiceAccountName(target.serviceAccount().orElse(names.account()))
-                .withRestartPolicy("Never")
-                .withContainers(container())
-                .withVolumes(volumes())
-                .endSpec()
-                .build();
+    /** The restore recipe in docs/kubernetes/backups.md replaces these four arguments by position. */
+    private PodTemplateSpec template() {
+        JobTarget target = JobTarget.of(backup, names);
+        List<String> command = List.of(
+                "backup", "--to=" + target.location(), "--keep=" + backup.keep(), "--throttle=" + backup.throttle());
+        return new PodTemplates(request, "backup")
+                .merge(
+                        new JobPods(request, target).template(ResourceNames.BACKUP, command, retention()),
+                        backup.podTemplate());
     }
 
-    private Container container() {
-        Map<String, String> mounts = new HashMap<>(Map.of("tmp", "/tmp", Pods.API_VOLUME, Pods.API_DIR));
-        mounts.putAll(target.mounts());
-        return new ContainerBuilder()
-                .withName("backup")
-                .withImage(Objects.requireNonNullElse(
-                        spec.coordinators().image(), request.images().coordinator()))
-                .withImagePullPolicy(Pods.PULL_POLICY)
-                .withCommand("slotkeeper")
-                .withArgs(arguments())
-                .withEnv(Pods.javaOptions())
-                .addAllToEnv(target.environment())
-                .withWorkingDir(target.workingDirectory().orElse(null))
-                .withResources(target.resources())
-                .withSecurityContext(SecurityContexts.ofContainer(spec))
-                .withTerminationMessagePolicy(Pods.LOGS_ON_ERROR)
-                .withVolumeMounts(access.mounts(mounts))
-                .build();
+    /** These settings are variables, because a restore that reuses the arguments would refuse them as flags. */
+    private List<EnvVar> retention() {
+        return Stream.of(
+                        setting("SLOTKEEPER_KEEP_DAILY", backup.keepDaily()),
+                        setting("SLOTKEEPER_KEEP_WEEKLY", backup.keepWeekly()),
+                        setting("SLOTKEEPER_MAX_DROP", backup.maxDropPercent()))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    /**
-     * Returns the container arguments. The first four are specific to backups: the restore recipe in docs/kubernetes.md
-     * replaces them by position.
-     */
-    private List<String> arguments() {
-        List<String> arguments = new ArrayList<>(List.of(
-                "backup",
-                "--to=" + target.location(),
-                "--keep=" + backup.keep(),
-                "--throttle=" + backup.throttle(),
-                "--coordinator=" + CoordinatorPods.urls(names, request.coordinatorPods()),
-                "--api-token-file=" + Pods.API_DIR + "/" + ApiTokens.ADMIN));
-        if (spec.auth() != null) {
-            arguments.add(RedisPods.PASSWORD_ARGUMENT);
-        }
-        if (spec.tls() != null) {
-            arguments.addAll(RedisPods.TLS_ARGUMENTS);
-        }
-        return arguments;
-    }
-
-    private List<Volume> volumes() {
-        List<Volume> volumes = new ArrayList<>(target.volumes());
-        volumes.add(Pods.emptyDir("tmp"));
-        volumes.add(Pods.apiTokens(names));
-        volumes.addAll(access.volumes());
-        return volumes;
+    private static Optional<EnvVar> setting(String name, Integer value) {
+        return Optional.ofNullable(value).map(number -> Pods.env(name, number.toString()));
     }
 }

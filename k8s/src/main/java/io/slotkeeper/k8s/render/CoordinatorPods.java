@@ -48,15 +48,18 @@ final class CoordinatorPods {
         this.spec = request.spec();
         this.coordinators = spec.coordinators();
         this.names = request.names();
-        this.topology = new TopologyAccess(spec);
+        this.topology = new TopologyAccess(request);
     }
 
     StatefulSet render() {
-        PodTemplateSpec template = template();
+        PodTemplateSpec template =
+                new PodTemplates(request, "coordinators").merge(encrypted(template()), coordinators.podTemplate());
         String digest = Digest.of(template);
-        Map<String, String> annotations = new TreeMap<>(Map.of(ResourceNames.RENDERED, digest));
+        Map<String, String> annotations = new TreeMap<>(template.getMetadata().getAnnotations());
+        annotations.put(ResourceNames.RENDERED, digest);
         // This annotation is not part of the hash, so a change of it does not wait for a maintenance window.
         request.initialSize().ifPresent(size -> annotations.put(ResourceNames.FIRST_SIZE, size));
+        request.inherited().encryption().annotate(annotations);
         template.getMetadata().setAnnotations(annotations);
         return new StatefulSetBuilder()
                 .withMetadata(names.metadata(names.coordinators(), names.labels(ResourceNames.COORDINATOR)))
@@ -127,11 +130,19 @@ final class CoordinatorPods {
                 .build();
     }
 
+    private PodTemplateSpec encrypted(PodTemplateSpec template) {
+        Container container = template.getSpec().getContainers().get(0);
+        request.inherited().encryption().addTo(template.getSpec(), container, names.coordinatorCertificate());
+        if (request.hasApiTls()) {
+            Encryption.secureApi(container, names);
+        }
+        return template;
+    }
+
     private Container container() {
         return new ContainerBuilder()
                 .withName("coordinator")
-                .withImage(Objects.requireNonNullElse(
-                        coordinators.image(), request.images().coordinator()))
+                .withImage(request.coordinatorImage())
                 .withImagePullPolicy(Pods.PULL_POLICY)
                 .withArgs(arguments())
                 .withTerminationMessagePolicy(Pods.LOGS_ON_ERROR)
@@ -185,6 +196,15 @@ final class CoordinatorPods {
                 "--promote-partitioned=" + failover.promotePartitioned(),
                 "--write-safety=" + failover.writeSafety().name().toLowerCase(Locale.ROOT)));
         // These flags are omitted by default, because coordinators of release 0.2 do not start with them.
+        if (Boolean.TRUE.equals(failover.uncleanRecovery())) {
+            arguments.add("--unclean-recovery=true");
+        }
+        if (Boolean.TRUE.equals(failover.allowDataLoss())) {
+            arguments.add("--allow-data-loss=all");
+        }
+        if (spec.backup() != null && spec.backup().maxAgeHours() != null) {
+            arguments.add("--backup-max-age=" + spec.backup().maxAgeHours() + "h");
+        }
         if (failover.preferredZone() != null) {
             arguments.add("--preferred-zone=" + failover.preferredZone());
         }
@@ -202,11 +222,12 @@ final class CoordinatorPods {
     ConfigMap configuration() {
         // A group passes through an even size when it grows or shrinks, but a coordinator accepts only 1, 3 or 5 peers.
         List<String> ids = names.coordinatorIds(request.coordinatorPods() | 1);
-        String text = "shards: " + spec.shards() + "\nreplicas: " + spec.replicasPerShard() + "\n"
+        String text = "shards: " + Math.max(1, spec.shards()) + "\nreplicas: " + spec.replicasPerShard() + "\n"
                 + yamlList("seeds", ids, id -> names.coordinatorHost(id) + ":" + Ports.CLUSTER)
                 + yamlList("peers", ids, id -> id + "=" + names.coordinatorHost(id) + ":" + Ports.RAFT)
                 // A claim stays bound to its volume, so an empty data directory means that the data was lost.
-                + (ids.size() > 1 ? "replace-when-empty: true\n" : "");
+                + (ids.size() > 1 ? "replace-when-empty: true\n" : "")
+                + (request.hasCoordinatorsBefore03() ? "" : "cluster-name: \"" + names.prefix() + "\"\n");
         return new ConfigMapBuilder()
                 .withMetadata(names.metadata(names.coordinators(), names.labels(ResourceNames.COORDINATOR)))
                 .addToData("coordinator.yaml", text)
@@ -227,9 +248,11 @@ final class CoordinatorPods {
     }
 
     /** Returns the REST base URLs of the first {@code count} coordinators, separated by commas. */
-    static String urls(ResourceNames names, int count) {
+    static String urls(RenderRequest request, int count) {
+        ResourceNames names = request.coordinatorNames();
         return names.coordinatorIds(count).stream()
-                .map(id -> "http://" + names.coordinatorHost(id) + ":" + Ports.HTTP)
+                .map(id ->
+                        (request.hasApiTls() ? "https://" : "http://") + names.coordinatorHost(id) + ":" + Ports.HTTP)
                 .collect(Collectors.joining(","));
     }
 }

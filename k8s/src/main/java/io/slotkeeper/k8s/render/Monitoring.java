@@ -15,10 +15,16 @@ final class Monitoring {
 
     private final ResourceNames names;
     private final Map<String, String> monitorLabels;
+    private final List<String> ports;
+    private final boolean apiTls;
 
     Monitoring(RenderRequest request) {
         this.names = request.names();
+        this.apiTls = request.hasApiTls() && request.hasOwnCoordinators();
         this.monitorLabels = request.spec().monitoring().serviceMonitorLabels();
+        this.ports = request.spec().monitoring().exporter() == null
+                ? List.of("http", "agent-http")
+                : List.of("http", "agent-http", Exporter.PORT_NAME);
     }
 
     GenericKubernetesResource serviceMonitor() {
@@ -28,7 +34,7 @@ final class Monitoring {
                 "selector",
                 Map.of("matchLabels", labels),
                 "endpoints",
-                List.of(endpoint("http"), endpoint("agent-http"))));
+                ports.stream().map(this::endpoint).toList()));
         return new GenericKubernetesResourceBuilder()
                 .withApiVersion(API)
                 .withKind("ServiceMonitor")
@@ -49,8 +55,17 @@ final class Monitoring {
     private Map<String, Object> endpoint(String port) {
         Map<String, String> clusterLabel =
                 new TreeMap<>(Map.of("action", "replace", "targetLabel", "cluster", "replacement", names.prefix()));
-        return new TreeMap<>(
+        Map<String, Object> endpoint = new TreeMap<>(
                 Map.of("port", port, "path", "/metrics", "interval", "15s", "relabelings", List.of(clusterLabel)));
+        if (apiTls && port.equals("http")) {
+            Map<String, String> authority =
+                    new TreeMap<>(Map.of("name", names.coordinatorCertificate(), "key", Pods.CA_FILE));
+            endpoint.put("scheme", "https");
+            endpoint.put(
+                    "tlsConfig",
+                    new TreeMap<>(Map.of("ca", Map.of("secret", authority), "serverName", names.coordinatorsHost())));
+        }
+        return endpoint;
     }
 
     ConfigMap dashboard() {

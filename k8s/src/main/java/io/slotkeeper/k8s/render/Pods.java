@@ -4,8 +4,11 @@ import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
+import io.fabric8.kubernetes.api.model.DownwardAPIVolumeFile;
+import io.fabric8.kubernetes.api.model.DownwardAPIVolumeFileBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
@@ -41,6 +44,8 @@ final class Pods {
 
     /** Puts the last log lines of a failed container into the pod's status, from where the operator reports the cause. */
     static final String LOGS_ON_ERROR = "FallbackToLogsOnError";
+
+    static final String CA_FILE = "ca.crt";
 
     private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
     private static final int ANTI_AFFINITY_WEIGHT = 100;
@@ -207,6 +212,26 @@ final class Pods {
                 .build();
     }
 
+    static EnvVar secretEnv(String name, String secret, String key, boolean optional) {
+        return new EnvVarBuilder()
+                .withName(name)
+                .withNewValueFrom()
+                .withNewSecretKeyRef(key, secret, optional)
+                .endValueFrom()
+                .build();
+    }
+
+    /** Returns a volume with only the CA of a Secret. One of cert-manager also holds a private key, which the pod must not see. */
+    static Volume authority(String name, String secret) {
+        Volume volume = secret(name, secret);
+        volume.getSecret()
+                .setItems(List.of(new KeyToPathBuilder()
+                        .withKey(CA_FILE)
+                        .withPath(CA_FILE)
+                        .build()));
+        return volume;
+    }
+
     static Probe httpProbe(String path, int port, int periodSeconds, int failures) {
         return new ProbeBuilder()
                 .withNewHttpGet()
@@ -216,6 +241,15 @@ final class Pods {
                 .withPeriodSeconds(periodSeconds)
                 .withTimeoutSeconds(periodSeconds)
                 .withFailureThreshold(failures)
+                .build();
+    }
+
+    static DownwardAPIVolumeFile annotationFile(String path, String annotation) {
+        return new DownwardAPIVolumeFileBuilder()
+                .withPath(path)
+                .withNewFieldRef()
+                .withFieldPath("metadata.annotations['" + annotation + "']")
+                .endFieldRef()
                 .build();
     }
 }

@@ -21,5 +21,8 @@ public final class Ports {
     /** The coordinator's Raft port. */
     public static final int RAFT = 6701;
 
+    /** The default port of {@code redis_exporter}. */
+    public static final int EXPORTER = 9121;
+
     private Ports() {}
 }

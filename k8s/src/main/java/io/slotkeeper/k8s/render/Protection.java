@@ -6,11 +6,14 @@ import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPortBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -85,10 +88,18 @@ final class Protection {
         if (bridge != 0) {
             coordinatorPorts.add(bridge);
         }
-        coordinatorPorts.addAll(TopologyAccess.ports(request.spec()));
-        return List.of(
-                policy(names.nodes(), ResourceNames.REDIS, List.of(Ports.REDIS, Ports.AGENT_HTTP)),
-                policy(names.coordinators(), ResourceNames.COORDINATOR, coordinatorPorts));
+        coordinatorPorts.addAll(new TopologyAccess(request).ports());
+        List<Integer> nodePorts = request.spec().monitoring().exporter() == null
+                ? List.of(Ports.REDIS, Ports.AGENT_HTTP)
+                : List.of(Ports.REDIS, Ports.AGENT_HTTP, Ports.EXPORTER);
+        List<NetworkPolicy> policies = new ArrayList<>();
+        if (names.hasNodes()) {
+            policies.add(policy(names.nodes(), ResourceNames.REDIS, nodePorts));
+        }
+        if (request.hasOwnCoordinators()) {
+            policies.add(policy(names.coordinators(), ResourceNames.COORDINATOR, coordinatorPorts));
+        }
+        return policies;
     }
 
     private NetworkPolicy policy(String name, String component, List<Integer> open) {
@@ -109,13 +120,26 @@ final class Protection {
                 .withPorts(ports)
                 .endIngress()
                 .addNewIngress()
-                .addNewFrom()
-                .withNewPodSelector()
-                .addToMatchLabels(names.ownerLabel(), names.cluster())
-                .endPodSelector()
-                .endFrom()
+                .withFrom(peers())
                 .endIngress()
                 .endSpec()
                 .build();
+    }
+
+    /** All agents of shared coordinators are members of one Hazelcast cluster, and connect to each other. */
+    private List<NetworkPolicyPeer> peers() {
+        Map<String, String> labels = new LinkedHashMap<>(Map.of(names.ownerLabel(), names.cluster()));
+        ResourceNames coordinators = request.coordinatorNames();
+        if (!coordinators.hasNodes()) {
+            labels.put(ResourceNames.COORDINATOR_SET, coordinators.cluster());
+            labels.put(ResourceNames.MEMBER_OF, coordinators.cluster());
+        }
+        return labels.entrySet().stream()
+                .map(label -> new NetworkPolicyPeerBuilder()
+                        .withNewPodSelector()
+                        .addToMatchLabels(label.getKey(), label.getValue())
+                        .endPodSelector()
+                        .build())
+                .toList();
     }
 }

@@ -42,7 +42,7 @@ final class RedisConfig {
     }
 
     /** Renders {@code redis.conf}. Slotkeeper's directives come after the user's, because the last line wins. */
-    private static String redisConf(RenderRequest request, SortedMap<String, String> directives) {
+    static String redisConf(RenderRequest request, SortedMap<String, String> directives) {
         boolean clustered = !request.names().standalone();
         Map<String, String> lines = new LinkedHashMap<>();
         // These two must stay first: a different order would change the template hash and restart all pods.

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -67,12 +68,13 @@ final class RedisPods {
         this.request = request;
         this.spec = request.spec();
         this.names = request.names();
-        this.access = new TopologyAccess(spec);
+        this.access = new TopologyAccess(request);
     }
 
     StatefulSet render(int shard, int pods) {
         Map<String, String> labels = new TreeMap<>(names.labels(ResourceNames.REDIS));
         labels.put(ResourceNames.SHARD_SET, Integer.toString(shard));
+        Optional.ofNullable(spec.coordinators().shared()).ifPresent(set -> labels.put(ResourceNames.MEMBER_OF, set));
         StatefulSet set = new StatefulSetBuilder()
                 .withMetadata(names.metadata(names.shardSet(shard), labels))
                 .withNewSpec()
@@ -101,7 +103,7 @@ final class RedisPods {
 
     private PodTemplateSpec template(int shard, Map<String, String> labels) {
         Map<String, String> selector = names.selector(shard);
-        PodTemplateSpec template = new PodTemplateSpecBuilder()
+        PodTemplateSpec rendered = new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(labels)
                 .endMetadata()
@@ -110,10 +112,20 @@ final class RedisPods {
                 .withTerminationGracePeriodSeconds(GRACE_SECONDS)
                 .withInitContainers(agent())
                 .withContainers(redis())
+                .addAllToContainers(Exporter.containers(spec))
                 .withVolumes(volumes())
                 .endSpec()
                 .build();
-        Map<String, String> annotations = new TreeMap<>(Map.of(ResourceNames.RENDERED, digest(template)));
+        Encryption encryption = request.inherited().encryption();
+        encryption.addTo(
+                rendered.getSpec(), rendered.getSpec().getInitContainers().get(0), names.agentCertificate());
+        PodTemplateSpec current =
+                new PodTemplates(request, "redis").merge(rendered, spec.redis().podTemplate());
+        Optional<TemplateOf03> earlier = TemplateOf03.ifLive(current, request);
+        PodTemplateSpec template = earlier.map(TemplateOf03::template).orElse(current);
+        Map<String, String> annotations = new TreeMap<>(template.getMetadata().getAnnotations());
+        annotations.put(ResourceNames.RENDERED, earlier.map(TemplateOf03::hash).orElseGet(() -> digest(current)));
+        encryption.annotate(annotations);
         request.directives().pendingConfigHash().ifPresent(file -> annotations.put(ResourceNames.CORRECTED, file));
         template.getMetadata().setAnnotations(annotations);
         // The label is not part of the hash, because a pod that lacks it does not need to be replaced.
@@ -122,12 +134,12 @@ final class RedisPods {
     }
 
     /**
-     * Returns the hash of everything that defines a pod. It includes the configuration files and the password, because
-     * a pod reads them only at startup. Directives that were changed at runtime do not affect it.
+     * Returns the hash of everything that defines a pod. It includes {@code redis.conf} and the password, because a pod reads them
+     * only at startup. Directives that were changed at runtime do not affect it, nor do the scripts, which a release may change.
      */
     private String digest(PodTemplateSpec template) {
-        return Digest.of(
-                List.of(template, RedisConfig.data(request, request.directives().hashed()), request.secretDigest()));
+        return Digest.of(List.of(
+                template, RedisConfig.redisConf(request, request.directives().hashed()), request.secretDigest()));
     }
 
     private Container redis() {
@@ -172,7 +184,8 @@ final class RedisPods {
                 fieldEnv("POD_IP", "status.podIP"),
                 fieldEnv("POD_NAME", "metadata.name"),
                 env("CLUSTER", names.namespace() + "/" + names.cluster()),
-                env("BOOT_GUARD", names.standalone() || supportsBootGuard() ? "yes" : "no"),
+                // Earlier coordinators do not form a shard from fenced nodes.
+                env("BOOT_GUARD", names.standalone() || !request.hasCoordinatorsBefore03() ? "yes" : "no"),
                 env("CONF_DIR", CONF_DIR),
                 env("DATA_DIR", DATA_DIR),
                 env("RUN_DIR", RUN_DIR),
@@ -183,17 +196,11 @@ final class RedisPods {
         if (spec.tls() != null) {
             environment.add(env("TLS_DIR", TLS_DIR));
         }
+        request.inherited().nodeDomain().ifPresent(domain -> environment.add(env(Inherited.NODE_DOMAIN, domain)));
+        if (!spec.redis().modules().isEmpty()) {
+            environment.add(env("MODULES", String.join("\n", spec.redis().modules())));
+        }
         return environment;
-    }
-
-    /**
-     * Returns whether the servers can start fenced. Coordinators before 0.3 do not form a shard from fenced nodes, and
-     * a spec may still pin their image.
-     */
-    private boolean supportsBootGuard() {
-        return !Objects.requireNonNullElse(
-                        spec.coordinators().image(), request.images().coordinator())
-                .matches(".*:v?0\\.[12]\\.[0-9][^/]*");
     }
 
     private Container agent() {
@@ -221,21 +228,36 @@ final class RedisPods {
                 .endExec()
                 .endPreStop()
                 .endLifecycle()
-                .withVolumeMounts(access.mounts(
-                        Map.of("pod", POD_DIR, "run", RUN_DIR, "tmp", TMP_DIR, Pods.API_VOLUME, Pods.API_DIR)))
+                // The agent saves lost writes in the server's directory.
+                .withVolumeMounts(access.mounts(Map.of(
+                        names.dataVolume(),
+                        DATA_DIR,
+                        "pod",
+                        POD_DIR,
+                        "run",
+                        RUN_DIR,
+                        "tmp",
+                        TMP_DIR,
+                        Pods.API_VOLUME,
+                        Pods.API_DIR)))
                 .build();
     }
 
     private List<EnvVar> agentEnvironment() {
         List<EnvVar> environment = new ArrayList<>(List.of(
                 fieldEnv("POD_IP", "status.podIP"), fieldEnv("SLOTKEEPER_NAME", "metadata.name"), Pods.javaOptions()));
-        if (spec.network().outside() != null) {
+        if (spec.network().podServices() != null) {
+            environment.add(env("SLOTKEEPER_OUTSIDE_FILE", POD_DIR + "/outside"));
+        }
+        Optional<String> outside = Optional.ofNullable(spec.network().outside())
+                .or(() -> request.inherited().nodeDomain().map(domain -> "$(POD_NAME)." + domain + ":" + Ports.REDIS));
+        if (outside.isPresent()) {
             // An environment variable instead of a flag, because an agent of the first release does not start with an
             // unknown flag.
             environment.addAll(List.of(
                     fieldEnv("POD_NAME", "metadata.name"),
                     fieldEnv("HOST_IP", "status.hostIP"),
-                    env("SLOTKEEPER_OUTSIDE", spec.network().outside())));
+                    env("SLOTKEEPER_OUTSIDE", outside.get())));
         }
         return environment;
     }
@@ -265,7 +287,7 @@ final class RedisPods {
                 "--zone-file=" + POD_DIR + "/zone",
                 "--cluster-port=" + Ports.AGENT_CLUSTER,
                 "--http-port=" + Ports.AGENT_HTTP,
-                "--seeds=" + CoordinatorPods.seeds(names)));
+                "--seeds=" + CoordinatorPods.seeds(request.coordinatorNames())));
         if (spec.auth() != null) {
             arguments.add(PASSWORD_ARGUMENT);
         }
@@ -288,14 +310,18 @@ final class RedisPods {
     }
 
     private List<String> leaveCommand() {
-        return List.of(
+        List<String> command = new ArrayList<>(List.of(
                 "slotkeeper",
                 "leave",
                 // The command skips the names that do not resolve.
-                "--coordinator=" + CoordinatorPods.urls(names, CoordinatorsSpec.MAX_COUNT),
+                "--coordinator=" + CoordinatorPods.urls(request, CoordinatorsSpec.MAX_COUNT),
                 "--api-token-file=" + Pods.API_DIR + "/" + ApiTokens.ADMIN,
                 "--timeout=" + (LEAVE_SECONDS - 5) + "s",
-                "--then-create=" + RUN_DIR + "/left");
+                "--then-create=" + RUN_DIR + "/left"));
+        if (request.hasApiTls()) {
+            command.add("--api-ca-file=" + Encryption.CA_FILE);
+        }
+        return command;
     }
 
     private List<Volume> volumes() {
@@ -311,12 +337,11 @@ final class RedisPods {
                 new VolumeBuilder()
                         .withName("pod")
                         .withNewDownwardAPI()
-                        .addNewItem()
-                        .withPath("zone")
-                        .withNewFieldRef()
-                        .withFieldPath("metadata.annotations['" + ResourceNames.ZONE + "']")
-                        .endFieldRef()
-                        .endItem()
+                        .withItems(Pods.annotationFile("zone", ResourceNames.ZONE))
+                        .addAllToItems(
+                                spec.network().podServices() == null
+                                        ? List.of()
+                                        : List.of(Pods.annotationFile("outside", ResourceNames.OUTSIDE)))
                         .endDownwardAPI()
                         .build(),
                 Pods.emptyDir("tmp"),

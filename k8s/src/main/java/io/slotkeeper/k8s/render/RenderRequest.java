@@ -2,6 +2,7 @@ package io.slotkeeper.k8s.render;
 
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.api.RedisResource;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ import java.util.stream.IntStream;
  *     annotation
  * @param claimSize the size in the Redis volume claim templates: that of the existing StatefulSets, or else that of the
  *     spec
+ * @param coordinatorOwner the resource that has the coordinators: the cluster itself, or the shared ones that it names
  */
 public record RenderRequest(
         RedisResource cluster,
@@ -38,7 +40,9 @@ public record RenderRequest(
         SortedMap<Integer, String> runningCoordinators,
         boolean coordinatorUnavailable,
         Optional<String> initialSize,
-        String claimSize) {
+        String claimSize,
+        RedisResource coordinatorOwner,
+        Inherited inherited) {
     /** Returns the inputs for a cluster that has exactly the size in its spec. */
     public static RenderRequest ofSpec(RedisResource cluster, Images images, String secretDigest) {
         RedisClusterSpec spec = cluster.clusterSpec();
@@ -55,7 +59,9 @@ public record RenderRequest(
                 new TreeMap<>(),
                 false,
                 Optional.empty(),
-                spec.storage() == null ? "" : spec.storage().size());
+                spec.storage() == null ? "" : spec.storage().size(),
+                cluster,
+                Inherited.NOTHING);
     }
 
     /** Returns the spec of the cluster. */
@@ -66,5 +72,33 @@ public record RenderRequest(
     /** Returns the resource names of the cluster. */
     public ResourceNames names() {
         return ResourceNames.of(cluster);
+    }
+
+    ResourceNames coordinatorNames() {
+        return ResourceNames.of(coordinatorOwner);
+    }
+
+    boolean hasOwnCoordinators() {
+        return spec().coordinators().shared() == null;
+    }
+
+    boolean hasApiTls() {
+        return coordinatorOwner.clusterSpec().encryption().api();
+    }
+
+    /** Returns whether clients get other addresses than the nodes use among themselves. That may hold for any group of shared coordinators. */
+    boolean hasOutsidePort() {
+        return spec().network().hasExternalClients() || inherited.nodeDomain().isPresent() || !names().hasNodes();
+    }
+
+    /** Returns the image of the coordinators and the Jobs. */
+    String coordinatorImage() {
+        return Objects.requireNonNullElse(
+                coordinatorOwner.clusterSpec().coordinators().image(), images.coordinator());
+    }
+
+    /** Returns whether that image is release 0.1 or 0.2, which a spec may still pin. */
+    boolean hasCoordinatorsBefore03() {
+        return coordinatorImage().matches(".*:v?0\\.[12]\\.[0-9][^/]*");
     }
 }

@@ -18,11 +18,13 @@ import java.util.List;
  * Service              CLUSTER                entry point for Redis clients; a group has rw, ro and sentinel instead
  * Service              stream                 REST and the slot map stream
  * Service              nodes, coordinator     headless, for discovery between pods
+ * Service              POD-outside, outside   if network.podServices is set
  * NetworkPolicy        nodes, coordinator     unless network.policies is false
  * PodDisruptionBudget  nodes                  forbids the eviction of joining pods
  * PodDisruptionBudget  one per StatefulSet    allows one eviction at a time
  * StatefulSet          coordinator, shard-N
  * CronJob              backup                 if the spec has backups
+ * Job                  bootstrap              if the spec has one; it is applied only until it has succeeded
  * ServiceMonitor       CLUSTER                if monitoring.serviceMonitor is true
  * ConfigMap            dashboard              if monitoring.dashboard is true
  * </pre>
@@ -30,28 +32,40 @@ import java.util.List;
 public final class Rendering {
     private Rendering() {}
 
-    /** Returns the resources. Each has the cluster as its owner, so Kubernetes deletes it together with the cluster. */
+    /**
+     * Returns the resources. Each has the cluster as its owner, so Kubernetes deletes it together with the cluster.
+     *
+     * @throws InvalidSpecException if a pod template or metadata of the spec is refused
+     */
     public static List<HasMetadata> of(RenderRequest request) {
+        UserMetadata.check("volumeClaimMetadata", request.spec().volumeClaimMetadata());
         List<HasMetadata> all = new ArrayList<>();
         Protection protection = new Protection(request);
         CoordinatorPods coordinators = new CoordinatorPods(request);
         RedisPods redis = new RedisPods(request);
         all.add(protection.account());
-        all.add(RedisConfig.render(request));
-        all.add(coordinators.configuration());
+        if (request.names().hasNodes()) {
+            all.add(RedisConfig.render(request));
+            all.add(protection.joiningBudget());
+        }
         all.addAll(new Services(request).render());
         if (request.spec().network().policies()) {
             all.addAll(protection.policies());
         }
-        all.add(protection.joiningBudget());
-        all.add(protection.coordinatorBudget());
-        all.add(coordinators.render());
+        if (request.hasOwnCoordinators()) {
+            all.add(coordinators.configuration());
+            all.add(protection.coordinatorBudget());
+            all.add(coordinators.render());
+        }
         request.podsBySet().forEach((number, pods) -> {
             all.add(protection.shardBudget(number));
             all.add(redis.render(number, pods));
         });
         if (request.spec().backup() != null) {
             all.add(new BackupJob(request).render());
+        }
+        if (request.spec().bootstrap() != null) {
+            all.add(new BootstrapJob(request).render());
         }
         Monitoring monitoring = new Monitoring(request);
         if (request.spec().monitoring().serviceMonitor()) {

@@ -2,6 +2,7 @@ package io.slotkeeper.k8s.render;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.slotkeeper.k8s.api.RedisCoordinatorSet;
 import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.api.RedisResource;
 import java.util.List;
@@ -20,10 +21,42 @@ import java.util.stream.IntStream;
  * <p>A cluster and a group with the same name share no resource name and no selector.
  *
  * @param namespace the namespace of all the resources
- * @param cluster the name of the {@code RedisCluster} or {@code RedisGroup}
- * @param standalone whether it is a {@code RedisGroup}
+ * @param cluster the name of the custom resource
  */
-public record ResourceNames(String namespace, String cluster, boolean standalone) {
+public record ResourceNames(String namespace, String cluster, Kind kind) {
+    /** The kinds of custom resources. */
+    public enum Kind {
+        CLUSTER(ResourceNames.CLUSTER, "", "data"),
+        GROUP(ResourceNames.GROUP, "-group", "store"),
+        COORDINATOR_SET(ResourceNames.COORDINATOR_SET, "-shared", "log");
+
+        private final String label;
+        private final String suffix;
+        private final String dataVolume;
+
+        Kind(String label, String suffix, String dataVolume) {
+            this.label = label;
+            this.suffix = suffix;
+            this.dataVolume = dataVolume;
+        }
+
+        /** Returns the kind of a custom resource's class. */
+        public static Kind of(Class<?> type) {
+            return type == RedisGroup.class ? GROUP : type == RedisCoordinatorSet.class ? COORDINATOR_SET : CLUSTER;
+        }
+
+        /** Returns the maximum length of a resource's name. */
+        public int maxNameLength() {
+            return MAX_PREFIX_LENGTH - suffix.length();
+        }
+    }
+
+    /** The label that the resources of shared coordinators have instead of {@link #CLUSTER}. */
+    public static final String COORDINATOR_SET = "slotkeeper.io/coordinator-set";
+
+    /** The label of a group's Redis pods and read-write Service that names its shared coordinators. */
+    public static final String MEMBER_OF = "slotkeeper.io/member-of";
+
     /** The value of {@code app.kubernetes.io/managed-by}, and the field manager of every server-side apply. */
     public static final String MANAGER = "slotkeeper-operator";
     /** The label that names the cluster to which a resource belongs. */
@@ -34,7 +67,7 @@ public record ResourceNames(String namespace, String cluster, boolean standalone
     public static final String ROLE = "slotkeeper.io/role";
     /** The {@link #ROLE} of a replica that is in sync. */
     public static final String REPLICA = "replica";
-    /** The label that names the component: {@code redis}, {@code coordinator} or {@code backup}. */
+    /** The label that names the component: {@code redis}, {@code coordinator}, {@code backup} or {@code bootstrap}. */
     public static final String COMPONENT = "app.kubernetes.io/component";
     /** The label of a Redis pod that holds the number of its StatefulSet. */
     public static final String SHARD_SET = "slotkeeper.io/shard-set";
@@ -64,38 +97,62 @@ public record ResourceNames(String namespace, String cluster, boolean standalone
     public static final String COORDINATOR = "coordinator";
     /** The component of backup pods. */
     public static final String BACKUP = "backup";
+
+    /** The component of the pod that loads the initial data. */
+    public static final String BOOTSTRAP = "bootstrap";
+
+    /** The annotation of a Redis pod that holds the address of its own Service. The agent reads it. */
+    public static final String OUTSIDE = "slotkeeper.io/outside";
     /**
      * The maximum length of the {@link #prefix}. Pod names, and the labels that Kubernetes derives from StatefulSet
      * names, are limited to 63 characters.
      */
     private static final int MAX_PREFIX_LENGTH = 40;
 
-    private static final String GROUP_SUFFIX = "-group";
-
     /** Creates the names for a {@code RedisCluster}. */
     public ResourceNames(String namespace, String cluster) {
-        this(namespace, cluster, false);
+        this(namespace, cluster, Kind.CLUSTER);
     }
 
     /** Returns the names for a cluster or group. */
     public static ResourceNames of(RedisResource cluster) {
         return new ResourceNames(
-                cluster.getMetadata().getNamespace(), cluster.getMetadata().getName(), cluster instanceof RedisGroup);
+                cluster.getMetadata().getNamespace(), cluster.getMetadata().getName(), Kind.of(cluster.getClass()));
     }
 
-    /** Returns the maximum length of the name of a group, or of a cluster. */
-    public static int maxNameLength(boolean standalone) {
-        return MAX_PREFIX_LENGTH - (standalone ? GROUP_SUFFIX.length() : 0);
+    /** Returns whether these are the names of a {@code RedisGroup}. */
+    public boolean standalone() {
+        return kind == Kind.GROUP;
+    }
+
+    /** Returns whether the resource has Redis pods. */
+    public boolean hasNodes() {
+        return kind != Kind.COORDINATOR_SET;
+    }
+
+    /** Returns the name of the Secret with the CA that the Kubernetes operator has created. */
+    public String authority() {
+        return prefix() + "-slotkeeper-ca";
+    }
+
+    /** Returns the name of the Secret with the coordinators' certificate. */
+    public String coordinatorCertificate() {
+        return prefix() + "-coordinator-cert";
+    }
+
+    /** Returns the name of the Secret with the agents' certificate. */
+    public String agentCertificate() {
+        return prefix() + "-agent-cert";
     }
 
     /** Returns the label whose value is the name of the cluster or group. */
     public String ownerLabel() {
-        return standalone ? GROUP : CLUSTER;
+        return kind.label;
     }
 
     /** Returns the beginning of the resource names, which also identifies the backups and the metrics. */
     public String prefix() {
-        return standalone ? cluster + GROUP_SUFFIX : cluster;
+        return cluster + kind.suffix;
     }
 
     /**
@@ -103,7 +160,7 @@ public record ResourceNames(String namespace, String cluster, boolean standalone
      * claim that has the right name, so a group must not get those of a deleted cluster whose name ends in "-group".
      */
     public String dataVolume() {
-        return standalone ? "store" : "data";
+        return kind.dataVolume;
     }
 
     /** Returns the name of a group's Service for the primary. */
@@ -141,6 +198,16 @@ public record ResourceNames(String namespace, String cluster, boolean standalone
         return prefix() + "-backup";
     }
 
+    /** Returns the name of the Job that loads the initial data. */
+    public String bootstrap() {
+        return prefix() + "-bootstrap";
+    }
+
+    /** Returns the name of the Service for clients outside Kubernetes, of a Redis pod or of the {@link #coordinators}. */
+    public static String outside(String name) {
+        return name + "-outside";
+    }
+
     /** Returns the name of the Secret with the API tokens. */
     public String api() {
         return prefix() + "-api";
@@ -153,12 +220,12 @@ public record ResourceNames(String namespace, String cluster, boolean standalone
 
     /** Returns the name of a shard's StatefulSet and PodDisruptionBudget. Numbers start at 0. */
     public String shardSet(int shard) {
-        return standalone ? prefix() : cluster + "-shard-" + shard;
+        return standalone() ? prefix() : cluster + "-shard-" + shard;
     }
 
     /** Reverses {@link #shardSet}. Returns empty for the name of any other StatefulSet. */
     public Optional<Integer> shardOfSet(String set) {
-        if (standalone) {
+        if (standalone()) {
             return set.equals(prefix()) ? Optional.of(0) : Optional.empty();
         }
         Matcher name =

@@ -1,8 +1,6 @@
 package io.slotkeeper.k8s.render;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
-import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.slotkeeper.k8s.api.S3Spec;
@@ -11,20 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A backup target in an S3 bucket. The backup command is configured through the standard AWS environment variables. */
-record S3Target(S3Spec s3, ResourceNames names) implements BackupTarget {
+/** A path below the prefix of an S3 bucket. The command is configured through the standard AWS environment variables. */
+record S3Target(S3Spec s3, String path) implements JobTarget {
     private static final String CA_VOLUME = "s3-ca";
     private static final String CA_DIRECTORY = "/etc/slotkeeper/s3-ca";
-    private static final String CA_FILE = "ca.crt";
 
-    /**
-     * Returns the S3 URL. It includes the namespace: clusters with the same name may share a bucket, and would
-     * otherwise prune each other's backups.
-     */
     @Override
     public String location() {
-        String prefix = s3.prefix() == null ? "" : s3.prefix() + "/";
-        return "s3://" + s3.bucket() + "/" + prefix + names.namespace() + "/" + names.prefix();
+        return "s3://" + s3.bucket() + "/" + (s3.prefix() == null ? "" : s3.prefix() + "/") + path;
     }
 
     @Override
@@ -36,8 +28,11 @@ record S3Target(S3Spec s3, ResourceNames names) implements BackupTarget {
         if (s3.region() != null) {
             environment.add(Pods.env("AWS_REGION", s3.region()));
         }
+        if (s3.encryption() != null) {
+            environment.add(Pods.env("SLOTKEEPER_S3_ENCRYPTION", s3.encryption()));
+        }
         if (s3.caSecretName() != null) {
-            environment.add(Pods.env("AWS_CA_BUNDLE", CA_DIRECTORY + "/" + CA_FILE));
+            environment.add(Pods.env("AWS_CA_BUNDLE", CA_DIRECTORY + "/" + Pods.CA_FILE));
         }
         if (s3.secretName() != null) {
             environment.add(fromSecret("AWS_ACCESS_KEY_ID", false));
@@ -48,27 +43,12 @@ record S3Target(S3Spec s3, ResourceNames names) implements BackupTarget {
     }
 
     private EnvVar fromSecret(String key, boolean optional) {
-        return new EnvVarBuilder()
-                .withName(key)
-                .withNewValueFrom()
-                .withNewSecretKeyRef(key, s3.secretName(), optional)
-                .endValueFrom()
-                .build();
+        return Pods.secretEnv(key, s3.secretName(), key, optional);
     }
 
     @Override
     public List<Volume> volumes() {
-        if (s3.caSecretName() == null) {
-            return List.of();
-        }
-        Volume volume = Pods.secret(CA_VOLUME, s3.caSecretName());
-        // A Secret of cert-manager also holds the server's private key, which the pod must not see.
-        volume.getSecret()
-                .setItems(List.of(new KeyToPathBuilder()
-                        .withKey(CA_FILE)
-                        .withPath(CA_FILE)
-                        .build()));
-        return List.of(volume);
+        return s3.caSecretName() == null ? List.of() : List.of(Pods.authority(CA_VOLUME, s3.caSecretName()));
     }
 
     @Override

@@ -5,9 +5,11 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import io.slotkeeper.k8s.api.MetadataSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Renders the Services for Redis clients, for discovery between pods, and for subscribers of the slot map. */
 final class Services {
@@ -20,28 +22,86 @@ final class Services {
     }
 
     List<Service> render() {
-        List<ServicePort> http = new ArrayList<>(List.of(port("http", Ports.HTTP)));
+        List<Service> services = new ArrayList<>();
+        if (names.hasNodes()) {
+            // A cluster client can discover the whole cluster from any node.
+            services.addAll(
+                    names.standalone()
+                            ? List.of(readWrite(), readOnly(), sentinel())
+                            : List.of(redis(names.cluster())));
+            services.add(service(names.nodes(), ResourceNames.REDIS, nodePorts(), true));
+        }
+        if (request.hasOwnCoordinators()) {
+            services.add(service(
+                    names.coordinators(),
+                    ResourceNames.COORDINATOR,
+                    List.of(port("http", Ports.HTTP), port("cluster", Ports.CLUSTER), port("raft", Ports.RAFT)),
+                    true));
+            services.add(service(names.stream(), ResourceNames.COORDINATOR, streamPorts(), false));
+        }
+        if (request.spec().network().podServices() != null) {
+            services.addAll(external());
+        }
+        MetadataSpec additions = UserMetadata.check(
+                "network.serviceMetadata", request.spec().network().serviceMetadata());
+        for (Service service : services) {
+            service.getMetadata().getLabels().putAll(additions.labels());
+            service.getMetadata().getAnnotations().putAll(additions.annotations());
+        }
+        return services;
+    }
+
+    private List<ServicePort> streamPorts() {
+        List<ServicePort> ports = new ArrayList<>(List.of(port("http", Ports.HTTP)));
         int bridge = request.spec().coordinators().bridgePort();
         if (bridge != 0) {
-            http.add(port("bridge", bridge));
+            ports.add(port("bridge", bridge));
         }
-        TopologyAccess.ports(request.spec())
-                .forEach(port -> http.add(port(port == Ports.TOPOLOGY ? "topology" : "topology-outside", port)));
-        // A cluster client can discover the whole cluster from any node.
-        List<Service> services = new ArrayList<>(
-                names.standalone() ? List.of(readWrite(), readOnly(), sentinel()) : List.of(redis(names.cluster())));
-        services.addAll(List.of(
-                service(
-                        names.nodes(),
-                        ResourceNames.REDIS,
-                        List.of(port("redis", Ports.REDIS), port("agent-http", Ports.AGENT_HTTP)),
-                        true),
-                service(
-                        names.coordinators(),
-                        ResourceNames.COORDINATOR,
-                        List.of(port("http", Ports.HTTP), port("cluster", Ports.CLUSTER), port("raft", Ports.RAFT)),
-                        true),
-                service(names.stream(), ResourceNames.COORDINATOR, http, false)));
+        new TopologyAccess(request)
+                .ports()
+                .forEach(port ->
+                        ports.add(port == Ports.TOPOLOGY ? topologyPort("topology") : port("topology-outside", port)));
+        return ports;
+    }
+
+    /** Only the outside port answers with names. Agents and servers keep using IP addresses, which no DNS cache delays. */
+    private ServicePort topologyPort(String name) {
+        ServicePort port = port(name, Ports.TOPOLOGY);
+        if (request.inherited().nodeDomain().isPresent()
+                && !request.spec().network().hasExternalClients()) {
+            port.setTargetPort(new IntOrString(Ports.TOPOLOGY_OUTSIDE));
+        }
+        return port;
+    }
+
+    private List<ServicePort> nodePorts() {
+        List<ServicePort> ports =
+                new ArrayList<>(List.of(port("redis", Ports.REDIS), port("agent-http", Ports.AGENT_HTTP)));
+        if (request.spec().monitoring().exporter() != null) {
+            ports.add(port(Exporter.PORT_NAME, Ports.EXPORTER));
+        }
+        return ports;
+    }
+
+    /** Returns a Service for the topology port, and one for each Redis pod. Those ignore readiness, as the slot map does. */
+    private List<Service> external() {
+        List<Service> services = new ArrayList<>();
+        services.add(service(
+                ResourceNames.outside(names.coordinators()),
+                ResourceNames.COORDINATOR,
+                List.of(port("topology", Ports.TOPOLOGY_OUTSIDE)),
+                false));
+        request.podsBySet().forEach((set, pods) -> {
+            for (int ordinal = 0; ordinal < pods; ordinal++) {
+                String pod = names.shardSet(set) + "-" + ordinal;
+                Service service = redis(ResourceNames.outside(pod));
+                service.getSpec().getSelector().put("statefulset.kubernetes.io/pod-name", pod);
+                service.getSpec().setPublishNotReadyAddresses(true);
+                services.add(service);
+            }
+        });
+        services.forEach(service ->
+                service.getSpec().setType(request.spec().network().podServices().name()));
         return services;
     }
 
@@ -51,6 +111,8 @@ final class Services {
      */
     private Service readWrite() {
         Service service = redis(names.readWrite());
+        Optional.ofNullable(request.spec().coordinators().shared())
+                .ifPresent(set -> service.getMetadata().getLabels().put(ResourceNames.MEMBER_OF, set));
         service.getSpec().setSelector(Map.of());
         service.getSpec().setPublishNotReadyAddresses(true);
         return service;
@@ -63,7 +125,7 @@ final class Services {
     }
 
     private Service sentinel() {
-        return service(names.sentinel(), ResourceNames.COORDINATOR, List.of(port("sentinel", Ports.TOPOLOGY)), false);
+        return service(names.sentinel(), ResourceNames.COORDINATOR, List.of(topologyPort("sentinel")), false);
     }
 
     private Service redis(String name) {
@@ -81,7 +143,8 @@ final class Services {
                 .withClusterIP(headless ? "None" : null)
                 // Pods must find each other in order to become ready.
                 .withPublishNotReadyAddresses(headless ? true : null)
-                .withSelector(names.selector(component))
+                .withSelector((component.equals(ResourceNames.COORDINATOR) ? request.coordinatorNames() : names)
+                        .selector(component))
                 .withPorts(ports)
                 .endSpec()
                 .build();

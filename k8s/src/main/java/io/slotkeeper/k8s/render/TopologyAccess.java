@@ -19,9 +19,11 @@ import java.util.TreeMap;
  */
 final class TopologyAccess {
     private final RedisClusterSpec spec;
+    private final boolean outsidePort;
 
-    TopologyAccess(RedisClusterSpec spec) {
-        this.spec = spec;
+    TopologyAccess(RenderRequest request) {
+        this.spec = request.spec();
+        this.outsidePort = request.hasOutsidePort();
     }
 
     List<EnvVar> environment() {
@@ -31,7 +33,7 @@ final class TopologyAccess {
             environment.add(Pods.env("SLOTKEEPER_TOPOLOGY_CERT_FILE", RedisPods.TLS_DIR + "/tls.crt"));
             environment.add(Pods.env("SLOTKEEPER_TOPOLOGY_KEY_FILE", RedisPods.TLS_DIR + "/tls.key"));
         }
-        if (spec.network().outside() != null) {
+        if (outsidePort) {
             environment.add(Pods.env("SLOTKEEPER_TOPOLOGY_OUTSIDE_PORT", Integer.toString(Ports.TOPOLOGY_OUTSIDE)));
         }
         return environment;
@@ -70,9 +72,9 @@ final class TopologyAccess {
      * Returns the topology ports that clients may reach. Omits a port that the spec assigns to the event bus bridge,
      * which takes precedence.
      */
-    static List<Integer> ports(RedisClusterSpec spec) {
+    List<Integer> ports() {
         List<Integer> ports = new ArrayList<>(List.of(Ports.TOPOLOGY));
-        if (spec.network().outside() != null) {
+        if (outsidePort) {
             ports.add(Ports.TOPOLOGY_OUTSIDE);
         }
         ports.remove(spec.coordinators().bridgePort());

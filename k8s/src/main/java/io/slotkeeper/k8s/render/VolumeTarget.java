@@ -6,14 +6,14 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.util.List;
 import java.util.Map;
 
-/** A backup target on a PersistentVolumeClaim that the user provides. */
-record VolumeTarget(String claim, ResourceNames names) implements BackupTarget {
+/** A path on a PersistentVolumeClaim that the user provides. */
+record VolumeTarget(String claim, String path) implements JobTarget {
     private static final String VOLUME = "backups";
     private static final String DIRECTORY = "/backups";
 
     @Override
     public String location() {
-        return DIRECTORY + "/" + names.prefix();
+        return DIRECTORY + "/" + path;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.slotkeeper.k8s.route;
 
+import io.slotkeeper.k8s.coordinators.ApiAccess;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +20,10 @@ public interface PrimaryFeed extends AutoCloseable {
         /**
          * Opens a feed, which connects in the background.
          *
-         * @param token the API token; empty if none is required
+         *
          * @param onChange called on another thread after {@link PrimaryFeed#latest} has changed
          */
-        PrimaryFeed open(List<URI> coordinators, Optional<String> token, Runnable onChange);
+        PrimaryFeed open(List<URI> coordinators, ApiAccess access, Runnable onChange);
     }
 
     /** Returns the newest announcement; empty before the first one. */
@@ -31,7 +32,7 @@ public interface PrimaryFeed extends AutoCloseable {
     /** Changes to another coordinator unless the current one proves within a second that it is alive. */
     void checkLiveness();
 
-    /** Returns whether a coordinator has rejected the token. */
+    /** Returns whether the token has been rejected or the CA may have changed, so the Secrets must be read again. */
     boolean isTokenRejected();
 
     @Override

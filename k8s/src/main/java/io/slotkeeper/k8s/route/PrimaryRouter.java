@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.k8s.api.RedisGroupSpec;
+import io.slotkeeper.k8s.coordinators.ApiAccess;
 import io.slotkeeper.k8s.coordinators.PodAddresses;
-import io.slotkeeper.k8s.render.ApiTokens;
 import io.slotkeeper.k8s.render.Ports;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.time.Clock;
@@ -58,7 +58,7 @@ public final class PrimaryRouter implements AutoCloseable {
         /** Returns the Services. */
         Stream<Service> services();
 
-        /** Returns the pods. */
+        /** Returns the pods, including those of shared coordinators. */
         Stream<Pod> pods();
     }
 
@@ -97,22 +97,33 @@ public final class PrimaryRouter implements AutoCloseable {
 
     /** Opens and closes feeds as needed, and moves the Services that are behind their feed. */
     void updateAll() {
-        Map<ResourceNames, List<Pod>> coordinators = caches.pods()
+        Map<ResourceNames, List<Pod>> byOwner = caches.pods()
                 .filter(PrimaryRouter::isRunningCoordinator)
-                .collect(Collectors.groupingBy(pod -> new ResourceNames(
-                        pod.getMetadata().getNamespace(),
-                        pod.getMetadata().getLabels().get(ResourceNames.GROUP),
-                        true)));
+                .collect(Collectors.groupingBy(PrimaryRouter::owner));
+        List<PrimaryService> services = caches.services()
+                .flatMap(service -> PrimaryService.of(service).stream())
+                .filter(service -> byOwner.containsKey(service.coordinators()))
+                .toList();
+        Map<ResourceNames, List<Pod>> coordinators = new HashMap<>();
+        services.forEach(service -> coordinators.put(service.names(), byOwner.get(service.coordinators())));
         for (ResourceNames names : List.copyOf(subscriptions.keySet())) {
             if (isOutdated(subscriptions.get(names), coordinators.getOrDefault(names, List.of()))) {
                 subscriptions.remove(names).feed().close();
             }
         }
         failing.retainAll(coordinators.keySet());
-        caches.services()
-                .flatMap(service -> PrimaryService.of(service).stream())
-                .filter(service -> coordinators.containsKey(service.names()))
-                .forEach(service -> tryUpdate(service, coordinators.get(service.names())));
+        services.forEach(service -> tryUpdate(service, coordinators.get(service.names())));
+    }
+
+    private static ResourceNames owner(Pod pod) {
+        Map<String, String> labels = pod.getMetadata().getLabels();
+        return labels.containsKey(ResourceNames.GROUP)
+                ? new ResourceNames(
+                        pod.getMetadata().getNamespace(), labels.get(ResourceNames.GROUP), ResourceNames.Kind.GROUP)
+                : new ResourceNames(
+                        pod.getMetadata().getNamespace(),
+                        labels.get(ResourceNames.COORDINATOR_SET),
+                        ResourceNames.Kind.COORDINATOR_SET);
     }
 
     private static boolean isRunningCoordinator(Pod pod) {
@@ -142,7 +153,7 @@ public final class PrimaryRouter implements AutoCloseable {
             update(
                     service,
                     subscriptions
-                            .computeIfAbsent(names, absent -> subscribe(names, coordinators))
+                            .computeIfAbsent(names, absent -> subscribe(service, coordinators))
                             .feed());
             failing.remove(names);
         } catch (RuntimeException e) {
@@ -152,14 +163,17 @@ public final class PrimaryRouter implements AutoCloseable {
         }
     }
 
-    private Subscription subscribe(ResourceNames names, List<Pod> coordinators) {
-        Optional<String> token = Optional.ofNullable(client.secrets()
-                        .inNamespace(names.namespace())
-                        .withName(names.api())
-                        .get())
-                .flatMap(ApiTokens::admin);
+    private Subscription subscribe(PrimaryService service, List<Pod> coordinators) {
+        ApiAccess access = ApiAccess.read(
+                name -> Optional.ofNullable(client.secrets()
+                        .inNamespace(service.names().namespace())
+                        .withName(name)
+                        .get()),
+                service.coordinators(),
+                coordinators,
+                service.names());
         PrimaryFeed feed = feeds.open(
-                List.copyOf(PodAddresses.urls(coordinators, Ports.HTTP).values()), token, announcements::release);
+                List.copyOf(PodAddresses.urls(coordinators, Ports.HTTP).values()), access, announcements::release);
         return new Subscription(feed, identities(coordinators), clock.instant());
     }
 

@@ -38,9 +38,16 @@ public record PrimaryService(ResourceNames names, Service service) {
     /** Returns empty unless the Service is the read-write Service of a group. */
     public static Optional<PrimaryService> of(Service service) {
         return Optional.ofNullable(service.getMetadata().getLabels().get(ResourceNames.GROUP))
-                .map(group -> new ResourceNames(service.getMetadata().getNamespace(), group, true))
+                .map(group -> new ResourceNames(service.getMetadata().getNamespace(), group, ResourceNames.Kind.GROUP))
                 .filter(names -> names.readWrite().equals(service.getMetadata().getName()))
                 .map(names -> new PrimaryService(names, service));
+    }
+
+    /** Returns the names of the resource that has the group's coordinators. */
+    ResourceNames coordinators() {
+        return Optional.ofNullable(service.getMetadata().getLabels().get(ResourceNames.MEMBER_OF))
+                .map(set -> new ResourceNames(names.namespace(), set, ResourceNames.Kind.COORDINATOR_SET))
+                .orElse(names);
     }
 
     /** Returns the pod that the Service selects. */

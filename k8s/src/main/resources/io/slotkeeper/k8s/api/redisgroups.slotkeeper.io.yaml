@@ -130,6 +130,37 @@ spec:
                     maximum: 10000.0
                     minimum: 1.0
                     type: "integer"
+                  keepDaily:
+                    description: "Number of days whose last backup is kept in addition.\
+                      \ Default: none."
+                    maximum: 10000.0
+                    minimum: 1.0
+                    type: "integer"
+                  keepWeekly:
+                    description: "Number of weeks whose last backup is kept in addition.\
+                      \ Default: none."
+                    maximum: 10000.0
+                    minimum: 1.0
+                    type: "integer"
+                  maxAgeHours:
+                    description: "Age in hours at which the coordinators report the\
+                      \ newest good backup as overdue. Default: none."
+                    maximum: 8784.0
+                    minimum: 1.0
+                    type: "integer"
+                  maxDropPercent:
+                    description: "If the keys or the size fall by more than this percentage,\
+                      \ the previous backup is kept until it is released. 100 turns\
+                      \ that off. Default: 30."
+                    maximum: 100.0
+                    minimum: 1.0
+                    type: "integer"
+                  podTemplate:
+                    description: "Pod template that is merged into the backup pods,\
+                      \ such as labels, a priority class or more containers. It cannot\
+                      \ replace what Slotkeeper depends on. Default: none."
+                    type: "object"
+                    x-kubernetes-preserve-unknown-fields: true
                   s3:
                     description: "S3-compatible storage for the backups. Set either\
                       \ volumeClaim or s3. Default: none."
@@ -146,6 +177,12 @@ spec:
                           \ CAs."
                         maxLength: 253
                         minLength: 1
+                        type: "string"
+                      encryption:
+                        description: "Server-side encryption to request: AES256, aws:kms\
+                          \ or aws:kms:KEY. Default: that of the bucket."
+                        maxLength: 2048
+                        pattern: "^(AES256|aws:kms(:[A-Za-z0-9_:/.-]+)?)$"
                         type: "string"
                       endpoint:
                         description: "URL of the server, such as https://minio.storage.svc:9000.\
@@ -222,6 +259,156 @@ spec:
                     \ or s3"
                   reason: "FieldValueInvalid"
                   rule: "has(self.volumeClaim) != has(self.s3)"
+              bootstrap:
+                description: "Backup or running server whose data a new group starts\
+                  \ with. Cannot be added later. Default: it starts empty."
+                properties:
+                  args:
+                    description: "Further flags of slotkeeper restore or slotkeeper\
+                      \ import, such as --verify. Default: none."
+                    items:
+                      type: "string"
+                    maxItems: 32
+                    type: "array"
+                  podTemplate:
+                    description: "Pod template that is merged into the bootstrap Job's\
+                      \ pod, such as labels, a priority class or more containers.\
+                      \ It cannot replace what Slotkeeper depends on. Default: none."
+                    type: "object"
+                    x-kubernetes-preserve-unknown-fields: true
+                  restore:
+                    description: "Backup to restore. Set either restore or server.\
+                      \ Default: none."
+                    properties:
+                      path:
+                        description: "Path of a backup, a series of backups or an\
+                          \ RDB file, below the root of the volume or below the S3\
+                          \ prefix."
+                        maxLength: 512
+                        minLength: 1
+                        type: "string"
+                      s3:
+                        description: "S3-compatible storage with the backup. Set either\
+                          \ volumeClaim or s3. Default: none."
+                        properties:
+                          bucket:
+                            description: "Name of an existing bucket."
+                            maxLength: 63
+                            minLength: 3
+                            pattern: "^[a-z0-9][a-z0-9._-]*[a-z0-9]$"
+                            type: "string"
+                          caSecretName:
+                            description: "Name of a Secret whose key ca.crt holds\
+                              \ the CA of the endpoint in PEM format. Default: the\
+                              \ public CAs."
+                            maxLength: 253
+                            minLength: 1
+                            type: "string"
+                          encryption:
+                            description: "Server-side encryption to request: AES256,\
+                              \ aws:kms or aws:kms:KEY. Default: that of the bucket."
+                            maxLength: 2048
+                            pattern: "^(AES256|aws:kms(:[A-Za-z0-9_:/.-]+)?)$"
+                            type: "string"
+                          endpoint:
+                            description: "URL of the server, such as https://minio.storage.svc:9000.\
+                              \ Default: Amazon S3."
+                            maxLength: 512
+                            pattern: "^https?://[^/@?#$ ]+(/[^@?#$ ]*)?$"
+                            type: "string"
+                          prefix:
+                            description: "Key prefix, such as redis/prod. Backups\
+                              \ are stored under PREFIX/NAMESPACE/CLUSTER. Default:\
+                              \ no prefix."
+                            maxLength: 512
+                            pattern: "^[A-Za-z0-9_=-][A-Za-z0-9_.=-]*(/[A-Za-z0-9_=-][A-Za-z0-9_.=-]*)*$"
+                            type: "string"
+                          region:
+                            description: "Region of the bucket. Default: the default\
+                              \ region of slotkeeper backup."
+                            maxLength: 64
+                            pattern: "^[A-Za-z0-9_-]+$"
+                            type: "string"
+                          secretName:
+                            description: "Name of a Secret with the keys AWS_ACCESS_KEY_ID,\
+                              \ AWS_SECRET_ACCESS_KEY and, optionally, AWS_SESSION_TOKEN.\
+                              \ Default: the credentials of serviceAccountName are\
+                              \ used."
+                            maxLength: 253
+                            minLength: 1
+                            type: "string"
+                          serviceAccountName:
+                            description: "Service account of the backup pods, for\
+                              \ web identity or container credentials. Default: the\
+                              \ service account of the other pods, which has no permissions."
+                            maxLength: 253
+                            minLength: 1
+                            type: "string"
+                        required:
+                        - "bucket"
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "S3 storage needs credentials: set secretName,\
+                            \ or serviceAccountName for a workload identity"
+                          reason: "FieldValueRequired"
+                          rule: "has(self.secretName) || has(self.serviceAccountName)"
+                      volumeClaim:
+                        description: "PersistentVolumeClaim with the backup. Set either\
+                          \ volumeClaim or s3. Default: none."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                    required:
+                    - "path"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "set either volumeClaim or s3"
+                      reason: "FieldValueInvalid"
+                      rule: "has(self.volumeClaim) != has(self.s3)"
+                  server:
+                    description: "Running server to import from. Set either restore\
+                      \ or server. Default: none."
+                    properties:
+                      caSecretName:
+                        description: "Name of a Secret whose key ca.crt holds the\
+                          \ source's CA. Default: the public CAs."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                      cutOver:
+                        default: false
+                        description: "If true, the source rejects writes as soon as\
+                          \ the copy is in sync. If false, the import follows the\
+                          \ source until you confirm that with kubectl attach. Default:\
+                          \ false."
+                        type: "boolean"
+                      secretKey:
+                        default: "password"
+                        description: "Key of the password in that Secret. Default:\
+                          \ password."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                      secretName:
+                        description: "Name of a Secret with the source's password.\
+                          \ Default: no password."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                      url:
+                        description: "redis://HOST:PORT, or rediss:// for TLS, of\
+                          \ a server, a Sentinel or any cluster node."
+                        maxLength: 300
+                        pattern: "^rediss?://[^/@ ]+$"
+                        type: "string"
+                    required:
+                    - "url"
+                    type: "object"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "set either restore or server"
+                  reason: "FieldValueInvalid"
+                  rule: "has(self.restore) != has(self.server)"
               containerSecurityContext:
                 description: "Overrides of the security context of all containers.\
                   \ Default: no capabilities, no privilege escalation, and a read-only\
@@ -353,6 +540,12 @@ spec:
                     maxLength: 512
                     minLength: 1
                     type: "string"
+                  podTemplate:
+                    description: "Pod template that is merged into the coordinator\
+                      \ pods, such as labels, a priority class or more containers.\
+                      \ It cannot replace what Slotkeeper depends on. Default: none."
+                    type: "object"
+                    x-kubernetes-preserve-unknown-fields: true
                   resources:
                     description: "Resource requests and limits of the coordinator\
                       \ container. Default: requests of 250m CPU and 512Mi memory,\
@@ -393,6 +586,18 @@ spec:
                           \ the same as the limits."
                         type: "object"
                     type: "object"
+                  shared:
+                    description: "Only for a RedisGroup: name of the RedisCoordinatorSet\
+                      \ in the same namespace that manages the group. Cannot be changed\
+                      \ later. Default: the resource has its own coordinators."
+                    maxLength: 63
+                    minLength: 1
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "a group cannot change its coordinators: create another\
+                        \ RedisGroup, and import the data with spec.bootstrap"
+                      reason: "FieldValueForbidden"
+                      rule: "self == oldSelf"
                   storageClassName:
                     description: "Storage class of the coordinators' volumes. Cannot\
                       \ be changed later. Default: the default storage class of the\
@@ -420,6 +625,38 @@ spec:
                   message: "the storage class of a volume cannot be changed"
                   reason: "FieldValueForbidden"
                   rule: "has(self.storageClassName) == has(oldSelf.storageClassName)"
+                - fieldPath: ".shared"
+                  message: "a group cannot change its coordinators: create another\
+                    \ RedisGroup, and import the data with spec.bootstrap"
+                  reason: "FieldValueForbidden"
+                  rule: "has(self.shared) == has(oldSelf.shared)"
+              encryption:
+                description: "Encryption of the connections to the coordinators. Default:\
+                  \ mutual TLS between agents and coordinators for a new resource."
+                properties:
+                  api:
+                    default: false
+                    description: "Whether the REST API, the stream and the bridge\
+                      \ of the coordinators use TLS. Default: false."
+                    type: "boolean"
+                  caSecretName:
+                    description: "Name of a Secret whose tls.crt and tls.key are a\
+                      \ CA, as cert-manager writes them for a Certificate with isCA.\
+                      \ Default: the Kubernetes operator creates and renews a CA."
+                    maxLength: 253
+                    minLength: 1
+                    type: "string"
+                  enabled:
+                    description: "Whether agents and coordinators use mutual TLS.\
+                      \ A change replaces the pods. Default: true for a new resource,\
+                      \ and unchanged for a running one."
+                    type: "boolean"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "api and caSecretName need encryption: remove them, or\
+                    \ enabled"
+                  reason: "FieldValueInvalid"
+                  rule: "!has(self.enabled) || self.enabled || !(self.api || has(self.caSecretName))"
               failover:
                 default:
                   leaseMillis: 1000
@@ -428,6 +665,11 @@ spec:
                   writeSafety: "Lease"
                 description: "Settings for failure detection and failover."
                 properties:
+                  allowDataLoss:
+                    description: "For caches: whether a shard serves again with the\
+                      \ data that is present, even if that is none. Default: the shard\
+                      \ waits for a pod that may have more, or for failover --force."
+                    type: "boolean"
                   failbackAfterSeconds:
                     description: "How long a shard must be healthy before it switches\
                       \ over to a replica in the preferred zone, in seconds. Default:\
@@ -462,6 +704,12 @@ spec:
                     description: "Whether to fail over a primary that the coordinators\
                       \ cannot reach although one of its replicas still can. Default:\
                       \ false."
+                    type: "boolean"
+                  uncleanRecovery:
+                    description: "With writeSafety Confirmed: whether a shard whose\
+                      \ pods are all back continues with the newest data, although\
+                      \ it may lack confirmed writes. Default: the shard waits for\
+                      \ failover --force."
                     type: "boolean"
                   writeSafety:
                     default: "Lease"
@@ -527,7 +775,8 @@ spec:
               masterName:
                 default: "mymaster"
                 description: "Master name that Sentinel clients ask for. Cannot be\
-                  \ changed later. Default: mymaster."
+                  \ changed later. With coordinators.shared, it is always the name\
+                  \ of the resource. Default: mymaster."
                 maxLength: 64
                 pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
                 type: "string"
@@ -548,6 +797,58 @@ spec:
                     description: "Whether to create a ConfigMap with a Grafana dashboard,\
                       \ labelled grafana_dashboard. Default: false."
                     type: "boolean"
+                  exporter:
+                    description: "Adds redis_exporter to every Redis pod; {} is enough.\
+                      \ Default: no exporter."
+                    properties:
+                      image:
+                        default: "oliver006/redis_exporter:v1.89.0"
+                        description: "Container image of redis_exporter. Default:\
+                          \ oliver006/redis_exporter:v1.89.0."
+                        maxLength: 512
+                        minLength: 1
+                        type: "string"
+                      resources:
+                        description: "Resource requests and limits of the exporter\
+                          \ container. Default: requests of 10m CPU and 32Mi memory,\
+                          \ and a memory limit of 128Mi."
+                        properties:
+                          claims:
+                            description: "Resource claims of the pod that this container\
+                              \ uses. Default: none."
+                            items:
+                              properties:
+                                name:
+                                  description: "Name of the resource claim."
+                                  type: "string"
+                                request:
+                                  description: "Name of one request in the claim.\
+                                    \ Default: all requests."
+                                  type: "string"
+                              type: "object"
+                            type: "array"
+                          limits:
+                            additionalProperties:
+                              anyOf:
+                              - type: "integer"
+                              - type: "string"
+                              pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                              x-kubernetes-int-or-string: true
+                            description: "Resource limits, such as memory: 2Gi. Default:\
+                              \ no limits."
+                            type: "object"
+                          requests:
+                            additionalProperties:
+                              anyOf:
+                              - type: "integer"
+                              - type: "string"
+                              pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"
+                              x-kubernetes-int-or-string: true
+                            description: "Resource requests, such as cpu: 500m. Default:\
+                              \ the same as the limits."
+                            type: "object"
+                        type: "object"
+                    type: "object"
                   serviceMonitor:
                     default: false
                     description: "Whether to create a ServiceMonitor. Requires the\
@@ -576,12 +877,37 @@ spec:
                     maxLength: 300
                     pattern: "^[^\\s:]+:[1-9][0-9]{0,4}$"
                     type: "string"
+                  podServices:
+                    description: "Creates a Service of this type for each Redis pod,\
+                      \ and gives its address to clients outside Kubernetes. Cannot\
+                      \ be combined with outside. Default: no such Services."
+                    enum:
+                    - "LoadBalancer"
+                    - "NodePort"
+                    type: "string"
                   policies:
                     default: true
                     description: "Whether to create NetworkPolicies that admit other\
                       \ pods only to the Redis, metrics, REST, topology and bridge\
                       \ ports. Default: true."
                     type: "boolean"
+                  serviceMetadata:
+                    description: "Labels and annotations of all Services. Default:\
+                      \ none."
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: "string"
+                        description: "Additional annotations. Default: none."
+                        maxProperties: 64
+                        type: "object"
+                      labels:
+                        additionalProperties:
+                          type: "string"
+                        description: "Additional labels. Default: none."
+                        maxProperties: 64
+                        type: "object"
+                    type: "object"
                 type: "object"
               paused:
                 default: false
@@ -757,6 +1083,7 @@ spec:
                 default:
                   image: "redis:7.2"
                   config: {}
+                  modules: []
                 description: "Image, configuration and resources of the Redis servers."
                 properties:
                   config:
@@ -911,7 +1238,7 @@ spec:
                       loadmodule:
                         description: "Set by Slotkeeper: leave it out."
                         enum:
-                        - "no value, because Slotkeeper sets it; remove it"
+                        - "no value; list modules in redis.modules instead"
                         x-kubernetes-preserve-unknown-fields: true
                       logfile:
                         description: "Set by Slotkeeper: leave it out."
@@ -1092,6 +1419,20 @@ spec:
                     maxLength: 512
                     minLength: 1
                     type: "string"
+                  modules:
+                    description: "Modules to load. Each is the path of a file in the\
+                      \ image, with its arguments, or the word bundled for all modules\
+                      \ of the Redis 8 image or of Valkey's bundle. Default: none."
+                    items:
+                      type: "string"
+                    maxItems: 32
+                    type: "array"
+                  podTemplate:
+                    description: "Pod template that is merged into the Redis pods,\
+                      \ such as labels, a priority class or more containers. It cannot\
+                      \ replace what Slotkeeper depends on. Default: none."
+                    type: "object"
+                    x-kubernetes-preserve-unknown-fields: true
                   resources:
                     description: "Resource requests and limits of the Redis container.\
                       \ Default: a request of 250m CPU, and no limits."
@@ -1177,6 +1518,11 @@ spec:
                 description: "TLS for the Redis servers. Cannot be added or removed\
                   \ later. Default: connections are not encrypted."
                 properties:
+                  announceNames:
+                    description: "Whether clients are directed to the pods' DNS names,\
+                      \ if the certificate has *.NAME-nodes.NAMESPACE.svc. It is decided\
+                      \ once, when the resource is created. Default: true."
+                    type: "boolean"
                   secretName:
                     description: "Name of a Secret with the keys tls.crt, tls.key\
                       \ and ca.crt, such as cert-manager creates."
@@ -1236,6 +1582,23 @@ spec:
                   type: "object"
                 maxItems: 100
                 type: "array"
+              volumeClaimMetadata:
+                description: "Labels and annotations of all volume claims. Default:\
+                  \ none."
+                properties:
+                  annotations:
+                    additionalProperties:
+                      type: "string"
+                    description: "Additional annotations. Default: none."
+                    maxProperties: 64
+                    type: "object"
+                  labels:
+                    additionalProperties:
+                      type: "string"
+                    description: "Additional labels. Default: none."
+                    maxProperties: 64
+                    type: "object"
+                type: "object"
               whenDeleted:
                 default: "Retain"
                 description: "Whether the volumes are kept (Retain) or deleted (Delete)\
@@ -1253,7 +1616,7 @@ spec:
               rule: "has(self.storage) == has(oldSelf.storage)"
             - fieldPath: ".auth"
               message: "a password cannot be added to or removed from an existing\
-                \ group; to rotate the password, see docs/kubernetes.md"
+                \ group; to rotate the password, see docs/kubernetes/security.md"
               reason: "FieldValueForbidden"
               rule: "has(self.auth) == has(oldSelf.auth)"
             - fieldPath: ".tls"
@@ -1261,6 +1624,11 @@ spec:
                 \ create another RedisGroup and migrate the data"
               reason: "FieldValueForbidden"
               rule: "has(self.tls) == has(oldSelf.tls)"
+            - fieldPath: ".bootstrap"
+              message: "bootstrap cannot be added to an existing group: use slotkeeper\
+                \ restore or slotkeeper import"
+              reason: "FieldValueForbidden"
+              rule: "!has(self.bootstrap) || has(oldSelf.bootstrap)"
           status:
             description: "Observed state of the group, as of the last reconciliation."
             properties:
@@ -1279,15 +1647,15 @@ spec:
                       description: "Generation of the spec that this condition describes."
                       type: "integer"
                     reason:
-                      description: "Machine-readable reason; docs/kubernetes.md lists\
-                        \ the values."
+                      description: "Machine-readable reason; docs/kubernetes/troubleshooting.md\
+                        \ lists the values."
                       type: "string"
                     status:
                       description: "True or False."
                       type: "string"
                     type:
                       description: "Ready, Progressing, Degraded, ScalingBlocked,\
-                        \ UpdateBlocked, BackupFailed or PodsColocated."
+                        \ UpdateBlocked, BackupFailed, PodsColocated or Bootstrapped."
                       type: "string"
                   required:
                   - "type"

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Becomes redis-server. Needs CONF_DIR, RUN_DIR, DATA_DIR, POD_IP, POD_NAME, CLUSTER; AUTH_DIR where there is a password, TLS_DIR where there is TLS.
-# BOOT_GUARD=yes starts the server fenced.
+# BOOT_GUARD=yes starts the server fenced. MODULES has one entry of redis.modules on each line.
+# With NODE_DOMAIN, the server directs clients to the names of the pods.
 set -eu
 umask 077
 
@@ -30,13 +31,32 @@ supports_vset() {
   printf 'port 0\nsave ""\n%s yes\n' "$VSET" | (cd "$RUN_DIR" && timeout 20 redis-server - 2>&1) | grep -q 'not listen anywhere'
 }
 
+# The directories are those that the entry points of the Redis 8 image and of Valkey's bundle search. A module that is also named by
+# its path is loaded only there, with its arguments.
+load_bundled_modules() {
+  found=
+  for file in /usr/local/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
+    [ -f "$file" ] || continue
+    found=yes
+    case $MODULES in *"$file"*) ;; *) printf 'loadmodule %s\n' "$file" ;; esac
+  done
+  [ -n "$found" ] || { echo "redis.modules has 'bundled', but this image has no bundled modules" >&2 && return 1; }
+}
+
 rm -f "$RUN_DIR/left"
 {
+  printf '%s\n' "${MODULES:-}" | while IFS= read -r module; do
+    case $module in '') ;; bundled) load_bundled_modules ;; *) printf 'loadmodule %s\n' "$module" ;; esac
+  done
   cat "$CONF_DIR/redis.conf"
   if ! grep -qi "^$VSET " "$CONF_DIR/redis.conf" && supports_vset; then printf '%s yes\n' "$VSET"; fi
   printf 'dir %s\npidfile %s\n' "$(quoted "$DATA_DIR")" "$(quoted "$DATA_DIR/redis.pid")"
   # The second is for kubectl port-forward and exec. Where pods share one, as in the tests, LOCAL_ADDRESS is empty.
   printf 'bind %s %s\ncluster-announce-ip %s\n' "$POD_IP" "${LOCAL_ADDRESS-127.0.0.1}" "$POD_IP"
+  # Redis 6 has no host names.
+  if [ -n "${NODE_DOMAIN:-}" ] && ! redis-server --version | grep -q ' v=6'; then
+    printf 'cluster-announce-hostname %s.%s\ncluster-preferred-endpoint-type hostname\n' "$POD_NAME" "$NODE_DOMAIN"
+  fi
   if [ -n "${TLS_DIR:-}" ]; then
     printf 'tls-cert-file %s\n' "$(quoted "$TLS_DIR/tls.crt")"
     printf 'tls-key-file %s\n' "$(quoted "$TLS_DIR/tls.key")"

@@ -31,7 +31,7 @@ class CrdTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(classes = {RedisCluster.class, RedisGroup.class})
+    @ValueSource(classes = {RedisCluster.class, RedisGroup.class, RedisCoordinatorSet.class})
     void theFileMatchesTheTypes(Class<? extends RedisResource> kind) throws IOException {
         Path file = RESOURCES.resolve(CrdManifest.file(kind));
         String text = Serialization.asYaml(GeneratedCrd.generate(kind, directory));
@@ -68,7 +68,7 @@ class CrdTest {
         JsonNode ofTypes = new ObjectMapper()
                 .readTree(Serialization.asJson(new RedisClusterSpec(
                         null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-                        null, null, null, null, null, null)));
+                        null, null, null, null, null, null, null, null, null)));
         List<String> differing = new ArrayList<>();
         compare("spec", spec(RedisCluster.class), ofTypes, differing);
         JsonNode ofGroup = new ObjectMapper()
@@ -107,6 +107,8 @@ class CrdTest {
                 network: {policies: false}
                 whenDeleted: Delete
                 paused: true
+                volumeClaimMetadata: {labels: {team: shop}}
+                bootstrap: {restore: {path: demo, volumeClaim: backups}}
                 """;
         assertThat(Clusters.group("demo", shared + "replicas: 4").clusterSpec())
                 .isEqualTo(Clusters.of("demo", shared + "shards: 1\nreplicasPerShard: 4")

@@ -20,7 +20,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Generates the CRD from the Java types, and adds what the generator cannot express. */
@@ -52,11 +55,13 @@ final class GeneratedCrd {
             Map.entry("conditions.lastTransitionTime", "Time at which the status last changed, in UTC."),
             Map.entry("conditions.message", "Human-readable details."),
             Map.entry("conditions.observedGeneration", "Generation of the spec that this condition describes."),
-            Map.entry("conditions.reason", "Machine-readable reason; docs/kubernetes.md lists the values."),
+            Map.entry(
+                    "conditions.reason",
+                    "Machine-readable reason; docs/kubernetes/troubleshooting.md lists the values."),
             Map.entry("conditions.status", "True or False."),
             Map.entry(
                     "conditions.type",
-                    "Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked, BackupFailed or PodsColocated."));
+                    "Ready, Progressing, Degraded, ScalingBlocked, UpdateBlocked, BackupFailed, PodsColocated or Bootstrapped."));
 
     private GeneratedCrd() {}
 
@@ -80,18 +85,18 @@ final class GeneratedCrd {
         limitQuantities(root);
         limitName(kind, root);
         keyConditions(root.getProperties().get("status").getProperties().get("conditions"));
-        openConfig(root.getProperties()
-                .get("spec")
-                .getProperties()
-                .get("redis")
-                .getProperties()
-                .get("config"));
-        boolean group = kind == RedisGroup.class;
+        Map<String, JSONSchemaProps> spec = root.getProperties().get("spec").getProperties();
+        Optional.ofNullable(spec.get("redis"))
+                .ifPresent(redis -> openConfig(redis.getProperties().get("config")));
         root.setDescription(
-                group
-                        ? "A Redis primary with replicas, without cluster mode, and its Slotkeeper coordinators."
-                        : "A sharded Redis cluster and its Slotkeeper coordinators.");
-        String subject = group ? "group" : "cluster";
+                switch (ResourceNames.Kind.of(kind)) {
+                    case CLUSTER -> "A sharded Redis cluster and its Slotkeeper coordinators.";
+                    case GROUP ->
+                        "A Redis primary with replicas, without cluster mode, and its Slotkeeper coordinators.";
+                    case COORDINATOR_SET -> "Slotkeeper coordinators that many RedisGroups share.";
+                });
+        String subject =
+                ResourceNames.Kind.of(kind).name().toLowerCase(Locale.ROOT).replace('_', ' ');
         root.getProperties().get("spec").setDescription("Desired state of the " + subject + ".");
         root.getProperties()
                 .get("status")
@@ -99,6 +104,10 @@ final class GeneratedCrd {
         Stream.of("podSecurityContext", "containerSecurityContext")
                 .map(root.getProperties().get("spec").getProperties()::get)
                 .forEach(GeneratedCrd::referToKubernetes);
+        Stream.of("redis", "coordinators", "backup", "bootstrap")
+                .map(spec::get)
+                .filter(Objects::nonNull)
+                .forEach(part -> part.getProperties().get("podTemplate").setType("object"));
         describe("", root);
         root.setRequired(List.of("spec"));
         return crd;
@@ -145,7 +154,7 @@ final class GeneratedCrd {
      * and must stay writable.
      */
     private static void limitName(Class<?> kind, JSONSchemaProps root) {
-        int maxLength = ResourceNames.maxNameLength(kind == RedisGroup.class);
+        int maxLength = ResourceNames.Kind.of(kind).maxNameLength();
         root.setXKubernetesValidations(List.of(new ValidationRuleBuilder()
                 .withRule("has(self.status) || self.metadata.name.matches('^[a-z]([-a-z0-9]{0," + (maxLength - 2)
                         + "}[a-z0-9])?$')")
@@ -171,7 +180,10 @@ final class GeneratedCrd {
                             new JSONSchemaPropsBuilder()
                                     .withDescription("Set by Slotkeeper: leave it out.")
                                     .withXKubernetesPreserveUnknownFields(true)
-                                    .withEnum(new TextNode("no value, because Slotkeeper sets it; remove it"))
+                                    .withEnum(new TextNode(
+                                            name.equals("loadmodule")
+                                                    ? "no value; list modules in redis.modules instead"
+                                                    : "no value, because Slotkeeper sets it; remove it"))
                                     .build());
         }
     }

@@ -3,6 +3,7 @@ package io.slotkeeper.k8s.coordinators;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.admin.ClientAccess;
 import io.slotkeeper.k8s.RestServer;
 import io.slotkeeper.k8s.api.MigrationSpec;
 import java.io.IOException;
@@ -44,7 +45,9 @@ class RestCoordinatorsTest {
     private CoordinatorApi clientThatFirstTries(URI other) {
         Map<String, URI> addresses = new LinkedHashMap<>(Map.of("demo-coordinator-1", other));
         addresses.put("demo-coordinator-0", server.address());
-        return new RestCoordinators(addresses, Optional.of("the-token"));
+        return new RestCoordinators(
+                addresses,
+                new ApiAccess(new ClientAccess(Optional.of("the-token"), Optional.empty()), Optional.empty()));
     }
 
     @AfterEach

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisCoordinatorSet;
 import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.mock.CustomResources;
 import io.slotkeeper.k8s.render.Images;
@@ -125,9 +126,10 @@ class InstallFilesTest {
     }
 
     private static String helm(String template, JsonNode values) {
-        // The values are all set, so no fallback applies.
-        Matcher placeholders =
-                PLACEHOLDER.matcher(template.replaceAll("\\((\\.Values\\.\\w+) \\| default .*\\)\\)", "$1"));
+        // The values are all set, so no fallback applies, and watchNamespaces is empty.
+        Matcher placeholders = PLACEHOLDER.matcher(template.replaceAll("(?s)\\{\\{- (range|with) .*?end }}\n", "")
+                .replaceAll("\\{\\{- (if not|end).*\n", "")
+                .replaceAll("\\((\\.Values\\.\\w+) \\| default .*\\)\\)", "$1"));
         return placeholders.replaceAll(placeholder -> {
             if (placeholder.group(2).equals("Release.Namespace")) {
                 return InstallFiles.NAMESPACE;
@@ -180,8 +182,8 @@ class InstallFilesTest {
                 clusters.add(document);
             }
         }
-        assertThat(clusters).hasSize(1);
-        assertThat(problems(Optional.empty(), clusters.get(0))).isEmpty();
+        assertThat(clusters).isNotEmpty().allSatisfy(resource -> assertThat(problems(Optional.empty(), resource))
+                .isEmpty());
     }
 
     static List<String> sampleFiles() {
@@ -359,7 +361,11 @@ class InstallFilesTest {
     }
 
     private static CustomResources api(JsonNode resource) {
-        return resource.path("kind").asText().equals("RedisGroup") ? GROUP_API : API;
+        return switch (resource.path("kind").asText()) {
+            case "RedisGroup" -> GROUP_API;
+            case "RedisCoordinatorSet" -> new CustomResources(RedisCoordinatorSet.class);
+            default -> API;
+        };
     }
 
     private static org.junit.jupiter.params.provider.Arguments refused(String spec, String where) {

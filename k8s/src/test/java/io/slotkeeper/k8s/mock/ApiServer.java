@@ -13,6 +13,7 @@ import io.fabric8.mockwebserver.Context;
 import io.fabric8.mockwebserver.MockWebServer;
 import io.slotkeeper.k8s.api.CrdManifest;
 import io.slotkeeper.k8s.api.RedisCluster;
+import io.slotkeeper.k8s.api.RedisCoordinatorSet;
 import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.reconcile.ClusterReconciler;
@@ -56,6 +57,8 @@ public final class ApiServer implements AutoCloseable {
     public ApiServer() {
         dispatcher.expectCustomResource(CLUSTERS);
         dispatcher.expectCustomResource(GROUPS);
+        dispatcher.expectCustomResource(
+                CustomResourceDefinitionContext.fromCrd(CrdManifest.load(RedisCoordinatorSet.class)));
         dispatcher.expectCustomResource(new CustomResourceDefinitionContext.Builder()
                 .withGroup("monitoring.coreos.com")
                 .withVersion("v1")

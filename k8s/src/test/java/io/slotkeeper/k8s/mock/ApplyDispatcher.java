@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.server.mock.KubernetesCrudDispatcher;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.fabric8.mockwebserver.crud.AttributeSet;
@@ -12,8 +13,7 @@ import io.fabric8.mockwebserver.http.Buffer;
 import io.fabric8.mockwebserver.http.Headers;
 import io.fabric8.mockwebserver.http.MockResponse;
 import io.fabric8.mockwebserver.http.RecordedRequest;
-import io.slotkeeper.k8s.api.RedisCluster;
-import io.slotkeeper.k8s.api.RedisGroup;
+import io.slotkeeper.k8s.api.CrdManifest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /**
  * Extends the mock API server's CRUD mode with server-side apply, defaults and validation for the custom resources, and
@@ -35,8 +36,8 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String STATUS = "/status";
     private static final int UNPROCESSABLE = 422;
-    private static final CustomResources CLUSTERS = new CustomResources(RedisCluster.class);
-    private static final CustomResources GROUPS = new CustomResources(RedisGroup.class);
+    private static final Map<String, CustomResources> BY_PLURAL =
+            CrdManifest.KINDS.stream().collect(Collectors.toMap(HasMetadata::getPlural, CustomResources::new));
 
     private final Map<String, JsonNode> applied = new ConcurrentHashMap<>();
     private final List<Call> calls = new CopyOnWriteArrayList<>();
@@ -111,14 +112,16 @@ class ApplyDispatcher extends KubernetesCrudDispatcher {
     @Override
     public void processEvent(
             String path, AttributeSet query, AttributeSet before, GenericKubernetesResource resource, String now) {
-        boolean group = path.contains("/redisgroups");
-        if (now == null || !(group || path.contains("/redisclusters"))) {
+        Optional<String> plural = BY_PLURAL.keySet().stream()
+                .filter(name -> path.contains("/" + name))
+                .findFirst();
+        if (now == null || plural.isEmpty()) {
             super.processEvent(path, query, before, resource, now);
             return;
         }
         Optional<JsonNode> old = Optional.ofNullable(before).map(map::get).map(ApplyDispatcher::parse);
         JsonNode desired = parse(now);
-        CustomResources kind = group ? GROUPS : CLUSTERS;
+        CustomResources kind = BY_PLURAL.get(plural.get());
         kind.addDefaults(desired);
         List<String> problems = kind.problems(old, desired);
         if (!problems.isEmpty()) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class GroupReconcilerTest extends ReconcilerFixture {
-    private static final ResourceNames NAMES = new ResourceNames("ns", "demo", true);
+    private static final ResourceNames NAMES = new ResourceNames("ns", "demo", ResourceNames.Kind.GROUP);
 
     private final FakeCoordinators ofGroup = FakeCoordinators.ofGroup("demo", 3);
     private final List<String> disconnected = new ArrayList<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.slotkeeper.k8s.render.ResourceNames;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,17 @@ class PodDiagnosisTest {
     @Test
     void podsThatStartAreCounted() {
         assertThat(diagnose(set(1), pods(STARTING, STARTING))).contains("demo-shard-0 has 1 of 2 pods ready");
+    }
+
+    /** A pod that cannot start is replaced at once, which would lose the keys of a running server. */
+    @Test
+    void onlyTheServerDecidesWhetherAPodCanStart() {
+        List<Pod> pods = pods(
+                "{containerStatuses: [{name: redis, state: {running: {}}}, {name: logs, state: {waiting: {reason: ErrImagePull}}}]}",
+                "{containerStatuses: [{name: logs, state: {running: {}}}, {name: redis, state: {waiting: {reason: ErrImagePull}}}]}");
+        pods.forEach(pod -> pod.getMetadata().getLabels().put(ResourceNames.COMPONENT, ResourceNames.REDIS));
+
+        assertThat(pods).extracting(PodDiagnosis::cannotStart).containsExactly(false, true);
     }
 
     private static Optional<String> diagnose(StatefulSet set, List<Pod> pods) {

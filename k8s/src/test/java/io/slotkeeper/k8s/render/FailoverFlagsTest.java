@@ -10,10 +10,15 @@ import org.junit.jupiter.api.Test;
 class FailoverFlagsTest {
     @Test
     void clustersAndGroupsPassTheirFailoverSettingsToTheCoordinators() {
-        String spec = "failover: {writeSafety: Confirmed, preferredZone: eu-1a, failbackAfterSeconds: 300}";
+        String spec =
+                "failover: {writeSafety: Confirmed, uncleanRecovery: true, preferredZone: eu-1a, failbackAfterSeconds: 300}";
         for (RedisResource resource : List.<RedisResource>of(Clusters.of("demo", spec), Clusters.group("demo", spec))) {
             assertThat(arguments(resource))
-                    .contains("--write-safety=confirmed", "--preferred-zone=eu-1a", "--failback-after=300s");
+                    .contains(
+                            "--write-safety=confirmed",
+                            "--unclean-recovery=true",
+                            "--preferred-zone=eu-1a",
+                            "--failback-after=300s");
         }
     }
 

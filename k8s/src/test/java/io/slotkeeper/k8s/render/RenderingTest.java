@@ -14,7 +14,11 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.slotkeeper.k8s.Clusters;
 import io.slotkeeper.k8s.api.RedisCluster;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -28,14 +32,14 @@ class RenderingTest {
                 .containsExactly(
                         "ServiceAccount demo-pods",
                         "ConfigMap demo-nodes",
-                        "ConfigMap demo-coordinator",
+                        "PodDisruptionBudget demo-nodes",
                         "Service demo",
                         "Service demo-nodes",
                         "Service demo-coordinator",
                         "Service demo-stream",
                         "NetworkPolicy demo-nodes",
                         "NetworkPolicy demo-coordinator",
-                        "PodDisruptionBudget demo-nodes",
+                        "ConfigMap demo-coordinator",
                         "PodDisruptionBudget demo-coordinator",
                         "StatefulSet demo-coordinator",
                         "PodDisruptionBudget demo-shard-0",
@@ -309,11 +313,44 @@ class RenderingTest {
     @Test
     void podFingerprintsAreStable() {
         String images = "agent: {image: 'agent:1'}\nredis: {image: 'redis:7.2'";
-        assertThat(template(spec -> spec.append(images).append("}\n"))).isEqualTo("1d5093fdc757f347");
+        assertThat(template(spec -> spec.append(images).append("}\n"))).isEqualTo("d4b2c83d0631c685");
         assertThat(template(spec -> spec.append(images)
                         .append(", config: {maxmemory: 1gb, save: 60 1000, tcp-backlog: 1024}}\n")
                         .append("storage: {size: 1Gi}\nauth: {secretName: pw}\ntls: {secretName: tls}\n")))
-                .isEqualTo("f89d5c17837a1a4f");
+                .isEqualTo("83d44eca0b97f598");
+    }
+
+    /** Release 0.3.0 rendered this fingerprint for the same spec. */
+    @Test
+    void podsOfRelease03KeepTheirTemplateUntilTheSpecChanges() {
+        Inherited running = new Inherited(Encryption.OFF, Optional.empty(), Set.of("e72ced0d566a4ef3"));
+        Function<String, String> fingerprint = image -> {
+            RenderRequest fresh = RenderRequest.ofSpec(
+                    Clusters.of("demo", "agent: {image: '" + image + "'}\nredis: {image: 'redis:7.2'}"), IMAGES, "");
+            return new RedisPods(new RenderRequest(
+                            fresh.cluster(),
+                            IMAGES,
+                            fresh.podsBySet(),
+                            3,
+                            fresh.directives(),
+                            "",
+                            true,
+                            new TreeMap<>(),
+                            false,
+                            Optional.empty(),
+                            "",
+                            fresh.cluster(),
+                            running))
+                    .render(0, 2)
+                    .getSpec()
+                    .getTemplate()
+                    .getMetadata()
+                    .getAnnotations()
+                    .get(ResourceNames.RENDERED);
+        };
+
+        assertThat(fingerprint.apply("agent:1")).isEqualTo("e72ced0d566a4ef3");
+        assertThat(fingerprint.apply("agent:2")).isNotEqualTo("e72ced0d566a4ef3");
     }
 
     @Test

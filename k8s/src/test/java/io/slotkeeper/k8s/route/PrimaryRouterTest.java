@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.k8s.coordinators.ApiAccess;
 import io.slotkeeper.k8s.mock.ApiServer;
 import io.slotkeeper.k8s.render.ResourceNames;
 import java.net.URI;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("full")
 class PrimaryRouterTest implements PrimaryRouter.Caches {
-    private static final ResourceNames NAMES = new ResourceNames("ns", "demo", true);
+    private static final ResourceNames NAMES = new ResourceNames("ns", "demo", ResourceNames.Kind.GROUP);
 
     private final ApiServer api = new ApiServer();
     private final List<FakeFeed> feeds = new CopyOnWriteArrayList<>();
@@ -123,8 +124,8 @@ class PrimaryRouterTest implements PrimaryRouter.Caches {
         return services().findFirst().flatMap(PrimaryService::of).orElseThrow();
     }
 
-    private PrimaryFeed open(List<URI> addresses, Optional<String> token, Runnable onChange) {
-        assertThat(token).as("there is no Secret").isEmpty();
+    private PrimaryFeed open(List<URI> addresses, ApiAccess access, Runnable onChange) {
+        assertThat(access.client().token()).as("there is no Secret").isEmpty();
         FakeFeed feed = new FakeFeed(addresses, onChange);
         feeds.add(feed);
         return feed;

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /** Installs and upgrades the Kubernetes operator with the commands of docs/kubernetes.md. */
 final class Chart {
     private static final String NAMESPACE = "slotkeeper-system";
+    private static final String CURRENT =
+            Environment.DEPLOY.resolve("helm/slotkeeper").toString();
     private static final Pattern CRD_COMMAND = Pattern.compile("kubectl apply[^`\\n]*crd\\.yaml");
 
     private static boolean isCurrent;
@@ -26,7 +28,7 @@ final class Chart {
         String images = Environment.images();
         if (!isCurrent) {
             Commands.run(crdCommand());
-            install(Environment.DEPLOY.resolve("helm/slotkeeper").toString(), images, "--reuse-values");
+            install(CURRENT, images, "--reuse-values");
             isCurrent = true;
         }
     }
@@ -37,8 +39,29 @@ final class Chart {
         String images = Environment.previousImages();
         isCurrent = false;
         Commands.run("helm uninstall slotkeeper --ignore-not-found --wait --namespace " + NAMESPACE);
-        Commands.run("kubectl delete crd redisclusters.slotkeeper.io --ignore-not-found");
+        Commands.run(
+                "kubectl delete crd redisclusters.slotkeeper.io rediscoordinatorsets.slotkeeper.io --ignore-not-found");
         install(chart, images, "--reset-values");
+    }
+
+    /** Installs this version with Roles in one namespace, and no other rights. */
+    static synchronized void installFor(Namespace watched) {
+        installCurrent();
+        isCurrent = false;
+        install(CURRENT, Environment.images(), "--set=watchNamespaces={" + watched.name() + "}");
+    }
+
+    /** Undoes {@link #installFor}. */
+    static synchronized void watchAllNamespaces() {
+        install(CURRENT, Environment.images(), "--reset-values");
+    }
+
+    /** Returns the metrics of each of the operator's pods. */
+    static List<String> metrics() {
+        Namespace namespace = new Namespace(NAMESPACE);
+        return namespace.list("pods").keySet().stream()
+                .map(pod -> namespace.metrics(pod, 8080))
+                .toList();
     }
 
     private static void install(String chart, String images, String valuesOption) {

@@ -33,17 +33,28 @@ final class ClientPod {
             ClientMain.class.getName(),
             WriteLoad.class.getName(),
             HostAndPort.class.getName(),
+            "com.fasterxml.jackson.core.JsonParser",
+            "io.slotkeeper.client.RetryPolicy",
+            "io.slotkeeper.client.jedis.JedisAdapter",
             "io.slotkeeper.local.HashTags",
+            "io.slotkeeper.net.UrlAuthority",
             "io.slotkeeper.core.slot.KeySlot",
             "org.apache.commons.pool2.ObjectPool",
             "org.slf4j.Logger",
             "redis.clients.authentication.core.Token");
 
     private final Cluster cluster;
+    private final Class<?> program;
     private String login = "\n\n";
 
     ClientPod(Cluster cluster) {
+        this(cluster, cluster.standalone() ? GroupClientMain.class : ClientMain.class);
+    }
+
+    /** Starts a pod for a program that has the modes of {@link ClientMain}. */
+    ClientPod(Cluster cluster, Class<?> program) {
         this.cluster = cluster;
+        this.program = program;
         start();
     }
 
@@ -126,8 +137,7 @@ final class ClientPod {
         return cluster.namespace()
                 .command("exec -i " + POD
                         + " -- java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m -Dslf4j.internal.verbosity=ERROR -cp /tmp/* "
-                        + (cluster.standalone() ? GroupClientMain.class : ClientMain.class).getName() + " " + mode + " "
-                        + cluster.name());
+                        + program.getName() + " " + mode + " " + cluster.name() + " " + cluster.standalone());
     }
 
     private static Path location(String className) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
@@ -144,8 +145,18 @@ record Cluster(Namespace namespace, String name, boolean standalone) {
         return namespace.get("pod " + pod).at("/spec/nodeName").asText();
     }
 
-    /** Reads a path of the coordinators' API through the API server. */
+    /** Reads a path of the coordinators' API through the API server. For a while, that still picks the pod of a lost machine. */
     String api(String path) {
+        return Awaitility.await(path)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .atMost(TIMEOUT)
+                .ignoreExceptionsMatching(
+                        failure -> String.valueOf(failure.getMessage()).contains("error trying to reach service"))
+                .until(() -> readApi(path), Objects::nonNull);
+    }
+
+    private String readApi(String path) {
         return namespace.kubectl("get --raw /api/v1/namespaces/" + namespace.name() + "/services/" + name
                 + (standalone ? "-group" : "") + "-stream:http/proxy" + path);
     }

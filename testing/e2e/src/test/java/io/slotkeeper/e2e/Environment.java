@@ -27,6 +27,15 @@ final class Environment {
         return require("E2E_VALKEY_IMAGE", "needs a Valkey image");
     }
 
+    /** Returns a Redis image that has a module named {@code hello} where Redis 8 has its own. */
+    static String moduleImage() {
+        return require("E2E_MODULE_IMAGE", "needs an image with the test module");
+    }
+
+    static String s3Image() {
+        return require("E2E_S3_IMAGE", "needs a SeaweedFS image");
+    }
+
     /** Returns the program that switches nodes, with the arguments {@code off NODE...} and {@code on NODE...}. */
     static String power() {
         return require("E2E_POWER", "needs a program that cuts the power of nodes");

@@ -1,6 +1,10 @@
 package io.slotkeeper.e2e;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +19,9 @@ abstract class KubernetesTest {
     static final String SMALL = "shards: 1, storage: {size: 1Gi}, failover: {leaseMillis: 3000}";
 
     static final String ONE_COORDINATOR = "coordinators: {count: 1}";
+
+    /** The overrides that make a sample fit on a test machine, without braces. */
+    static final String SMALL_SAMPLE = ONE_COORDINATOR + ", failover: {leaseMillis: 3000}";
 
     Namespace namespace;
     Cluster cluster;
@@ -41,7 +48,7 @@ abstract class KubernetesTest {
                 namespace.dump(Path.of("target", "e2e", namespace.name()));
             } finally {
                 // Waiting for the namespace would take a minute, in proportion to its pods' grace period.
-                namespace.kubectl("delete rdc,rdg --all");
+                namespace.kubectl("delete rdc,rdg,rdcs --all");
                 namespace.kubectl("delete namespace --wait=false " + namespace.name());
             }
         }
@@ -49,5 +56,22 @@ abstract class KubernetesTest {
 
     static List<String> nodes() {
         return Commands.words(Commands.run("kubectl get nodes -o jsonpath={.items[*].metadata.name}"));
+    }
+
+    /** Applies a sample, with a YAML mapping merged into its spec. */
+    Cluster applySample(String sample, String name, String overrides) throws IOException {
+        ObjectMapper yaml = new YAMLMapper();
+        Path file = Environment.DEPLOY.resolve("samples/" + sample + ".yaml");
+        boolean standalone = false;
+        for (JsonNode document : yaml.readerFor(JsonNode.class)
+                .<JsonNode>readValues(Files.readString(file))
+                .readAll()) {
+            if (document.path("apiVersion").asText().startsWith("slotkeeper.io/")) {
+                yaml.readerForUpdating(document.path("spec")).readValue(overrides);
+                standalone = document.path("kind").asText().equals("RedisGroup");
+            }
+            namespace.apply(document.toString());
+        }
+        return new Cluster(namespace, name, standalone);
     }
 }

@@ -6,6 +6,7 @@ import io.slotkeeper.testkit.History;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,8 +28,15 @@ class LifecycleIT extends KubernetesTest {
         cluster.apply("shards: 2, storage: {size: 1Gi}, failover: {leaseMillis: 3000}, update: {maxShards: 2}");
         client = new ClientPod(cluster);
         cluster.awaitSettled();
+        Cluster pinned = createWithPinnedImages();
+        Map<String, Set<String>> pinnedPods =
+                Map.of("redis", pinned.uids("redis"), "coordinator", pinned.uids("coordinator"));
 
         planned("upgrade", this::upgrade);
+        pinned.awaitSettled();
+        pinnedPods.forEach(
+                (component, uids) -> assertThat(pinned.uids(component)).isEqualTo(uids));
+        pinned.delete();
         planned("pod deletion", this::deleteThePrimarysPod);
         planned("drain", this::drainANode);
         planned("scaling from 2 to 4", () -> scale(4));
@@ -36,6 +44,16 @@ class LifecycleIT extends KubernetesTest {
         cutThePowerOfAPrimary();
 
         client.verify(History.of(histories));
+    }
+
+    private Cluster createWithPinnedImages() {
+        String images = Environment.previousImages();
+        Cluster pinned = new Cluster(namespace, "pinned", true);
+        pinned.apply("replicas: 1, storage: {size: 1Gi}, failover: {leaseMillis: 3000}, agent: {image: '"
+                + images.replace("%s", "agent") + "'}, coordinators: {count: 1, image: '"
+                + images.replace("%s", "coordinator") + "'}");
+        pinned.awaitSettled();
+        return pinned;
     }
 
     private void planned(String what, Runnable step) {

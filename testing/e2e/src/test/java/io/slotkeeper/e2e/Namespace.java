@@ -51,6 +51,11 @@ record Namespace(String name) {
         Commands.run(command("apply -f -"), ("---\n" + yaml).getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Reads the metrics of a pod through the API server. */
+    String metrics(String pod, int port) {
+        return kubectl("get --raw /api/v1/namespaces/" + name + "/pods/" + pod + ":" + port + "/proxy/metrics");
+    }
+
     /** Creates or replaces a Secret. */
     void secret(String secret, Map<String, String> data) {
         ObjectNode json =

@@ -2,12 +2,7 @@ package io.slotkeeper.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -18,8 +13,8 @@ class SamplesIT extends KubernetesTest {
 
     @Test
     void theCacheRefusesToScaleInWithoutMemory() throws IOException {
-        Cluster cache =
-                apply("cache", "cache", "{shards: 2, redis: {config: {maxmemory: 32mb}, " + SMALL_REQUESTS + "}}");
+        Cluster cache = applySample(
+                "cache", "cache", "{shards: 2, redis: {config: {maxmemory: 32mb}, " + SMALL_REQUESTS + "}}");
         cache.awaitSettled();
         // These keys are in the slots 3300 and 15495, so each shard gets 15 MB.
         for (String key : List.of("b", "a")) {
@@ -48,7 +43,7 @@ class SamplesIT extends KubernetesTest {
 
     @Test
     void theProductionSampleServesEvenWithoutThePrometheusOperator() throws IOException {
-        Cluster orders = apply(
+        Cluster orders = applySample(
                 "production",
                 "orders",
                 "{shards: 1, redis: {" + SMALL_REQUESTS + "}, coordinators: {" + SMALL_REQUESTS + "}}");
@@ -63,19 +58,5 @@ class SamplesIT extends KubernetesTest {
         assertThat(Commands.json(orders.api("/v1/status")).path("nodes").findValuesAsText("zone"))
                 .hasSize(3)
                 .doesNotHaveDuplicates();
-    }
-
-    private Cluster apply(String sample, String name, String overrides) throws IOException {
-        ObjectMapper yaml = new YAMLMapper();
-        Path file = Environment.DEPLOY.resolve("samples/" + sample + ".yaml");
-        for (JsonNode document : yaml.readerFor(JsonNode.class)
-                .<JsonNode>readValues(Files.readString(file))
-                .readAll()) {
-            if (document.path("kind").asText().equals("RedisCluster")) {
-                yaml.readerForUpdating(document.path("spec")).readValue(overrides);
-            }
-            namespace.apply(document.toString());
-        }
-        return new Cluster(namespace, name);
     }
 }

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.slotkeeper.k8s.api.RedisGroup;
+import io.slotkeeper.k8s.api.RedisResource;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Set;
@@ -14,16 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether the Kubernetes operator can watch {@code RedisGroup} resources. After an upgrade it may not, because
+ * Finds out whether the Kubernetes operator can watch a kind that a later release has added. After an upgrade it may not, because
  * Helm installs no new CRD, and users may maintain the RBAC rules themselves.
  *
  * @param namespaces the watched namespaces; empty for all
  */
-record GroupAvailability(KubernetesClient client, Set<String> namespaces) {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupAvailability.class);
+record KindAvailability(Class<? extends RedisResource> kind, KubernetesClient client, Set<String> namespaces) {
+    private static final Logger LOG = LoggerFactory.getLogger(KindAvailability.class);
 
     /**
-     * Returns whether the CRD is installed and the groups may be listed. Blocks.
+     * Returns whether the CRD is installed and its resources may be listed. Blocks.
      *
      * @throws KubernetesClientException if the API server gives no clear answer
      */
@@ -31,10 +31,10 @@ record GroupAvailability(KubernetesClient client, Set<String> namespaces) {
         ListOptions one = new ListOptionsBuilder().withLimit(1L).build();
         try {
             if (namespaces.isEmpty()) {
-                client.resources(RedisGroup.class).inAnyNamespace().list(one);
+                client.resources(kind).inAnyNamespace().list(one);
             }
             for (String namespace : namespaces) {
-                client.resources(RedisGroup.class).inNamespace(namespace).list(one);
+                client.resources(kind).inNamespace(namespace).list(one);
             }
             return true;
         } catch (KubernetesClientException e) {
@@ -64,7 +64,7 @@ record GroupAvailability(KubernetesClient client, Set<String> namespaces) {
         try {
             return check();
         } catch (KubernetesClientException e) {
-            LOG.debug("Cannot check whether RedisGroup is installed: {}", e.getMessage());
+            LOG.debug("Cannot check whether {} is installed: {}", kind.getSimpleName(), e.getMessage());
             return false;
         }
     }

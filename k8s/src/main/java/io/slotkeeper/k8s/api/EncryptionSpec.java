@@ -1,0 +1,45 @@
+package io.slotkeeper.k8s.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The encryption of Slotkeeper's own connections.
+ *
+ * @param enabled whether agents and coordinators use mutual TLS; null to keep what a running resource has
+ * @param caSecretName the Secret with the CA that issues the certificates; null for one that the Kubernetes operator creates
+ * @param api whether REST, the stream and the bridge use TLS
+ */
+@ValidationRule(
+        value = "!has(self.enabled) || self.enabled || !(self.api || has(self.caSecretName))",
+        message = "api and caSecretName need encryption: remove them, or enabled",
+        reason = "FieldValueInvalid")
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record EncryptionSpec(
+        @JsonPropertyDescription("Whether agents and coordinators use mutual TLS. A change replaces the pods."
+                + " Default: true for a new resource, and unchanged for a running one.")
+        Boolean enabled,
+
+        @JsonPropertyDescription(
+                "Name of a Secret whose tls.crt and tls.key are a CA, as cert-manager writes them for a Certificate"
+                        + " with isCA. Default: the Kubernetes operator creates and renews a CA.")
+        @Size(min = 1, max = 253)
+        String caSecretName,
+
+        @JsonPropertyDescription("Whether the REST API, the stream and the bridge of the coordinators use TLS.")
+        @Default("false")
+        Boolean api) {
+    public EncryptionSpec {
+        api = Objects.requireNonNullElse(api, false);
+    }
+
+    /** Returns whether the spec asks for mutual TLS; empty if it leaves that open. */
+    public Optional<Boolean> requested() {
+        return Optional.ofNullable(enabled).or(() -> Optional.of(true).filter(implied -> api || caSecretName != null));
+    }
+}

@@ -1,0 +1,240 @@
+package io.slotkeeper.k8s.reconcile;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.slotkeeper.certs.Credential;
+import io.slotkeeper.certs.Pem;
+import io.slotkeeper.core.protocol.AgentScope;
+import io.slotkeeper.k8s.api.RedisResource;
+import io.slotkeeper.k8s.render.ResourceNames;
+import io.slotkeeper.k8s.render.Secrets;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Issues and renews the certificates of agents and coordinators. Pods reload them without a restart, but up to minutes apart, so a new CA
+ * is trusted everywhere before it is used:
+ *
+ * <pre>
+ * condition                                                        action
+ * the own CA is missing, or has used two thirds of its validity    create one
+ * the CA is not in the coordinators' ca.crt                        add it; the agents copy that file
+ * it has been there for ten minutes                                issue the coordinators' certificate from it, and then the agents'
+ * the coordinators' certificate is an hour old                     remove all other CAs
+ * a certificate has used two thirds of its validity                issue it again
+ * </pre>
+ *
+ * <p>Methods block.
+ *
+ * @param owner the resource that has the coordinators and the CA
+ */
+record Certificates(ClusterActions actions, RedisResource owner) {
+    static final Duration TRUST_DELAY = Duration.ofMinutes(10);
+    static final Duration DISTRUST_DELAY = Duration.ofHours(1);
+
+    private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
+    private static final Duration VALIDITY = Duration.ofDays(365);
+    private static final String TRUSTED_SINCE = "slotkeeper.io/ca-trusted-since";
+    private static final String CERTIFICATE = "tls.crt";
+    private static final String KEY = "tls.key";
+    private static final String AUTHORITIES = "ca.crt";
+
+    /** Brings the Secrets up to date. Returns false, and reports the reason, if pods could not start with them. */
+    boolean ensure() {
+        ResourceNames names = ResourceNames.of(owner);
+        try {
+            Credential authority = authority(names);
+            Secret coordinators =
+                    ownsCoordinators() ? renewCoordinators(authority, names) : required(names.coordinatorCertificate());
+            if (actions.names().hasNodes()) {
+                renewAgents(authority, coordinators);
+            }
+            return true;
+        } catch (NameTakenException e) {
+            actions.report().nameTaken(e.secret, "");
+        } catch (GeneralSecurityException e) {
+            actions.report().refused("SecretMissing", "encryption: " + e.getMessage());
+        }
+        return false;
+    }
+
+    private Credential authority(ResourceNames names) throws GeneralSecurityException {
+        String given = owner.clusterSpec().encryption().caSecretName();
+        if (given != null || !ownsCoordinators()) {
+            String name = Objects.requireNonNullElse(given, names.authority());
+            return credential(required(name))
+                    .filter(found -> found.certificate().getBasicConstraints() >= 0)
+                    .orElseThrow(() -> new GeneralSecurityException(
+                            "the Secret " + name + " has no CA in tls.crt and tls.key: set isCA in its Certificate"));
+        }
+        Optional<Secret> secret = own(names.authority());
+        Optional<Credential> kept = secret.flatMap(Certificates::credential).filter(found -> !isDue(found));
+        Credential authority = kept.isPresent()
+                ? kept.get()
+                : Credential.newAuthority(
+                        "CN=" + names.prefix() + " " + now().getEpochSecond(), now(), AUTHORITY_VALIDITY);
+        save(secret, Secrets.create(owner, names.authority(), files(authority)));
+        return authority;
+    }
+
+    private Secret renewCoordinators(Credential authority, ResourceNames names) throws GeneralSecurityException {
+        Optional<Secret> secret = own(names.coordinatorCertificate());
+        Set<X509Certificate> trusted =
+                new LinkedHashSet<>(secret.map(Certificates::authorities).orElse(List.of()));
+        Instant since = trusted.add(authority.certificate())
+                ? now()
+                : secret.map(found -> found.getMetadata().getAnnotations().get(TRUSTED_SINCE))
+                        .map(Instant::parse)
+                        .orElse(Instant.EPOCH);
+        Credential credential = secret.flatMap(Certificates::credential).orElse(null);
+        boolean current = credential != null && authority.hasIssued(credential.certificate());
+        if (credential == null || (current ? isDue(credential) : !now().isBefore(since.plus(TRUST_DELAY)))) {
+            credential = authority.issue(
+                    "CN=" + names.coordinators() + ",OU=slotkeeper-coordinator", hosts(names), now(), VALIDITY);
+        } else if (current
+                && now().isAfter(Credential.issuedAt(credential.certificate()).plus(DISTRUST_DELAY))) {
+            trusted = Set.of(authority.certificate());
+        }
+        Secret desired = Secrets.create(owner, names.coordinatorCertificate(), files(credential, trusted));
+        desired.getMetadata().getAnnotations().put(TRUSTED_SINCE, since.toString());
+        return save(secret, desired);
+    }
+
+    /** The certificate of a group with shared coordinators is valid only for that group and its pods. */
+    private void renewAgents(Credential authority, Secret coordinators) throws GeneralSecurityException {
+        ResourceNames names = actions.names();
+        Optional<Secret> secret = own(names.agentCertificate());
+        boolean authorityInUse = credential(coordinators)
+                .filter(theirs -> authority.hasIssued(theirs.certificate()))
+                .isPresent();
+        Credential credential = secret.flatMap(Certificates::credential).orElse(null);
+        if (credential == null && !authorities(coordinators).contains(authority.certificate())) {
+            throw new GeneralSecurityException("the coordinators do not trust the CA yet");
+        }
+        if (credential == null
+                || (authorityInUse && (isDue(credential) || !authority.hasIssued(credential.certificate())))) {
+            String group = ownsCoordinators() ? "" : ",OU=" + AgentScope.UNIT_PREFIX + names.cluster();
+            credential = authority.issue(
+                    "CN=" + names.prefix() + ",OU=slotkeeper-agent" + group, List.of(names.nodes()), now(), VALIDITY);
+        }
+        save(
+                secret,
+                Secrets.create(
+                        actions.cluster(), names.agentCertificate(), files(credential, authorities(coordinators))));
+    }
+
+    private static List<String> hosts(ResourceNames names) {
+        Stream<String> services = Stream.of(names.stream(), names.coordinators(), "*." + names.coordinators());
+        String namespace = "." + names.namespace();
+        return Stream.concat(
+                        services.flatMap(name -> Stream.of(
+                                name + namespace, name + namespace + ".svc", name + namespace + ".svc.cluster.local")),
+                        Stream.of(names.stream(), "localhost", "127.0.0.1"))
+                .toList();
+    }
+
+    private boolean isDue(Credential credential) {
+        Instant start = credential.certificate().getNotBefore().toInstant();
+        Instant end = credential.certificate().getNotAfter().toInstant();
+        return now().isAfter(end.minus(Duration.between(start, end).dividedBy(3)));
+    }
+
+    /** Returns the desired Secret. A concurrent change stops the reconciliation, because the next step would rest on a lost key. */
+    private Secret save(Optional<Secret> existing, Secret desired) throws GeneralSecurityException {
+        if (existing.filter(secret ->
+                        desired.getData().equals(secret.getData()) && secret.hasOwnerReferenceFor(actions.cluster()))
+                .isEmpty()) {
+            existing.ifPresent(secret -> desired.getMetadata()
+                    .setResourceVersion(secret.getMetadata().getResourceVersion()));
+            if (!actions.applier().save(desired)) {
+                throw new GeneralSecurityException(
+                        "the Secret " + desired.getMetadata().getName() + " has just changed");
+            }
+            existing.ifPresent(secret -> actions.recordEvent(
+                    "CertificateRenewed", "the Secret " + secret.getMetadata().getName() + " was updated"));
+        }
+        return desired;
+    }
+
+    private Secret required(String name) throws GeneralSecurityException {
+        return actions.applier()
+                .secret(actions.names().namespace(), name)
+                .orElseThrow(() -> new GeneralSecurityException(
+                        "there is no Secret " + name + "; no changes are applied until it exists"));
+    }
+
+    /** A Secret that a deleted resource of the same name has left is taken over. */
+    private Optional<Secret> own(String name) throws NameTakenException {
+        Optional<Secret> secret = actions.applier().secret(actions.names().namespace(), name);
+        if (secret.isPresent()
+                && !secret.get()
+                        .getMetadata()
+                        .getLabels()
+                        .entrySet()
+                        .containsAll(actions.names().labels().entrySet())) {
+            throw new NameTakenException(secret.get());
+        }
+        return secret;
+    }
+
+    private boolean ownsCoordinators() {
+        return actions.cluster().clusterSpec().coordinators().shared() == null;
+    }
+
+    private Instant now() {
+        return actions.report().now();
+    }
+
+    /** A damaged Secret counts as a missing one. */
+    private static Optional<Credential> credential(Secret secret) {
+        try {
+            return Optional.of(Credential.parse(
+                    Secrets.text(secret, CERTIFICATE).orElse(""),
+                    Secrets.text(secret, KEY).orElse("")));
+        } catch (GeneralSecurityException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<X509Certificate> authorities(Secret secret) {
+        try {
+            return Pem.certificates(Secrets.text(secret, AUTHORITIES).orElse(""));
+        } catch (GeneralSecurityException damaged) {
+            return List.of();
+        }
+    }
+
+    private static Map<String, String> files(Credential credential) throws GeneralSecurityException {
+        return files(credential, List.of(credential.certificate()));
+    }
+
+    private static Map<String, String> files(Credential credential, Collection<X509Certificate> trusted)
+            throws GeneralSecurityException {
+        return Map.of(
+                CERTIFICATE,
+                Pem.of(List.of(credential.certificate())),
+                KEY,
+                Pem.of(credential.key()),
+                AUTHORITIES,
+                Pem.of(trusted));
+    }
+
+    private static final class NameTakenException extends GeneralSecurityException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Secret secret;
+
+        NameTakenException(Secret secret) {
+            this.secret = secret;
+        }
+    }
+}
