@@ -14,6 +14,7 @@ packages=(
   prometheus # promtool checks the alerts
   chromium chromium-driver # browser tests of the dashboard
   spin gcc libc6-dev # the model checker, which compiles each model
+  rpm rpm2cpio cpio # PackagesIT inspects and unpacks the RPM
   git shellcheck # the previous release is built from git; .ci/lint
 )
 

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>slotkeeper-dist</artifactId>
   <name>Slotkeeper dist</name>
-  <description>The distribution: a relocatable archive, and a package for Debian and Ubuntu.</description>
+  <description>The distribution: a relocatable archive, a Debian package and an RPM.</description>
 
   <properties>
     <layer.may-use>io.slotkeeper:*</layer.may-use>
@@ -23,6 +23,10 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <!-- Used only to build the packages, and not shipped. -->
     <dependency>
@@ -98,7 +102,7 @@
                 <delete file="${project.build.directory}/bom.json"/>
                 <!-- The Dockerfile adds every archive that it finds, including those of an earlier version. -->
                 <delete>
-                  <fileset dir="${project.build.directory}" includes="slotkeeper*.tar.gz slotkeeper*.deb" excludes="*-${project.version}.tar.gz *_${project.version}_all.deb"/>
+                  <fileset dir="${project.build.directory}" includes="slotkeeper*.tar.gz slotkeeper*.deb slotkeeper*.rpm" excludes="*-${project.version}-1.noarch.rpm *-${project.version}.tar.gz *_${project.version}_all.deb"/>
                 </delete>
               </target>
             </configuration>
@@ -196,6 +200,113 @@
                   <src>${project.build.directory}/debian-data.tar</src>
                 </data>
               </dataSet>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Written in Java, so the build needs no rpmbuild. -->
+      <plugin>
+        <groupId>de.dentrassi.maven</groupId>
+        <artifactId>rpm</artifactId>
+        <version>1.13.0</version>
+        <executions>
+          <execution>
+            <id>rpm-package</id>
+            <phase>package</phase>
+            <goals>
+              <goal>rpm</goal>
+            </goals>
+            <configuration>
+              <skip>${packages.skip}</skip>
+              <attach>false</attach>
+              <packageName>slotkeeper</packageName>
+              <outputFileName>slotkeeper-${project.version}-1.noarch.rpm</outputFileName>
+              <summary>Control plane for sharded Redis</summary>
+              <description>Failover, planned switchovers and a slot map that is pushed to clients, for Redis and Valkey.</description>
+              <evalHostname>false</evalHostname>
+              <skipSigning>true</skipSigning>
+              <requires>
+                <require><name>(jre-17-headless or jre-21-headless or jre-25-headless)</name></require>
+                <require><name>bash</name></require>
+                <require><name>findutils</name></require>
+                <require><name>util-linux</name></require>
+              </requires>
+              <prerequisites>
+                <prerequisite><name>coreutils</name></prerequisite>
+                <prerequisite><name>grep</name></prerequisite>
+                <prerequisite><name>sed</name></prerequisite>
+                <prerequisite><name>systemd</name></prerequisite>
+              </prerequisites>
+              <recommends>
+                <recommend><name>(redis or valkey)</name></recommend>
+              </recommends>
+              <beforeInstallation><file>${project.build.directory}/rpm/scriptlets/pre</file></beforeInstallation>
+              <afterInstallation><file>${project.build.directory}/rpm/scriptlets/post</file></afterInstallation>
+              <beforeRemoval><file>${project.build.directory}/rpm/scriptlets/preun</file></beforeRemoval>
+              <afterRemoval><file>${project.build.directory}/rpm/scriptlets/postun</file></afterRemoval>
+              <!-- The package owns only these directories and their subdirectories. -->
+              <generateIntermediateDirectories>
+                <baseDirectory>/etc/slotkeeper</baseDirectory>
+                <baseDirectory>/usr/share/slotkeeper</baseDirectory>
+                <baseDirectory>/usr/share/doc/slotkeeper</baseDirectory>
+              </generateIntermediateDirectories>
+              <entries>
+                <entry>
+                  <name>/etc/slotkeeper</name>
+                  <configuration>true</configuration>
+                  <noreplace>true</noreplace>
+                  <collect>
+                    <from>${project.build.directory}/rpm/root/etc/slotkeeper</from>
+                  </collect>
+                </entry>
+                <entry>
+                  <name>/usr/share/slotkeeper</name>
+                  <collect>
+                    <from>${project.build.directory}/rpm/root/usr/share/slotkeeper</from>
+                  </collect>
+                </entry>
+                <entry>
+                  <name>/usr/share/doc/slotkeeper</name>
+                  <collect>
+                    <from>${project.build.directory}/rpm/root/usr/share/doc/slotkeeper</from>
+                  </collect>
+                </entry>
+                <entry>
+                  <name>/usr</name>
+                  <collect>
+                    <from>${project.build.directory}/rpm/root/usr</from>
+                    <directories>false</directories>
+                    <excludes>
+                      <exclude>share/slotkeeper/**</exclude>
+                      <exclude>share/doc/slotkeeper/**</exclude>
+                    </excludes>
+                  </collect>
+                </entry>
+                <entry>
+                  <name>/usr/bin/slotkeeper</name>
+                  <linkTo>../share/slotkeeper/bin/slotkeeper</linkTo>
+                  <mode>0777</mode>
+                </entry>
+                <entry>
+                  <name>/usr/lib/systemd/system/timers.target.wants/slotkeeper-build-cds.timer</name>
+                  <linkTo>../slotkeeper-build-cds.timer</linkTo>
+                  <mode>0777</mode>
+                </entry>
+              </entries>
+              <!-- PackagesIT compares the modes with those in the Debian package. -->
+              <defaultRuleset>programs</defaultRuleset>
+              <rulesets>
+                <ruleset>
+                  <id>programs</id>
+                  <rules>
+                    <rule><when><prefix>/usr/sbin/</prefix></when><mode>0755</mode></rule>
+                    <rule><when><prefix>/usr/share/slotkeeper/bin/</prefix></when><mode>0755</mode></rule>
+                    <rule><when><prefix>/usr/share/slotkeeper/hooks/</prefix></when><mode>0755</mode></rule>
+                    <rule><when><prefix>/usr/share/slotkeeper/systemd/build-cds</prefix></when><mode>0755</mode></rule>
+                    <rule><when><prefix>/usr/share/slotkeeper/systemd/drain-before-stop</prefix></when><mode>0755</mode></rule>
+                  </rules>
+                </ruleset>
+              </rulesets>
             </configuration>
           </execution>
         </executions>

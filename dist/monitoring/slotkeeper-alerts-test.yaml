@@ -312,3 +312,27 @@ tests:
               summary: Writes to shard s3 cannot be confirmed.
               description: "No replica is in sync, or a failover waits to protect confirmed writes. Run `slotkeeper status`."
               runbook_url: docs/troubleshooting.md#slotkeeperwritesunconfirmed
+  - name: a backup is too old after 26 hours, unless the coordinators have their own limit
+    interval: 2m
+    input_series:
+      - series: slotkeeper_leader{instance="c1:8080", cluster="daily"}
+        values: 1x900
+      - series: slotkeeper_backup_timestamp_seconds{instance="c1:8080", cluster="daily"}
+        values: 60x900
+      - series: slotkeeper_leader{instance="c1:8080", cluster="weekly"}
+        values: 1x900
+      - series: slotkeeper_backup_timestamp_seconds{instance="c1:8080", cluster="weekly"}
+        values: 60x900
+      - series: slotkeeper_backup_max_age_seconds{instance="c1:8080", cluster="weekly"}
+        values: 691200x900
+    alert_rule_test:
+      - eval_time: 25h
+        alertname: SlotkeeperBackupTooOld
+      - eval_time: 27h
+        alertname: SlotkeeperBackupTooOld
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: "c1:8080", cluster: daily}
+            exp_annotations:
+              summary: The newest good backup in cluster daily is too old.
+              description: "Run `slotkeeper history` to see failed and suspect backups, and check the schedule."
+              runbook_url: docs/troubleshooting.md#slotkeeperbackuptooold

@@ -42,7 +42,7 @@ groups:
           description: "The coordinator or agent is down, or the scrape configuration has the wrong scheme, CA or token."
           runbook_url: "docs/troubleshooting.md#slotkeeperprocessgone"
       - alert: SlotkeeperFinding
-        expr: slotkeeper_finding == 1 and on (cluster, namespace, instance) slotkeeper_leader == 1
+        expr: slotkeeper_finding{code!="BACKUP_OVERDUE"} == 1 and on (cluster, namespace, instance) slotkeeper_leader == 1
         for: 1m
         labels:
           severity: warning
@@ -118,3 +118,17 @@ groups:
           summary: "Coordinator {{ $labels.instance }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }} could not deliver a notification."
           description: "The coordinator's log has the error. Run `slotkeeper history` to see the events that you missed."
           runbook_url: "docs/troubleshooting.md#slotkeepernotificationlost"
+      - alert: SlotkeeperBackupTooOld
+        # The setting backup-max-age replaces the limit of 26 hours, and also applies before the first backup.
+        expr: |-
+          (
+            slotkeeper_finding{code="BACKUP_OVERDUE"} == 1
+            or (time() - slotkeeper_backup_timestamp_seconds > 26 * 3600 unless on (cluster, namespace, instance) slotkeeper_backup_max_age_seconds)
+          ) and on (cluster, namespace, instance) slotkeeper_leader == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The newest good backup{{ with $labels.shard }} of group {{ . }}{{ end }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }} is too old."
+          description: "Run `slotkeeper history` to see failed and suspect backups, and check the schedule."
+          runbook_url: "docs/troubleshooting.md#slotkeeperbackuptooold"

@@ -36,8 +36,8 @@ spec:
           \ is running and connected."
         runbook_url: "docs/troubleshooting.md#slotkeepernoleader"
     - alert: "SlotkeeperFinding"
-      expr: "slotkeeper_finding == 1 and on (cluster, namespace, instance) slotkeeper_leader\
-        \ == 1"
+      expr: "slotkeeper_finding{code!=\"BACKUP_OVERDUE\"} == 1 and on (cluster, namespace,\
+        \ instance) slotkeeper_leader == 1"
       for: "1m"
       labels:
         severity: "warning"
@@ -130,3 +130,17 @@ spec:
         description: "The coordinator's log has the error. Run `slotkeeper history`\
           \ to see the events that you missed."
         runbook_url: "docs/troubleshooting.md#slotkeepernotificationlost"
+    - alert: "SlotkeeperBackupTooOld"
+      expr: "(\n  slotkeeper_finding{code=\"BACKUP_OVERDUE\"} == 1\n  or (time() -\
+        \ slotkeeper_backup_timestamp_seconds > 26 * 3600 unless on (cluster, namespace,\
+        \ instance) slotkeeper_backup_max_age_seconds)\n) and on (cluster, namespace,\
+        \ instance) slotkeeper_leader == 1"
+      for: "1m"
+      labels:
+        severity: "warning"
+      annotations:
+        summary: "The newest good backup{{ with $labels.shard }} of group {{ . }}{{\
+          \ end }}{{ with $labels.cluster }} in cluster {{ . }}{{ end }} is too old."
+        description: "Run `slotkeeper history` to see failed and suspect backups,\
+          \ and check the schedule."
+        runbook_url: "docs/troubleshooting.md#slotkeeperbackuptooold"

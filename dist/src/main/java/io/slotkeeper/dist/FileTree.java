@@ -64,7 +64,7 @@ final class FileTree {
         return this;
     }
 
-    /** Replaces a directory with these regular files. New files are created, so running processes keep the old ones. */
+    /** Replaces a directory with these files, without their modes. Running processes keep the old files. */
     void replace(Path directory) throws IOException {
         if (Files.exists(directory)) {
             try (Stream<Path> old = Files.walk(directory)) {

@@ -44,6 +44,14 @@ public record LibDirectory(Path module, String version, List<Library> libraries,
         lib.files().addAll(lib.operatorFiles(), "").replace(lib.module.resolve("target/lib"));
     }
 
+    /** Returns the directory for production hosts, which have their own server. */
+    LibDirectory withoutEmbeddedServer() {
+        List<Library> remaining = libraries.stream()
+                .filter(library -> !library.isEmbeddedServer())
+                .toList();
+        return new LibDirectory(module, version, remaining, operatorLibraries);
+    }
+
     /** Returns all files except the libraries of the Kubernetes operator. */
     FileTree files() throws IOException {
         String classPath = Stream.concat(

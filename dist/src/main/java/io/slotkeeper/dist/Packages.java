@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 
 /**
@@ -16,9 +17,11 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
  *
  * <ul>
  *   <li>{@code slotkeeper-VERSION.tar.gz}: bin, lib, etc and share, to unpack anywhere.
- *   <li>{@code slotkeeper_VERSION_all.deb}: the same program under /usr/share/slotkeeper, with systemd units,
- *       configuration files, manual pages and shell completion in their standard locations. This class writes the
- *       contents to debian-data.tar, and jdeb packs them.
+ *   <li>{@code slotkeeper_VERSION_all.deb}: the same program without the embedded server under /usr/share/slotkeeper,
+ *       with systemd units, configuration files, manual pages and shell completion in their standard locations. This
+ *       class writes the contents to debian-data.tar, and jdeb packs them.
+ *   <li>{@code slotkeeper-VERSION-1.noarch.rpm}: the same for RPM. This class writes the files and scriptlets to the
+ *       directory rpm, and the RPM builder plugin packs them. The POM sets their modes and adds the links.
  *   <li>{@code slotkeeper-kubernetes-VERSION.tar.gz}: the additional files for container images, to unpack over the
  *       first archive.
  * </ul>
@@ -33,6 +36,13 @@ public final class Packages {
 
     private static final List<String> UNITS =
             List.of("slotkeeper-coordinator.service", "slotkeeper-agent@.service", "slotkeeper-agents.target");
+
+    private static final String TRAINING_TIMER = "slotkeeper-build-cds.timer";
+    /** These units build the CDS archives after an installation, so that the package manager does not wait for them. */
+    private static final List<String> TRAINING_UNITS = List.of("slotkeeper-build-cds.service", TRAINING_TIMER);
+
+    private static final String DEBIAN_UNITS = "lib/systemd/system/";
+    private static final String DEBIAN_ZSH = "zsh/vendor-completions/";
 
     private final LibDirectory lib;
     private final List<CommandHelp> commands;
@@ -53,7 +63,8 @@ public final class Packages {
 
     private void build() throws IOException {
         Path target = module.resolve("target");
-        FileTree archive = program().addAll(configFiles(), "etc/").addAll(sharedFiles(), "share/");
+        FileTree archive = program(lib).addAll(configFiles(), "etc/").addAll(sharedFiles(lib, DEBIAN_ZSH), "share/");
+        archive.copy(source("sbin/slotkeeper-hand-back"), "bin/slotkeeper-hand-back", FileTree.EXECUTABLE_MODE);
         for (String unit : UNITS) {
             archive.copy(source("systemd/" + unit), "share/slotkeeper/systemd/" + unit, FileTree.REGULAR_MODE);
         }
@@ -66,42 +77,61 @@ public final class Packages {
                 Files.newOutputStream(target.resolve("slotkeeper-kubernetes-" + version + ".tar.gz")))) {
             forKubernetes().writeTo(out, name + "/");
         }
-        FileTree installed = new FileTree()
-                .addAll(program(), HOME)
+        installed(DEBIAN_UNITS, DEBIAN_ZSH)
                 .link("usr/bin/slotkeeper", "../share/slotkeeper/bin/slotkeeper")
-                .addAll(configFiles(), "etc/slotkeeper/")
-                .addAll(sharedFiles(), "usr/share/")
-                .copy(repository("LICENSE"), "usr/share/doc/slotkeeper/copyright", FileTree.REGULAR_MODE);
-        for (String unit : UNITS) {
-            installed.copy(source("systemd/" + unit), "lib/systemd/system/" + unit, FileTree.REGULAR_MODE);
-        }
-        installed.copy(
-                source("systemd/slotkeeper.sysusers"), "usr/lib/sysusers.d/slotkeeper.conf", FileTree.REGULAR_MODE);
-        installed.writeTo(Files.newOutputStream(target.resolve("debian-data.tar")), "");
+                .link(DEBIAN_UNITS + "timers.target.wants/" + TRAINING_TIMER, "../" + TRAINING_TIMER)
+                .copy(repository("LICENSE"), "usr/share/doc/slotkeeper/copyright", FileTree.REGULAR_MODE)
+                .writeTo(Files.newOutputStream(target.resolve("debian-data.tar")), "");
+        new FileTree()
+                .addAll(installed("usr/lib/systemd/system/", "zsh/site-functions/"), "root/")
+                .addAll(RpmScriptlets.from(source("debian")), "scriptlets/")
+                .replace(target.resolve("rpm"));
     }
 
-    private FileTree program() throws IOException {
+    /** Returns the regular files of the Debian and RPM packages, given the directories in which they differ. */
+    private FileTree installed(String unitDirectory, String zshDirectory) throws IOException {
+        LibDirectory production = lib.withoutEmbeddedServer();
+        FileTree files = new FileTree()
+                .addAll(program(production), HOME)
+                .addAll(configFiles(), "etc/slotkeeper/")
+                .addAll(sharedFiles(production, zshDirectory), "usr/share/")
+                .copy(source("systemd/build-cds"), HOME + "systemd/build-cds", FileTree.EXECUTABLE_MODE)
+                .copy(source("sbin/slotkeeper-hand-back"), "usr/sbin/slotkeeper-hand-back", FileTree.EXECUTABLE_MODE)
+                .copy(
+                        source("systemd/slotkeeper.sysusers"),
+                        "usr/lib/sysusers.d/slotkeeper.conf",
+                        FileTree.REGULAR_MODE);
+        for (String unit :
+                Stream.concat(UNITS.stream(), TRAINING_UNITS.stream()).toList()) {
+            files.copy(source("systemd/" + unit), unitDirectory + unit, FileTree.REGULAR_MODE);
+        }
+        return files;
+    }
+
+    private FileTree program(LibDirectory shipped) throws IOException {
         return new FileTree()
                 .copy(repository("slotkeeper"), "bin/slotkeeper", FileTree.EXECUTABLE_MODE)
-                .addAll(lib.files(), "lib/");
+                .addAll(shipped.files(), "lib/");
     }
 
     private FileTree forKubernetes() throws IOException {
-        return sbom("k8s", "share/doc/slotkeeper/slotkeeper-kubernetes.cdx.json")
+        List<Library> all = Stream.concat(lib.libraries().stream(), lib.operatorLibraries().stream())
+                .toList();
+        return sbom("k8s", "share/doc/slotkeeper/slotkeeper-kubernetes.cdx.json", all)
                 .addAll(lib.operatorFiles(), "lib/");
     }
 
     /** Returns a module's SBOM, or no files after an offline build, in which the CycloneDX plugin does not run. */
-    private FileTree sbom(String moduleName, String path) throws IOException {
+    private FileTree sbom(String moduleName, String path, List<Library> shipped) throws IOException {
         Path file = repository(moduleName + "/target/bom.json");
         if (Files.notExists(file)) {
             System.err.println("The packages lack " + path + ", which needs an online build.");
             return new FileTree();
         }
-        return new FileTree().copy(file, path, FileTree.REGULAR_MODE);
+        return new FileTree().add(path, Sbom.describe(Files.readString(file), shipped));
     }
 
-    private String licences() throws IOException {
+    private static String licences(LibDirectory lib) throws IOException {
         StringBuilder text =
                 new StringBuilder("The libraries bundled with Slotkeeper, and their licences (SPDX). Their notice files"
                         + " are in the notices folder.\n\n");
@@ -116,33 +146,42 @@ public final class Packages {
         return text.toString();
     }
 
+    /**
+     * Returns the conffiles. They must stay as released: if two versions ship different files and the user has edited
+     * one, dpkg asks which to keep, and fails without a terminal.
+     */
     private FileTree configFiles() throws IOException {
         return new FileTree()
                 .copy(source("etc/coordinator.yaml"), "coordinator.yaml", FileTree.REGULAR_MODE)
                 .copy(source("etc/agent.yaml"), "agent.yaml", FileTree.REGULAR_MODE);
     }
 
-    private FileTree sharedFiles() throws IOException {
+    private FileTree sharedFiles(LibDirectory shipped, String zshDirectory) throws IOException {
         FileTree files = new FileTree()
                 .add("man/man1/slotkeeper.1", ManualPages.overview(commands, version))
                 .add("bash-completion/completions/slotkeeper", Completion.bash(commands))
-                .add("zsh/vendor-completions/_slotkeeper", Completion.zsh(commands))
+                .add(zshDirectory + "_slotkeeper", Completion.zsh(commands))
                 .add("fish/vendor_completions.d/slotkeeper.fish", Completion.fish(commands))
-                .addAll(sbom("dist", "doc/slotkeeper/slotkeeper.cdx.json"), "")
-                .add("doc/slotkeeper/licences.txt", licences())
+                .addAll(sbom("dist", "doc/slotkeeper/slotkeeper.cdx.json", shipped.libraries()), "")
+                .add("doc/slotkeeper/licences.txt", licences(shipped))
                 .copy(repository("LICENSE"), "doc/slotkeeper/LICENSE", FileTree.REGULAR_MODE)
                 .copy(repository("NOTICE"), "doc/slotkeeper/NOTICE", FileTree.REGULAR_MODE);
         ServerDropIns.render(Files.readString(source("systemd/server-drop-in.conf")))
                 .forEach((name, text) -> files.add("slotkeeper/systemd/" + name, text));
         files.copy(
                 source("systemd/drain-before-stop"), "slotkeeper/systemd/drain-before-stop", FileTree.EXECUTABLE_MODE);
+        files.copy(source("hooks/virtual-address"), "slotkeeper/hooks/virtual-address", FileTree.EXECUTABLE_MODE);
+        files.copy(
+                source("systemd/virtual-address.conf"),
+                "slotkeeper/systemd/virtual-address.conf",
+                FileTree.REGULAR_MODE);
         files.copy(repository("dist/haproxy/haproxy.cfg"), "slotkeeper/haproxy/haproxy.cfg", FileTree.REGULAR_MODE);
         for (String name : MONITORING) {
             files.copy(repository("dist/monitoring/" + name), "slotkeeper/monitoring/" + name, FileTree.REGULAR_MODE);
         }
         commands.forEach(
                 command -> files.add("man/man1/" + ManualPages.file(command) + ".1", ManualPages.of(command, version)));
-        for (Library library : lib.libraries()) {
+        for (Library library : shipped.libraries()) {
             library.notices()
                     .forEach((name, text) -> files.add(
                             "doc/slotkeeper/notices/" + library.artifact() + "/" + name, FileTree.REGULAR_MODE, text));

@@ -5,31 +5,47 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.local.FreePorts;
+import io.slotkeeper.local.RedisBinary;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs and runs the built packages as a user would. */
 class PackagesIT {
     /** Hazelcast, Ratis, the embedded server and the S3 client make up three quarters of this. */
-    private static final long MAX_ARCHIVE_BYTES = 80_000_000;
+    private static final long MAX_ARCHIVE_BYTES = 70_000_000;
 
     /** The number of cluster ports to reserve. The agents' port is ten above the coordinator's. */
     private static final int CLUSTER_PORTS = 11;
 
+    private static final String AGENT_LINK = "etc/systemd/system/multi-user.target.wants/slotkeeper-agent@a1.service";
+    private static final String COORDINATOR_LINK =
+            "etc/systemd/system/multi-user.target.wants/slotkeeper-coordinator.service";
+    private static final String DROP_IN = "etc/systemd/system/valkey-server@jobs.service.d/slotkeeper.conf";
+    private static final String SHIPPED_DROP_IN = "/usr/share/slotkeeper/systemd/valkey-server@.conf";
+
+    private static final String RPM = "slotkeeper-*.noarch.rpm";
+
     @TempDir
     Path directory;
+
+    /** The value of {@link RedisBinary#PROPERTY}. The default imitates a machine without redis-server. */
+    private String server = "embedded";
 
     private record Outcome(int code, String output) {}
 
@@ -100,13 +116,8 @@ class PackagesIT {
 
     @Test
     void thePackageLeavesSettingsAndDataAlone() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/dpkg")), "dpkg is missing");
-        Path root = directory.resolve("root");
-        Files.createDirectories(root.resolve("var/lib/dpkg/info"));
-        Files.createDirectories(root.resolve("var/lib/dpkg/updates"));
-        Files.createFile(root.resolve("var/lib/dpkg/status"));
+        Path root = install();
         String file = findArtifact("slotkeeper_*_all.deb").toString();
-        assertThat(dpkg(root, "-i", file).output()).contains("Setting up slotkeeper");
         assertThat(root.resolve("usr/bin/slotkeeper")).isSymbolicLink().exists();
         assertThat(root.resolve("lib/systemd/system/slotkeeper-agent@.service")).exists();
         assertThat(root.resolve("lib/systemd/system/slotkeeper-agents.target")).exists();
@@ -114,6 +125,12 @@ class PackagesIT {
                 .exists();
         assertThat(root.resolve("usr/share/slotkeeper/systemd/drain-before-stop"))
                 .isExecutable();
+        assertThat(root.resolve("usr/sbin/slotkeeper-hand-back")).isExecutable();
+        assertThat(root.resolve("lib/systemd/system/timers.target.wants/slotkeeper-build-cds.timer"))
+                .exists();
+        assertThat(root.resolve("var/lib/slotkeeper-host/cds-due"))
+                .as("the first boot builds the CDS archives")
+                .exists();
         assertThat(root.resolve("lib/systemd/system/redis-server.service.d"))
                 .as("an unmanaged server must not start fenced")
                 .doesNotExist();
@@ -121,7 +138,7 @@ class PackagesIT {
         Path settings = root.resolve("etc/slotkeeper/coordinator.yaml");
         Files.writeString(settings, "id: c7\n");
         Path data = Files.createDirectories(root.resolve("var/lib/slotkeeper/coordinator"));
-        assertThat(dpkg(root, "--force-confold", "-i", file).code()).isZero();
+        assertThat(dpkg(root, "-i", file).code()).isZero();
         assertThat(settings).hasContent("id: c7");
         assertThat(dpkg(root, "-r", "slotkeeper").code()).isZero();
         assertThat(root.resolve("usr/bin/slotkeeper")).doesNotExist();
@@ -129,10 +146,216 @@ class PackagesIT {
         assertThat(dpkg(root, "-P", "slotkeeper").code()).isZero();
         assertThat(settings).doesNotExist();
         assertThat(data).exists();
+        assertThat(root.resolve("var/lib/slotkeeper-host")).doesNotExist();
+    }
+
+    /** dpkg compares these checksums, and asks about an edited file if they differ between two versions. */
+    @Test
+    void theConffilesAreThoseOfTheEarlierReleases() throws Exception {
+        assertThat(dpkg(install(), "-s", "slotkeeper").output())
+                .contains(
+                        "/etc/slotkeeper/agent.yaml cee9cccc775f85175dc6102cf03063e8",
+                        "/etc/slotkeeper/coordinator.yaml ffad1400f74d22b0df9acf8675f5dd03");
+    }
+
+    @Test
+    void aPackageThatIsInUseIsNotRemoved() throws Exception {
+        Path root = install();
+        assertBlocksRemoval(root, link(root, AGENT_LINK, "/lib/systemd/system/slotkeeper-agent@.service"), "agent a1");
+        assertBlocksRemoval(root, write(root, "var/lib/slotkeeper-host/agents/a2", ""), "agent a2");
+        assertBlocksRemoval(
+                root,
+                link(root, COORDINATOR_LINK, "/lib/systemd/system/slotkeeper-coordinator.service"),
+                "systemctl disable --now slotkeeper-coordinator");
+        assertBlocksRemoval(root, link(root, DROP_IN, SHIPPED_DROP_IN), DROP_IN + " has the boot guard");
+        assertBlocksRemoval(
+                root,
+                write(root, "etc/redis/redis-jobs.conf", "repl-diskless-sync-delay 999999999\n"),
+                "redis-jobs.conf has the boot guard");
+
+        write(root, "etc/redis/redis.conf", "# repl-diskless-sync-delay 999999999\nrepl-diskless-sync-delay 5\n");
+        assertThat(dpkg(root, "-r", "slotkeeper").code()).isZero();
+    }
+
+    private void assertBlocksRemoval(Path root, Path file, String message) throws Exception {
+        Outcome refused = dpkg(root, "-P", "slotkeeper");
+        assertThat(refused.code()).isNotZero();
+        assertThat(refused.output()).contains(message, "SLOTKEEPER_FORCE_REMOVE=1");
+        assertThat(dpkg(root, "-s", "slotkeeper").output()).contains(" ok installed");
+        assertThat(Files.deleteIfExists(file)).as("a refusal changes nothing").isTrue();
+    }
+
+    @Test
+    void aForcedRemovalKeepsTheBootGuardAndLeavesNoLink() throws Exception {
+        Path root = install();
+        Path agent = link(root, AGENT_LINK, "/lib/systemd/system/slotkeeper-agent@.service");
+        Path coordinator = link(root, COORDINATOR_LINK, "/lib/systemd/system/slotkeeper-coordinator.service");
+        Path dropIn = link(root, DROP_IN, SHIPPED_DROP_IN);
+
+        Outcome removed = dpkg(List.of("SLOTKEEPER_FORCE_REMOVE=1"), root, "-r", "slotkeeper");
+
+        assertThat(removed.code()).as(removed.output()).isZero();
+        assertThat(removed.output()).contains("keeps the boot guard");
+        assertThat(List.of(agent, coordinator, dropIn)).noneMatch(Files::isSymbolicLink);
+        assertThat(dropIn).content().contains("--min-replicas-to-write");
+    }
+
+    @Test
+    void theRpmRunsAClusterWithTheHostsServer() throws Exception {
+        String program = unpackRpm().resolve("usr/bin/slotkeeper").toString();
+
+        Outcome refused = run(program, "quickstart");
+        assertThat(refused.code()).isNotZero();
+        assertThat(refused.output()).contains("has no embedded server").doesNotContain("\tat ");
+
+        server = RedisBinary.find().path().toString();
+        quickstart(program);
+    }
+
+    @Test
+    void theRpmHasTheFilesAndModesOfTheDebianPackage() throws Exception {
+        List<String> rpm = queryRpm("[%{FILEMODES:perms} %{FILENAMES}\\n]")
+                .lines()
+                .filter(line -> !line.startsWith("d"))
+                .toList();
+        List<String> debian = run("tar", "-tvf", "target/debian-data.tar")
+                .output()
+                .lines()
+                .filter(line -> !line.startsWith("d") && !line.endsWith("/copyright"))
+                .map(line -> line.replaceFirst(" -> .*", "")
+                        .replaceFirst(" .* ", " /")
+                        .replace(" /lib/", " /usr/lib/")
+                        .replace("zsh/vendor-completions", "zsh/site-functions"))
+                .toList();
+
+        assertThat(rpm).containsExactlyInAnyOrderElementsOf(debian).noneMatch(line -> line.contains("embedded-redis"));
+        assertThat(queryRpm("[%{FILEFLAGS:fflags} %{FILENAMES}\\n]").lines())
+                .contains("cn /etc/slotkeeper/agent.yaml", "cn /etc/slotkeeper/coordinator.yaml");
+    }
+
+    private String queryRpm(String format) throws Exception {
+        assumeTrue(RedisBinary.onPath("rpm").isPresent(), "rpm is missing");
+        return run(
+                        "rpm",
+                        "--dbpath",
+                        directory.resolve("rpmdb").toString(),
+                        "-qp",
+                        "--qf",
+                        format,
+                        findArtifact(RPM).toString())
+                .output();
+    }
+
+    private Path unpackRpm() throws Exception {
+        assumeTrue(
+                RedisBinary.onPath("rpm2cpio").isPresent()
+                        && RedisBinary.onPath("cpio").isPresent(),
+                "rpm2cpio or cpio is missing");
+        Path root = Files.createDirectory(directory.resolve("root"));
+        Outcome unpacked = run(
+                "sh",
+                "-c",
+                "cd \"$1\" && rpm2cpio \"$0\" | cpio -id",
+                findArtifact(RPM).toString(),
+                root.toString());
+        assertThat(unpacked.code()).as(unpacked.output()).isZero();
+        return root;
+    }
+
+    /** Supports docs/design/dependencies.md, and shows that no shipped class needs the omitted jackson-databind. */
+    @Test
+    void noLibraryCallsTheCodeWithAdvisories() throws Exception {
+        assertThat(classesThatMention("hazelcast-", "jackson[/.]databind")).isEmpty();
+        assertThat(classesThatMention("hazelcast-", "NonBlocking\\w+Parser"))
+                .allMatch(name -> name.contains("/jackson/"));
+        assertThat(classesThatMention(
+                        "ratis-",
+                        "SniHandler|SslClientHelloHandler|CorsHandler|HttpServerCodec|HttpConversionUtil"
+                                + "|codec/(spdy|rtsp|http/websocketx)"))
+                .isNotEmpty()
+                .allMatch(name -> name.contains("/io/netty/"));
+    }
+
+    private static List<String> classesThatMention(String jarPrefix, String regex) throws IOException {
+        Pattern pattern = Pattern.compile(regex);
+        List<String> names = new ArrayList<>();
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of("target/lib"), jarPrefix + "*.jar")) {
+            for (Path jar : jars) {
+                try (ZipInputStream in = new ZipInputStream(Files.newInputStream(jar))) {
+                    for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                        if (entry.getName().endsWith(".class")
+                                && pattern.matcher(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1))
+                                        .find()) {
+                            names.add(entry.getName());
+                        }
+                    }
+                }
+            }
+        }
+        return names;
+    }
+
+    @Test
+    void theVirtualAddressFollowsTheRole() throws Exception {
+        assumeTrue(
+                run("sh", "-c", "command -v arping && unshare -n ip link add eth0 type veth peer eth1")
+                                .code()
+                        == 0,
+                "needs root, iproute2 and arping");
+        String script = """
+                ip link add eth0 type veth peer eth1; ip link set eth0 up; ip link set eth1 up
+                ip address add 192.0.2.1/24 dev eth0
+                for role in replica primary primary none; do
+                  "$0" 192.0.2.10/24 eth0 $role mymaster a1
+                  echo $role $(ip -4 -o address show dev eth0 | awk '{ print $4 }')
+                done
+                setpriv --bounding-set -net_admin "$0" 192.0.2.10/24 eth0 replica || echo failed
+                """;
+        String hook =
+                install().resolve("usr/share/slotkeeper/hooks/virtual-address").toString();
+
+        assertThat(run("unshare", "-n", "sh", "-ec", script, hook).output().lines())
+                .containsExactly(
+                        "replica 192.0.2.1/24",
+                        "primary 192.0.2.1/24 192.0.2.10/24",
+                        "primary 192.0.2.1/24 192.0.2.10/24",
+                        "none 192.0.2.1/24",
+                        "virtual-address: the agent lacks CAP_NET_ADMIN or CAP_NET_RAW; enable the drop-in"
+                                + " virtual-address.conf",
+                        "failed");
+    }
+
+    /** Installs the package into an empty directory, as into a chroot without systemd, and returns that directory. */
+    private Path install() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/dpkg")), "dpkg is missing");
+        Path root = directory.resolve("root");
+        Files.createDirectories(root.resolve("var/lib/dpkg/info"));
+        Files.createDirectories(root.resolve("var/lib/dpkg/updates"));
+        Files.createFile(root.resolve("var/lib/dpkg/status"));
+        Outcome installed =
+                dpkg(root, "-i", findArtifact("slotkeeper_*_all.deb").toString());
+        assertThat(installed.code()).as(installed.output()).isZero();
+        return root;
+    }
+
+    private static Path link(Path root, String path, String target) throws IOException {
+        Files.createDirectories(root.resolve(path).getParent());
+        return Files.createSymbolicLink(root.resolve(path), Path.of(target));
+    }
+
+    private static Path write(Path root, String path, String text) throws IOException {
+        Files.createDirectories(root.resolve(path).getParent());
+        return Files.writeString(root.resolve(path), text);
     }
 
     private Outcome dpkg(Path root, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
+        return dpkg(List.of(), root, arguments);
+    }
+
+    private Outcome dpkg(List<String> variables, Path root, String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of("env"));
+        command.addAll(variables);
+        command.addAll(List.of(
                 "dpkg",
                 "--root=" + root,
                 "--log=" + directory.resolve("dpkg.log"),
@@ -189,8 +412,7 @@ class PackagesIT {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment()
                 .put("SLOTKEEPER_CACHE_DIR", directory.resolve("cache").toString());
-        // Use the embedded server, as on a machine without redis-server.
-        builder.environment().put("SLOTKEEPER_JAVA_OPTS", "-Dslotkeeper.redis.binary=embedded");
+        builder.environment().put("SLOTKEEPER_JAVA_OPTS", "-D" + RedisBinary.PROPERTY + "=" + server);
         return builder;
     }
 }
