@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
             ImportBenchCommand.class,
             StreamBenchCommand.class,
             ClientsCommand.class,
+            RequestsCommand.class,
             ConfirmedBenchCommand.class,
             ScaleCommand.class
         })

@@ -28,6 +28,7 @@ class BenchSubcommandsTest {
                         "import",
                         "stream",
                         "clients",
+                        "requests",
                         "confirmed");
     }
 }

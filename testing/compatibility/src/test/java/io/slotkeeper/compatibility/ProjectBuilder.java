@@ -35,6 +35,7 @@ final class ProjectBuilder {
             "slotkeeper", ".",
             "slotkeeper-bom", "clients/bom",
             "slotkeeper-core", "libs/core",
+            "slotkeeper-net", "libs/net",
             "slotkeeper-client", "clients/base",
             "slotkeeper-client-jedis", "clients/jedis",
             "slotkeeper-client-lettuce", "clients/lettuce",

@@ -34,12 +34,11 @@ class CertificatesIT implements PrintLogs.Source {
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        try (CertificateAuthority own = CertificateAuthority.open(directory.resolve("own"));
-                CertificateAuthority other = CertificateAuthority.open(directory.resolve("other"))) {
-            coordinator = own.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS);
-            agent = own.issue("a", ClusterRole.AGENT, List.of(), DAYS);
-            foreign = other.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS);
-        }
+        CertificateAuthority own = CertificateAuthority.open(directory.resolve("own"));
+        CertificateAuthority other = CertificateAuthority.open(directory.resolve("other"));
+        coordinator = own.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS);
+        agent = own.issue("a", ClusterRole.AGENT, List.of(), DAYS);
+        foreign = other.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS);
         cluster = SystemCluster.start(SystemOptions.of("certificates", 1, 1)
                 .withSeparateAgents()
                 .withCoordinators(3)

@@ -4,8 +4,10 @@ import static io.slotkeeper.system.ClusterRestView.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.local.RedisBinary;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,6 +64,8 @@ class ConfirmedRecoveryIT implements PrintLogs.Source {
 
     @Test
     void allServersAreStoppedInOrder() {
+        awaitRecorded(recorded -> true);
+
         List.of("a3", "a2", "a1").forEach(agent -> cluster.server(agent).stop(SOON));
 
         shard.startMissing();
@@ -76,6 +80,8 @@ class ConfirmedRecoveryIT implements PrintLogs.Source {
                 .start();
         makePrimary("a2", "a1", "a3");
         writer.awaitWrite();
+        awaitRecorded(recorded -> recorded.path(cluster.nodeId("a2")).asBoolean());
+
         List.of("a1", "a3", "a2").forEach(agent -> cluster.server(agent).close());
 
         shard.startMissing();
@@ -101,6 +107,15 @@ class ConfirmedRecoveryIT implements PrintLogs.Source {
             cluster.server("a3").sigcont();
             cluster.agent("a3").thaw();
         }
+    }
+
+    /** Files are proof only once the Raft log says how their server saves its data. */
+    private void awaitRecorded(Predicate<JsonNode> expected) {
+        Await.asserted(SOON, () -> {
+            JsonNode recorded = shard.entry().path("syncsEveryWrite");
+            assertThat(recorded).hasSize(3);
+            assertThat(expected).accepts(recorded);
+        });
     }
 
     private void makePrimary(String primary, String... replicas) {

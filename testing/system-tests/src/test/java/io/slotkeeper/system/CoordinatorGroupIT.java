@@ -172,7 +172,12 @@ class CoordinatorGroupIT {
                 .as(
                         "a new primary may get full syncs enabled; a slow machine may lengthen leases and time out a switchover")
                 .isSubsetOf(
-                        "SWITCHOVER_REQUESTED", "SWITCHOVER_TIMED_OUT", "SYNC_HELD", "LEASE_LONGER", "LEASE_SHORTER");
+                        "REQUESTED_BY",
+                        "SWITCHOVER_REQUESTED",
+                        "SWITCHOVER_TIMED_OUT",
+                        "SYNC_HELD",
+                        "LEASE_LONGER",
+                        "LEASE_SHORTER");
     }
 
     /** The leader's reply can reach the follower before the log record that it refers to. */

@@ -53,6 +53,7 @@ class DrillIT {
             assertThat(report.path("drills").path(2).path("lost").asLong()).isZero();
             assertThat(countDrillEvents()).isEqualTo(3);
             assertThat(keys()).isEqualTo(0);
+            assertLostWritesComeBack();
             assertExceededBoundStopsTheDrill();
             quickstart.terminate();
             assertThat(quickstart.awaitExit()).isEqualTo(143);
@@ -80,6 +81,13 @@ class DrillIT {
                         "one coordinator");
         assertThat(drill("crash-primary", "--shard=s9", "--yes").err()).contains("no shard 's9'", "s1");
         assertThat(countDrillEvents()).isZero();
+    }
+
+    private void assertLostWritesComeBack() {
+        CommandRun run = drill("lose-writes", "--bound=30s", "--yes");
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(run.err()).contains("were not replicated; saved as").containsPattern("Keys restored: [1-9]");
+        assertThat(keys()).isEqualTo(0);
     }
 
     private void assertExceededBoundStopsTheDrill() {

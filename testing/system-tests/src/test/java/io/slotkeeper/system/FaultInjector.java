@@ -252,10 +252,7 @@ final class FaultInjector {
     private void hang(String node) {
         cluster.server(node).sigstop();
         sleep(any(DOWN_MILLIS));
-        // The agent may have killed the node.
-        if (cluster.server(node).isAlive()) {
-            cluster.server(node).sigcont();
-        }
+        cluster.server(node).sigcontUnlessKilled();
     }
 
     private void disconnectClients(String node) {

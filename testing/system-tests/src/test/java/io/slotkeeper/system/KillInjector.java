@@ -93,7 +93,7 @@ final class KillInjector {
             }
             case STOPPED_REPLICA -> {
                 cluster.server(victim).sigstop();
-                whileRunning(cluster.server(victim)::sigcont);
+                remedies.add(cluster.server(victim)::sigcontUnlessKilled);
                 hold(MAX_HOLD_MILLIS);
             }
             case SLOW_SCRIPT -> runSlowReads();

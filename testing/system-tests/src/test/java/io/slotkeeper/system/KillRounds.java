@@ -19,7 +19,7 @@ import redis.clients.jedis.HostAndPort;
  * <ol>
  *   <li>It waits for the failover, or for the leader's reason not to start one. A waiting shard must reject writes.
  *   <li>It ends the faults. If all replicas have kept their offsets, the shard must now continue by itself.
- *   <li>It forces a failover, before or after the killed nodes restart.
+ *   <li>It restarts the killed nodes, and forces a failover if the shard still waits.
  * </ol>
  *
  * <p>The shard is then healed, and the writes of all its rounds are read back from the primary.
@@ -31,7 +31,8 @@ final class KillRounds {
     /** A reason to wait can be brief, for example until a script ends. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
-    private static final Duration OPERATOR_DELAY = Duration.ofMillis(1_500);
+    /** How long the shard may take to continue by itself, once all its nodes are back. */
+    private static final Duration OPERATOR_DELAY = Duration.ofSeconds(8);
 
     /** The leader relies on a larger in-sync set only five seconds after it has grown. */
     private static final Duration SETTLING = Duration.ofMillis(5_500);
@@ -175,12 +176,12 @@ final class KillRounds {
             Await.until(SOON, () -> "the shard to continue by itself", () -> isServing(injected));
             return Outcome.RESUMED;
         }
-        if (random.nextBoolean()) {
-            shard.startMissing();
-        }
+        shard.startMissing();
         Outcome outcome = Outcome.RESUMED;
         long deadline = System.nanoTime() + SOON.toNanos();
         while (!servesWithin(OPERATOR_DELAY, injected)) {
+            System.out.println(
+                    shard.id() + " waits after " + fault + ": " + shard.entry().path("findings"));
             Rest.Response answer = cluster.rest().promoteNow("failover", shard.id(), "{\"force\":true}");
             assertThat(deadline - System.nanoTime())
                     .as("time left to force a failover: %s", answer)

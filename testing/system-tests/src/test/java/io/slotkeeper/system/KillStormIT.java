@@ -27,6 +27,9 @@ class KillStormIT {
     private static final int SHARDS = Integer.getInteger("slotkeeper.storm.shards", ROUNDS < 24 ? 2 : 6);
     private static final int REPLICAS = 2;
 
+    /** The servers' {@code appendfsync}. Without it they have no AOF, and a restart loses all data since the last RDB. */
+    private static final String APPEND_FSYNC = System.getProperty("slotkeeper.storm.appendfsync", "");
+
     /** Every shard has one node in this zone, and only those agents have their own JVMs. */
     private static final String FREEZABLE_ZONE = "z2";
 
@@ -70,7 +73,8 @@ class KillStormIT {
         SystemOptions options = Boolean.getBoolean("slotkeeper.faults.standalone")
                 ? SystemOptions.ofGroups("kill-storm-groups", groups, REPLICAS)
                 : SystemOptions.of("kill-storm", SHARDS, REPLICAS);
-        return options.withZones("z0", "z1", FREEZABLE_ZONE)
+        return (APPEND_FSYNC.isEmpty() ? options : options.withAppendFsync(APPEND_FSYNC))
+                .withZones("z0", "z1", FREEZABLE_ZONE)
                 .withAgentJvms(index -> index % 3 == 2 ? "a" + (index + 1) : "agents")
                 .withCoordinatorFlags("--write-safety=confirmed", "--failover-min-interval=0s");
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.local.RedisProcessException;
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
@@ -225,13 +224,7 @@ class MirroredMoveIT {
     private void stop(RedisServer node) {
         node.sigstop();
         sleepUpTo(LONGEST_FAULT_MILLIS);
-        try {
-            node.sigcont();
-        } catch (RedisProcessException killed) {
-            node.onExit()
-                    .orTimeout(SystemCluster.SOON.toSeconds(), TimeUnit.SECONDS)
-                    .join();
-        }
+        node.sigcontUnlessKilled();
     }
 
     private int move(SystemCluster cluster) {

@@ -2,7 +2,6 @@ package io.slotkeeper.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.local.RedisProcessException;
 import io.slotkeeper.testkit.RedisServer;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -59,19 +58,9 @@ class ProcessFaultsIT {
             primary.sigstop();
             Duration writable = workload.awaitReplicaWritable("s1", fault);
             FaultTimings.add("primary frozen: writable", writable, Duration.ofMillis(2_500));
-            wakeIfAlive(primary);
+            primary.sigcontUnlessKilled();
             workload.allowLoss("s1", fault);
             workload.verify();
-        }
-    }
-
-    private static void wakeIfAlive(RedisServer server) {
-        try {
-            server.sigcont();
-        } catch (RedisProcessException e) {
-            // The agent has killed the node as expected, perhaps just now. Any other reason for the failed signal fails
-            // the test.
-            assertThat(server.isAlive()).as("%s", e.getMessage()).isFalse();
         }
     }
 

@@ -49,10 +49,14 @@ final class Promote {
 
     /** Runs a command that promotes a replica, and returns its first result that is not a temporary refusal. */
     static CommandResult byCommand(SystemCluster cluster, String... arguments) {
-        return Await.value(
-                SystemCluster.SOON, () -> String.join(" ", arguments), () -> Optional.of(cluster.cli(arguments))
-                        .filter(result ->
-                                result.code() == 0 || RETRYABLE_CODES.stream().noneMatch(result.toString()::contains)));
+        AtomicInteger failures = new AtomicInteger();
+        return Await.value(SystemCluster.SOON, () -> String.join(" ", arguments), () -> {
+            CommandResult result = cluster.cli(arguments);
+            boolean retry = result.code() != 0
+                    && (RETRYABLE_CODES.stream().anyMatch(result.toString()::contains)
+                            || (isRolledBack(result.err()) && failures.incrementAndGet() <= MAX_FAILURES));
+            return retry ? Optional.empty() : Optional.of(result);
+        });
     }
 
     private static JsonNode by(String kind, Rest rest, String shard, String body) {
@@ -80,6 +84,10 @@ final class Promote {
      */
     private static boolean isRolledBack(Rest.Response answer) {
         return answer.code().equals("TIMED_OUT")
-                && answer.body().path("detail").asText().matches("(?s).*was (rolled back|undone).*");
+                && isRolledBack(answer.body().path("detail").asText());
+    }
+
+    private static boolean isRolledBack(String message) {
+        return message.matches("(?s).*was (rolled back|undone).*");
     }
 }

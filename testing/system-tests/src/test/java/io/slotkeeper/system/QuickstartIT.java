@@ -148,11 +148,10 @@ class QuickstartIT {
         Set<Integer> guarded = Visitor.with(own, ClusterRole.COORDINATOR).letInAt(open);
         assertThat(guarded).contains(ports.cluster(), ports.cluster() + 10, ports.raft());
         assertThat(Visitor.withNothing().letInAt(guarded)).isEmpty();
-        try (CertificateAuthority other = CertificateAuthority.open(directory.resolve("other"))) {
-            ClusterFiles foreign = other.issue("c", ClusterRole.COORDINATOR, List.of(), 1);
-            assertThat(Visitor.with(foreign, ClusterRole.COORDINATOR).letInAt(guarded))
-                    .isEmpty();
-        }
+        CertificateAuthority other = CertificateAuthority.open(directory.resolve("other"));
+        ClusterFiles foreign = other.issue("c", ClusterRole.COORDINATOR, List.of(), 1);
+        assertThat(Visitor.with(foreign, ClusterRole.COORDINATOR).letInAt(guarded))
+                .isEmpty();
         open.removeAll(guarded);
         assertThat(open).hasSize(2).noneMatch(Visitor::isServedAt);
     }

@@ -227,6 +227,31 @@ class RestoreIT {
     }
 
     @Test
+    void theLastBackupBeforeAFlushIsKeptUntilItIsReleased() {
+        fill(200, 10);
+        String good = backup + "/2020-01-01T00-00-00Z";
+        succeed("backup", "--to", good);
+        atPrimaries("FLUSHALL");
+
+        assertThat(succeed("backup", "--to", backup, "--keep=1").err()).contains("the keys fell from 200 to 0", good);
+
+        assertThat(CommandRun.of("backup", "list", backup).out())
+                .containsPattern("2020-01-01T00-00-00Z .* 200 .* held")
+                .contains("suspect");
+        assertThat(cluster.history(0))
+                .anyMatch(event -> event.path("code").asText().equals("BACKUP_SUSPECT"));
+        assertThat(fail("restore", backup)).contains("Using the newest of 2 backups", good, "Nothing was restored");
+        assertThat(succeed("restore", backup, "--yes").out()).startsWith("0 keys restored");
+        assertThat(succeed("restore", good).out()).startsWith("200 keys restored");
+
+        assertThat(CommandRun.of("backup", "release", backup, "2020-01-01T00-00-00Z")
+                        .code())
+                .isZero();
+        succeed("backup", "--to", backup, "--keep=1");
+        assertThat(Path.of(good)).doesNotExist();
+    }
+
+    @Test
     void jsonOutputHasNoPasswordHash() throws IOException {
         Path password = Files.writeString(temporary.resolve("password"), "made-up");
         succeed("users", "set", "secretive", "--rules=+ping", "--password-file=" + password);

@@ -25,6 +25,7 @@ final class SystemOptions implements Cloneable {
     private Optional<Certificates> tls = Optional.empty();
     private boolean overSockets;
     private boolean appendOnly;
+    private Optional<String> appendFsync = Optional.empty();
     private boolean plainConf;
     private int coordinators = 1;
     private HostLayout hostLayout = HostLayout.LOOPBACK;
@@ -88,6 +89,11 @@ final class SystemOptions implements Cloneable {
     /** Sets whether the nodes keep AOFs. */
     SystemOptions withAppendOnly(boolean yes) {
         return with(copy -> copy.appendOnly = yes);
+    }
+
+    /** Lets the nodes keep AOFs with this {@code appendfsync} policy. */
+    SystemOptions withAppendFsync(String policy) {
+        return withAppendOnly(true).with(copy -> copy.appendFsync = Optional.of(policy));
     }
 
     /** Sets whether redis.conf has the Redis defaults and none of Slotkeeper's settings, as in an adopted cluster. */
@@ -252,7 +258,10 @@ final class SystemOptions implements Cloneable {
                     .orElse(defaults)
                     .withLine(binary.debugLine())
                     .withPersistence(appendOnly || defaults.persistent());
-            RedisServerOptions configured = plainConf ? options.withRedisDefaults() : options.withBootGuard(bootGuard);
+            RedisServerOptions synced = appendFsync
+                    .map(policy -> options.withLine("appendfsync " + policy))
+                    .orElse(options);
+            RedisServerOptions configured = plainConf ? synced.withRedisDefaults() : synced.withBootGuard(bootGuard);
             RedisServerOptions encrypted = tls.map(configured::withTls).orElse(configured);
             RedisServerOptions secured = password.map(encrypted::withPassword).orElse(encrypted);
             return overSockets ? secured.withUnixSocket(options.directory().resolve("redis.sock")) : secured;

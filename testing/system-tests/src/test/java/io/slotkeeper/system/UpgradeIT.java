@@ -92,8 +92,8 @@ class UpgradeIT {
     /** Follows docs/security.md. While the agents are stopped there is no failover, and no node stops serving. */
     @Test
     void enablesCertificatesDuringTheUpgrade(@TempDir Path directory) {
+        CertificateAuthority authority = CertificateAuthority.open(directory);
         try (SystemCluster cluster = start("upgrade-certificates", Release.earlier());
-                CertificateAuthority authority = CertificateAuthority.open(directory);
                 WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             String[] coordinator = flags(authority.issue("c", ClusterRole.COORDINATOR, List.of(), DAYS));

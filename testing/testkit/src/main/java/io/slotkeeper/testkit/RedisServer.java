@@ -3,8 +3,10 @@ package io.slotkeeper.testkit;
 import io.slotkeeper.local.LocalServer;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisDirectory;
+import io.slotkeeper.local.RedisProcessException;
 import io.slotkeeper.local.RedisServerOptions;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -40,6 +42,26 @@ public final class RedisServer extends LocalServer {
     /** Resumes a frozen process (SIGCONT). */
     public void sigcont() {
         Signals.send("CONT", pid());
+    }
+
+    /**
+     * Resumes a frozen process that its agent may kill at any moment. Checking {@link #isAlive()} first would race with
+     * that kill.
+     *
+     * @throws RedisProcessException if the signal cannot be sent although the process keeps running
+     */
+    public void sigcontUnlessKilled() {
+        if (!isAlive()) {
+            return;
+        }
+        try {
+            sigcont();
+        } catch (RedisProcessException e) {
+            // The JVM learns of the exit shortly after it has collected the process.
+            if (onExit().completeOnTimeout(null, 10, TimeUnit.SECONDS).join() == null) {
+                throw e;
+            }
+        }
     }
 
     /**

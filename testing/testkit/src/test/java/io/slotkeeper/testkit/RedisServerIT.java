@@ -133,6 +133,16 @@ class RedisServerIT {
     }
 
     @Test
+    void resumingAServerToleratesItsKill() {
+        server.start().awaitAnswering(TIMEOUT).sigstop();
+        server.sigcontUnlessKilled();
+        server.awaitAnswering(TIMEOUT).sigstop();
+        server.kill9();
+        server.sigcontUnlessKilled();
+        assertThat(server.onExit()).succeedsWithin(TIMEOUT).isEqualTo(137);
+    }
+
+    @Test
     void aTakenPortOrBusPortIsNamed() throws IOException {
         for (int taken : new int[] {port, port + FreePorts.BUS_OFFSET}) {
             try (ServerSocket socket = new ServerSocket(taken, 1, InetAddress.getLoopbackAddress())) {

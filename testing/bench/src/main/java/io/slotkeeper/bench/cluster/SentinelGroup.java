@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -152,6 +154,11 @@ public final class SentinelGroup implements AutoCloseable {
     /** Returns all nodes. */
     public List<RedisServer> servers() {
         return servers;
+    }
+
+    /** Returns the addresses of the Sentinels. */
+    public Set<HostAndPort> sentinelAddresses() {
+        return sentinels.stream().map(sentinel -> sentinel.address).collect(Collectors.toSet());
     }
 
     /** Returns the nodes by shard. */

@@ -169,8 +169,8 @@ public final class BackupBench {
     private TransferReport restore(ProcessesContender cluster, Path backup, List<Variant> saved) {
         long from = System.nanoTime();
         RestoreResult result;
-        try (Storage storage = new Storage(new StorageOptions(Map.of(), Optional.empty(), Optional.empty()));
-                BackupOpener opener = new BackupOpener(storage, InputStream.nullInputStream(), backup)) {
+        try (Storage storage = new Storage(StorageOptions.of(Map.of()), message -> {});
+                BackupOpener opener = new BackupOpener(storage, InputStream.nullInputStream(), series -> {})) {
             result = new Restore(cluster.client(), NO_AUTH, RestoreOptions.FULL, progress)
                     .run(opener.open(List.of(backup.toString())));
         } catch (IOException e) {

@@ -1,0 +1,164 @@
+package io.slotkeeper.system;
+
+import static io.slotkeeper.system.SystemCluster.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.local.ProcessReaper;
+import io.slotkeeper.local.RedisBinary;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.HostAndPort;
+
+/** A replica misses writes and is promoted. The writes come back, except where the successor has newer data. */
+@ExtendWith(PrintLogs.class)
+class LostWritesIT implements PrintLogs.Source {
+    private SystemCluster cluster;
+    private ShardFixture shard;
+
+    @Override
+    public SystemCluster cluster() {
+        return cluster;
+    }
+
+    @AfterEach
+    void stop() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void writesComeBackFromTheBacklogAndFromTheAof(boolean standalone) throws IOException {
+        assumeTrue(RedisBinary.find().major() >= 7, "this server has no functions");
+        SystemOptions options = standalone
+                ? SystemOptions.ofGroups("lost-writes-group", List.of("orders"), 1)
+                : SystemOptions.of("lost-writes-cluster", 1, 1);
+        cluster = SystemCluster.start(options.withAppendFsync("always")
+                .inOneJvm()
+                .withCoordinatorFlags("--lease=5s", "--failover-min-interval=0s"));
+        shard = new ShardFixture(cluster, standalone ? "orders" : "s1");
+
+        awaitFirstLease();
+        loseAndApply("fence:", primary -> assertThat(
+                        cluster.cli("failover", shard.id()).code())
+                .isZero());
+        loseAndApply("crash:", primary -> cluster.server(primary).close());
+    }
+
+    /** The agent notes the stream of a primary once that has a lease. */
+    private void awaitFirstLease() {
+        Path noted = cluster.server(shard.primary())
+                .options()
+                .directory()
+                .resolve(Path.of("slotkeeper-lost-writes", shard.primary(), "served-stream"));
+        Await.asserted(SOON, () -> assertThat(noted).exists());
+    }
+
+    private void loseAndApply(String prefix, Consumer<String> fault) throws IOException {
+        String former = shard.primary();
+        String successor = cluster.replicas(shard.id()).get(0);
+        Function<String, String> key = name -> shard.key(prefix + name);
+        List.of("counter", "changed", "deleted", "revived")
+                .forEach(name -> shard.command(former, "SET", key.apply(name), "1"));
+        Await.asserted(SOON, () -> assertThat(
+                        shard.command(successor, "FUNCTION", "LIST").toString())
+                .contains("slotkeeper"));
+        cluster.awaitReplicated(shard.id());
+
+        shard.dropLink(successor);
+        List.of("counter", "changed", "revived").forEach(name -> shard.command(former, "INCR", key.apply(name)));
+        shard.command(former, "DEL", key.apply("deleted"));
+        shard.command(former, "RPUSH", key.apply("list"), "a", "\033[2J");
+        shard.command(former, "XADD", key.apply("stream"), "*", "field", "value");
+        shard.command(former, "SET", key.apply("expiring"), "1", "EX", "1000");
+        shard.command(
+                former,
+                "EVAL",
+                "redis.call('SET', KEYS[1], 1) return redis.call('SET', KEYS[2], 1)",
+                "2",
+                key.apply("first"),
+                key.apply("second"));
+        fault.accept(former);
+        Await.until(
+                SOON, () -> "a failover", () -> shard.primary().equals(successor) && shard.acceptsWrites(successor));
+        shard.restoreLink(successor);
+        List.of("changed", "second").forEach(name -> shard.command(successor, "SET", key.apply(name), "newer"));
+        shard.command(successor, "DEL", key.apply("revived"));
+        shard.heal();
+        Await.asserted(SOON, () -> assertThat(cluster.cli("status").out()).contains("lost-writes"));
+
+        assertThat(lostWrites("show").out()).contains("a \\x1b[2J").doesNotContain("incomplete");
+        assertThat(lostWrites("export", "--match=*list").out().lines().map(Rest::parse))
+                .satisfiesExactly(
+                        write -> assertThat(write.path("command"))
+                                .extracting(JsonNode::asText)
+                                .containsExactly("RPUSH", key.apply("list"), "a", "\\x1b[2J"),
+                        value -> assertThat(value.path("type").asText()).isEqualTo("list"));
+        assertThat(lostWrites("apply", "--dry-run", "--match=*" + prefix + "*").out())
+                .contains("Keys to restore: 5;", "conflicts: 4.");
+        assertThat(lostWrites("apply").code()).as("without a confirmation").isOne();
+        assertThat(shard.command(successor, "GET", key.apply("counter"))).isEqualTo("1");
+        CommandResult applied = lostWrites("apply", "--yes", "--match=*" + prefix + "*");
+        assertThat(applied.code()).isOne();
+        assertThat(applied.out()).contains("Keys restored: 5;", "conflicts: 4.");
+        assertThat(Stream.of("counter", "changed", "second")
+                        .map(name -> shard.command(successor, "GET", key.apply(name))))
+                .containsExactly("2", "newer", "newer");
+        assertThat(shard.command(successor, "EXISTS", key.apply("deleted"), key.apply("revived"), key.apply("first")))
+                .isEqualTo(0L);
+        assertThat(shard.command(successor, "XLEN", key.apply("stream"))).isEqualTo(1L);
+        assertThat((Long) shard.command(successor, "TTL", key.apply("expiring")))
+                .isBetween(800L, 1000L);
+
+        shard.command(successor, "INCR", key.apply("counter"));
+        assertThat(lostWrites("apply", "--yes").out()).contains("Keys restored: 0;");
+        assertThat(lostWrites("apply", "--yes", "--match=*changed", "--overwrite=*changed")
+                        .code())
+                .isZero();
+        assertThat(shard.command(successor, "GET", key.apply("changed"))).isEqualTo("2");
+        assertThat(shard.command(successor, "GET", key.apply("counter"))).isEqualTo("3");
+
+        pipeExport(successor, "*counter");
+        assertThat(shard.command(successor, "GET", key.apply("counter"))).isEqualTo("2");
+
+        assertThat(lostWrites("discard", "--yes").code()).isZero();
+        Await.asserted(SOON, () -> assertThat(cluster.cli("status").out()).doesNotContain("lost-writes"));
+    }
+
+    /** Sends the export of one key to a server, as {@code redis-cli --pipe} does. */
+    private void pipeExport(String agent, String pattern) throws IOException {
+        List<String> command = SlotkeeperJvm.command(List.of());
+        command.addAll(List.of("lost-writes", "export", "--latest", "--resp", "--match=" + pattern));
+        command.add("--coordinator=" + cluster.rest().base());
+        Process export = ProcessReaper.start(new ProcessBuilder(command).redirectError(Redirect.DISCARD));
+        HostAndPort address = cluster.server(agent).address();
+        try (Socket server = new Socket(address.getHost(), address.getPort())) {
+            server.setSoTimeout((int) SOON.toMillis());
+            export.getInputStream().transferTo(server.getOutputStream());
+            assertThat(export.onExit().join().exitValue()).isZero();
+            String replies = "+OK\r\n+OK\r\n";
+            assertThat(server.getInputStream().readNBytes(replies.length()))
+                    .asString(StandardCharsets.US_ASCII)
+                    .isEqualTo(replies);
+        }
+    }
+
+    private CommandResult lostWrites(String command, String... flags) {
+        return cluster.cli(Stream.concat(Stream.of("lost-writes", command, "--latest"), Stream.of(flags))
+                .toArray(String[]::new));
+    }
+}
