@@ -2,6 +2,7 @@ package io.slotkeeper.coordinator.api;
 
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.publish.SubscriberGroup;
+import io.slotkeeper.core.overview.MapStanding;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -99,9 +100,12 @@ final class HttpRoutes {
         return methods;
     }
 
-    /** Lets a client prefer the response of a coordinator that has a leader. */
+    /**
+     * Lets a client prefer the response of a coordinator that has a leader. One that has found a leader again is marked
+     * for as long as it withholds a part of its map, because it has not caught up yet.
+     */
     private static void markIfLeaderless(RoutingContext ctx, SlotMapPublisher publisher) {
-        if (!publisher.hasLeaderContact()) {
+        if (!publisher.hasLeaderContact() || !publisher.standing().equals(MapStanding.SERVED)) {
             ctx.response().putHeader("Slotkeeper-Leader", "none");
         }
         ctx.next();

@@ -190,7 +190,7 @@ public final class SlotMapPublisher {
         return hasLeaderContact;
     }
 
-    /** Returns which parts of the map may be served. All of it is served while this coordinator has a leader. */
+    /** Returns which parts of the map may be served. All of it is served once this coordinator has caught up with a leader. */
     public MapStanding standing() {
         return standing;
     }

@@ -116,4 +116,27 @@ class WithheldMapTest {
         assertThat(status.headers().allValues("Slotkeeper-Leader")).containsExactly("none");
         assertThat(status.body()).contains("\"ready\":false", "may be outdated");
     }
+
+    @Test
+    void aCoordinatorCountsAsLeaderlessUntilItHasCaughtUp() {
+        twoGroups();
+        List<MapStanding> catchingUp = List.of(
+                new MapStanding(Set.of("jobs"), Set.of(), false, true),
+                new MapStanding(Set.of(), Set.of("jobs"), true, true),
+                new MapStanding(Set.of(), Set.of(), false, false));
+
+        for (MapStanding standing : catchingUp) {
+            port.api.publisher.setStanding(standing);
+            for (String path : List.of("/v1/status", "/v1/slots", "/v1/shards/jobs", "/v1/shards/cache")) {
+                assertThat(leaderHeader(path)).as("%s with %s", path, standing).containsExactly("none");
+            }
+        }
+
+        port.api.publisher.setStanding(MapStanding.SERVED);
+        assertThat(leaderHeader("/v1/status")).isEmpty();
+    }
+
+    private List<String> leaderHeader(String path) {
+        return port.api.get(path).headers().allValues("Slotkeeper-Leader");
+    }
 }
