@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.core.protocol.AgentCommand.DelaySyncs;
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.local.ProcessReaper;
 import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.Socket;
@@ -56,7 +59,22 @@ class LostWritesIT implements PrintLogs.Source {
         loseAndApply("fence:", primary -> assertThat(
                         cluster.cli("failover", shard.id()).code())
                 .isZero());
-        loseAndApply("crash:", primary -> cluster.server(primary).close());
+        loseAndApply("crash:", primary -> {
+            String successor = cluster.replicas(shard.id()).get(0);
+            cluster.server(primary).close();
+            if (!standalone) {
+                awaitDelayedSyncs(successor);
+            }
+        });
+    }
+
+    /** In a cluster, a former primary that restarts before this point syncs at once, and its record is incomplete. */
+    private void awaitDelayedSyncs(String successor) {
+        Await.asserted(SOON, () -> {
+            try (RedisProbe probe = cluster.probe(successor)) {
+                assertThat(probe.config(SyncGuard.SETTING)).isEqualTo(Integer.toString(DelaySyncs.SECONDS));
+            }
+        });
     }
 
     /** The agent notes the stream of a primary once that has a lease. */

@@ -60,10 +60,15 @@ public final class LostWriteReports {
         this.rejoinDelay = new RejoinDelay(context);
     }
 
-    /** Notes the former primary of a failover, from the state before the record. */
+    /** Notes the former primary of a failover, from the state before the record. It may restart before the next tick. */
     public void onApplied(SlotMapRecord record, ClusterState before) {
         if (record instanceof PrimaryActivated activated && before.isFailover(activated.shard(), activated.epoch())) {
             before.map().shard(activated.shard()).ifPresent(rejoinDelay::onFailover);
+            context.state()
+                    .map()
+                    .shard(activated.shard())
+                    .filter(context::isManaging)
+                    .ifPresent(this::reconcile);
         }
     }
 
