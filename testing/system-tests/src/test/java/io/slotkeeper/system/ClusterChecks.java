@@ -43,6 +43,7 @@ final class ClusterChecks {
      * not change.
      */
     static void assertUndisturbed(SystemCluster cluster, Runnable disturbance) {
+        cluster.awaitIdle();
         long version = agreedVersion(cluster);
         long history = cluster.historyEnd();
         try (WriteLoad load = cluster.load(2)) {

@@ -78,8 +78,8 @@ abstract class ClusterRestView {
     }
 
     /**
-     * Waits until the history has had no new event for two seconds. On a busy machine, repairs can follow the start of
-     * a cluster.
+     * Waits until the history has had no new event for two seconds. The replaced settings are recorded about a second after
+     * the start of a cluster, and repairs can follow on a busy machine.
      */
     void awaitIdle() {
         long[] last = {-1, 0};
