@@ -120,7 +120,11 @@ class LostWritesIT implements PrintLogs.Source {
         Await.asserted(SOON, () -> assertThat(cluster.cli("status").out()).contains("lost-writes"));
 
         assertThat(lostWrites("show").out()).contains("a \\x1b[2J").doesNotContain("incomplete");
-        assertThat(lostWrites("export", "--match=*list").out().lines().map(Rest::parse))
+        // A record from the AOF may begin with replicated writes of the earlier round, so each pattern has the prefix.
+        assertThat(lostWrites("export", "--match=*" + prefix + "list")
+                        .out()
+                        .lines()
+                        .map(Rest::parse))
                 .satisfiesExactly(
                         write -> assertThat(write.path("command"))
                                 .extracting(JsonNode::asText)
@@ -144,13 +148,13 @@ class LostWritesIT implements PrintLogs.Source {
 
         shard.command(successor, "INCR", key.apply("counter"));
         assertThat(lostWrites("apply", "--yes").out()).contains("Keys restored: 0;");
-        assertThat(lostWrites("apply", "--yes", "--match=*changed", "--overwrite=*changed")
+        assertThat(lostWrites("apply", "--yes", "--match=*" + prefix + "changed", "--overwrite=*changed")
                         .code())
                 .isZero();
         assertThat(shard.command(successor, "GET", key.apply("changed"))).isEqualTo("2");
         assertThat(shard.command(successor, "GET", key.apply("counter"))).isEqualTo("3");
 
-        pipeExport(successor, "*counter");
+        pipeExport(successor, "*" + prefix + "counter");
         assertThat(shard.command(successor, "GET", key.apply("counter"))).isEqualTo("2");
 
         assertThat(lostWrites("discard", "--yes").code()).isZero();
