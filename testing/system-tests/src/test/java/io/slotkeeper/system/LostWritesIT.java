@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -55,7 +54,7 @@ class LostWritesIT implements PrintLogs.Source {
                 .withCoordinatorFlags("--lease=5s", "--failover-min-interval=0s"));
         shard = new ShardFixture(cluster, standalone ? "orders" : "s1");
 
-        awaitFirstLease();
+        shard.awaitFirstLease();
         loseAndApply("fence:", primary -> assertThat(
                         cluster.cli("failover", shard.id()).code())
                 .isZero());
@@ -75,15 +74,6 @@ class LostWritesIT implements PrintLogs.Source {
                 assertThat(probe.config(SyncGuard.SETTING)).isEqualTo(Integer.toString(DelaySyncs.SECONDS));
             }
         });
-    }
-
-    /** The agent notes the stream of a primary once that has a lease. */
-    private void awaitFirstLease() {
-        Path noted = cluster.server(shard.primary())
-                .options()
-                .directory()
-                .resolve(Path.of("slotkeeper-lost-writes", shard.primary(), "served-stream"));
-        Await.asserted(SOON, () -> assertThat(noted).exists());
     }
 
     private void loseAndApply(String prefix, Consumer<String> fault) throws IOException {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -98,6 +99,19 @@ final class ShardFixture {
                     .filteredOn(line -> line.contains("state=online"))
                     .hasSize(agents.size() - 1);
         });
+    }
+
+    /**
+     * Waits until the primary has had a lease, which a shard that has just been formed may still lack. Its agent then notes the
+     * primary's stream in a file.
+     */
+    void awaitFirstLease() {
+        String primary = primary();
+        Path noted = cluster.server(primary)
+                .options()
+                .directory()
+                .resolve(Path.of("slotkeeper-lost-writes", primary, "served-stream"));
+        Await.asserted(SOON, () -> assertThat(noted).exists());
     }
 
     /** Waits until the in-sync set has exactly these members, and {@code acks} matches it. */

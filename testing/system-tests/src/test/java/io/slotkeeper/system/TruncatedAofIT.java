@@ -46,6 +46,8 @@ class TruncatedAofIT implements PrintLogs.Source {
     @BeforeEach
     void awaitMarkerAndKillTheCoordinator() {
         cluster.heal();
+        // Before its first lease, an agent does not fence a primary that restarts without the boot guard.
+        new ShardFixture(cluster, "s1").awaitFirstLease();
         primary = cluster.primary("s1");
         replica = cluster.replicas("s1").get(0);
         try (RedisProbe probe = cluster.probe(primary)) {
