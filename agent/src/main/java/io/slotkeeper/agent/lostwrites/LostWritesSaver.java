@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * serves as a primary                                                   note its stream, and drop any capture
  * has served, and is fenced                                             copy the backlog; see {@link BacklogTail}
  * has served, and has restarted                                         copy the end of the AOF; see {@link AofTail}
- * is a replica or is told to become one, or its replicas stay behind    read the values; see {@link EntryWriter}
+ * is a replica or is about to become one, or its replicas lag           read the values; see {@link EntryWriter}
  * has a successor, says the leader                                      keep what that lacks; see {@link Settlement}
  * </pre>
  *

@@ -40,7 +40,7 @@ record Deployment(
         Function<Consumer<Runnable>, UnifiedJedis> client,
         Runnable stop)
         implements Disposable {
-    /** The rivals' failure detection is much faster than by default, and as fast as people run it. */
+    /** The rivals' failure detection is much faster than by default, as in a tuned deployment. */
     private static final Duration RIVAL_TIMEOUT = Duration.ofSeconds(1);
 
     /** Like Jedis's own cluster client, the adapters resend a write that may have run. */
