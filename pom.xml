@@ -5,7 +5,7 @@
 
   <groupId>io.slotkeeper</groupId>
   <artifactId>slotkeeper</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Slotkeeper</name>
   <description>A control plane for sharded Redis.</description>

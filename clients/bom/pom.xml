@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.slotkeeper</groupId>
   <artifactId>slotkeeper-bom</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Slotkeeper BOM</name>
   <description>Versions of the modules that applications depend on.</description>

@@ -1,6 +1,6 @@
 # Select the image with --target: agent, coordinator or operator. Build the packages first: ./mvnw -pl dist -am -DskipTests package
 #
-#   docker build -f deploy/images/Dockerfile --target agent -t ghcr.io/slotkeeper/agent:0.4.0 .
+#   docker build -f deploy/images/Dockerfile --target agent -t ghcr.io/slotkeeper/agent:0.5.0 .
 FROM eclipse-temurin:17-jre AS unpacked
 ADD dist/target/slotkeeper-*.tar.gz /opt/
 ENV SLOTKEEPER_CACHE_DIR=/var/cache/slotkeeper

@@ -13,7 +13,7 @@
   <version>1.0</version>
 
   <properties>
-    <slotkeeper.version>0.4.0</slotkeeper.version>
+    <slotkeeper.version>0.5.0</slotkeeper.version>
   </properties>
 
   <dependencyManagement>

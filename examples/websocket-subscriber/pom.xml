@@ -7,7 +7,7 @@
   <version>1.0</version>
 
   <properties>
-    <slotkeeper.version>0.4.0</slotkeeper.version>
+    <slotkeeper.version>0.5.0</slotkeeper.version>
     <maven.compiler.source>17</maven.compiler.source>
     <maven.compiler.target>17</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -21,11 +21,11 @@ spec:
     spec:
       containers:
       - args:
-        - "--coordinator-image=ghcr.io/slotkeeper/coordinator:0.4.0"
-        - "--agent-image=ghcr.io/slotkeeper/agent:0.4.0"
+        - "--coordinator-image=ghcr.io/slotkeeper/coordinator:0.5.0"
+        - "--agent-image=ghcr.io/slotkeeper/agent:0.5.0"
         - "--lease-namespace=slotkeeper-system"
         - "--http-port=8080"
-        image: "ghcr.io/slotkeeper/operator:0.4.0"
+        image: "ghcr.io/slotkeeper/operator:0.5.0"
         imagePullPolicy: "IfNotPresent"
         livenessProbe:
           failureThreshold: 6

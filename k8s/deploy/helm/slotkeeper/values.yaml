@@ -1,8 +1,8 @@
 # The image of the Kubernetes operator, and the default images for clusters whose spec names none.
 images:
-  operator: ghcr.io/slotkeeper/operator:0.4.0
-  coordinator: ghcr.io/slotkeeper/coordinator:0.4.0
-  agent: ghcr.io/slotkeeper/agent:0.4.0
+  operator: ghcr.io/slotkeeper/operator:0.5.0
+  coordinator: ghcr.io/slotkeeper/coordinator:0.5.0
+  agent: ghcr.io/slotkeeper/agent:0.5.0
 
 # Namespaces to watch, with Roles only. They must exist. Empty: all namespaces, with a ClusterRole.
 watchNamespaces: []

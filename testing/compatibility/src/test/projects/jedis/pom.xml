@@ -7,7 +7,7 @@
   <version>1.0</version>
 
   <properties>
-    <slotkeeper.version>0.4.0</slotkeeper.version>
+    <slotkeeper.version>0.5.0</slotkeeper.version>
     <jedis.version>5.2.0</jedis.version>
     <maven.compiler.source>17</maven.compiler.source>
     <maven.compiler.target>17</maven.compiler.target>

@@ -13,7 +13,7 @@ public record Images(String coordinator, String agent) {
      * The version of this release, which is also the tag of its images. Every build that gets installed needs a tag of
      * its own.
      */
-    public static final String VERSION = "0.4.0";
+    public static final String VERSION = "0.5.0";
 
     /** Returns the images of a release. */
     public static Images ofRelease(String version) {
