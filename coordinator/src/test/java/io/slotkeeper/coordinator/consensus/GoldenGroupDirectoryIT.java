@@ -64,6 +64,5 @@ class GoldenGroupDirectoryIT {
         assertThat(state.map().downNodes()).containsExactly(NodeId.ofAgent("a1"));
         assertThat(state.maintenance().replicaRoles().standbys()).containsExactly(NodeId.ofAgent("a3"));
         assertThat(state.featureLevel()).isZero();
-        assertThat(state.provenLevel()).isEqualTo(FeatureLevel.V0_3);
     }
 }

@@ -43,12 +43,6 @@ public final class Adoption {
      */
     static final long SETTLED_MILLIS = 300;
 
-    /**
-     * How long to wait for a new coordinator generation. A coordinator of an earlier release cannot read that record,
-     * and the group then continues without it.
-     */
-    private static final long GENERATION_TIMEOUT_MILLIS = 3000;
-
     private final LoopContext context;
     private final Declarations declarations;
     private final ModeChanges changes;
@@ -109,7 +103,7 @@ public final class Adoption {
         if (!generationBegun) {
             context.beginGeneration();
         }
-        return generationBegun || context.now().millisSince(modeSinceNanos) > GENERATION_TIMEOUT_MILLIS;
+        return generationBegun;
     }
 
     /** Updates the slot map from the nodes, once their reports have been stable for a while. */

@@ -8,7 +8,6 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -117,9 +116,7 @@ public final class ClusterRelease {
                     shard.id(),
                     context.state().nextElectionEpoch(shard),
                     new AgentCommand.Release(
-                            former(node),
-                            Optional.of(context.management().ownSettings(node.id()))
-                                    .filter(own -> readsOwnSettings(node))),
+                            former(node), Optional.of(context.management().ownSettings(node.id()))),
                     // A release allows full syncs, so it applies only to the process that was checked.
                     context.allowSyncDeadline(node),
                     TIMEOUT_MILLIS,
@@ -132,12 +129,5 @@ public final class ClusterRelease {
         if (outcome.report().isPresent()) {
             notified.add(node.id());
         }
-    }
-
-    private boolean readsOwnSettings(Node node) {
-        return context.sessionOf(node)
-                .flatMap(session -> context.heartbeats().latest(session.report().identity()))
-                .filter(heartbeat -> heartbeat.level() >= FeatureLevel.V0_4)
-                .isPresent();
     }
 }

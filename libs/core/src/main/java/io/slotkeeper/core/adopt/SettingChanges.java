@@ -5,7 +5,6 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.OwnSettings;
@@ -26,7 +25,7 @@ public final class SettingChanges {
 
     /** Commits the values that the agents of a managed shard report, unless the log has them. */
     public static void record(LoopContext context, Shard shard) {
-        if (shard.state() != ShardState.ACTIVE || !context.features().supports(FeatureLevel.V0_4)) {
+        if (shard.state() != ShardState.ACTIVE) {
             return;
         }
         List<ObservedNode> nodes = context.view(shard)

@@ -171,7 +171,7 @@ public final class ControlLoop {
 
     private void onHeartbeat(Heartbeat heartbeat) {
         AgentReport report = heartbeat.report();
-        if (heartbeat.level() < FeatureLevel.OLDEST_AGENT) {
+        if (heartbeat.level() < FeatureLevel.OLDEST) {
             leadership.ifPresent(leader -> leader.refuseOutdated(report.identity()));
             return;
         }

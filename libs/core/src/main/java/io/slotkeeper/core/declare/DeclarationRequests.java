@@ -1,7 +1,6 @@
 package io.slotkeeper.core.declare;
 
 import io.slotkeeper.core.loop.Effect;
-import io.slotkeeper.core.loop.FeatureGate;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -11,9 +10,7 @@ import io.slotkeeper.core.membership.GroupMembership;
 import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.raftlog.DeclarationChanged;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
 import io.slotkeeper.core.request.RefusalCode;
@@ -100,9 +97,7 @@ final class DeclarationRequests {
                     NotManaging.refusal(
                             context, map.shards().iterator().next(), "change users, settings or functions")));
         }
-        return context.isReadable(RecordType.DECLARATION_CHANGED)
-                ? Optional.empty()
-                : Optional.of(new Result.Refused(RefusalCode.WRONG_STATE, FeatureGate.REMEDY));
+        return Optional.empty();
     }
 
     private Optional<Result.Refused> groupRefusal(SlotMap map, String name) {
@@ -116,9 +111,7 @@ final class DeclarationRequests {
                     RefusalCode.NOT_IN_CHARGE,
                     NotManaging.refusal(context, shard.get(), "change users, settings or functions")));
         }
-        return context.state().featureLevel() >= FeatureLevel.V0_4
-                ? Optional.empty()
-                : Optional.of(new Result.Refused(RefusalCode.WRONG_STATE, FeatureGate.REMEDY));
+        return Optional.empty();
     }
 
     private Optional<String> groupSettingError(MaintenanceRequest.Declare request) {
@@ -150,10 +143,7 @@ final class DeclarationRequests {
                 .filter(node -> !agents.supportsDeclarations(node))
                 .findFirst()
                 .map(node -> new Result.Refused(
-                        RefusalCode.WRONG_STATE,
-                        "agent " + node.agent()
-                                + " runs an earlier release that cannot apply this change, or has just started;"
-                                + " upgrade the agent, or try again in a moment"));
+                        RefusalCode.WRONG_STATE, "agent " + node.agent() + " has just started; try again in a moment"));
     }
 
     private static boolean setsUser(MaintenanceRequest.Declare request) {
@@ -248,15 +238,14 @@ final class DeclarationRequests {
             tryAt(first.get(), id, entry, value, advice(request, value));
         } else if (setsUser(request)) {
             up.stream()
-                    .filter(node -> answers.containsKey(node.id())
-                            && answers.get(node.id()).checksUsers())
+                    .filter(node -> answers.containsKey(node.id()))
                     .findFirst()
                     .ifPresentOrElse(
                             node -> checkUserAt(node, id, name, value.orElseThrow()),
                             () -> context.refuse(
                                     id,
                                     RefusalCode.WRONG_STATE,
-                                    "no agent can validate the user: the agents do not respond, or run an earlier release"));
+                                    "no agent can validate the user, because none responds"));
         } else {
             done(id, capitalizedLabel(name) + " passes the checks. Nothing was changed.");
         }

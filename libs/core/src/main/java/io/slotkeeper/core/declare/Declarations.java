@@ -6,10 +6,8 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.raftlog.DeclarationChanged;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import java.util.Collection;
 import java.util.List;
@@ -109,8 +107,7 @@ public final class Declarations {
      */
     private void adoptIfSafe(Node node, SortedMap<String, String> changed) {
         SortedMap<String, String> entries = new TreeMap<>();
-        Optional<String> group =
-                agents.groupOf(node).filter(name -> context.state().featureLevel() >= FeatureLevel.V0_4);
+        Optional<String> group = agents.groupOf(node);
         changed.forEach((name, value) ->
                 entries.put(group.map(own -> Declared.inGroup(own, name)).orElse(name), value));
         List<Node> queried = entries.keySet().stream()
@@ -156,13 +153,11 @@ public final class Declarations {
     /**
      * Finds the unmanaged configuration that is identical on the nodes.
      *
-     * @param callback receives empty if that cannot be determined now: a node does not respond, or an agent or a
-     *     coordinator runs an earlier release or has not reported its version yet
+     * @param callback receives empty if that cannot be determined now: a node does not respond, or its agent has just started
      */
     public void findCommonConfig(Collection<Node> nodes, Consumer<Optional<CommonNodeConfig>> callback) {
-        if (nodes.isEmpty()
-                || !context.isReadable(RecordType.DECLARATION_CHANGED)
-                || !nodes.stream().allMatch(agents::supportsDeclarations)) {
+        if (nodes.isEmpty() || !nodes.stream().allMatch(agents::supportsDeclarations)) {
+
             callback.accept(Optional.empty());
             return;
         }

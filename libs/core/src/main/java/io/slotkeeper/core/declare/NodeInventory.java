@@ -50,11 +50,6 @@ record NodeInventory(NodeLocalConfig config, Map<String, Long> stats) {
         return stats.getOrDefault(AgentCommand.ReadLocalConfig.USERS_LISTED, 1L) == 1;
     }
 
-    /** Returns whether the agent can decode {@link AgentCommand.CheckUser}. */
-    boolean checksUsers() {
-        return stats.containsKey(AgentCommand.ReadLocalConfig.USERS_LISTED);
-    }
-
     OptionalLong usedMemory() {
         Long bytes = stats.get(AgentCommand.ReadLocalConfig.USED_MEMORY);
         return bytes == null ? OptionalLong.empty() : OptionalLong.of(bytes);

@@ -4,7 +4,6 @@ import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.Election;
@@ -57,14 +56,9 @@ final class CandidateWatch {
         return runId;
     }
 
-    /** Returns the replication ID of the data that the gate has judged, if the agent of the candidate can check it. */
+    /** Returns the replication ID of the data that the gate has judged. */
     Optional<String> replicationIdToPin() {
-        ObservedNode observed = context.observed(candidate);
-        boolean supported = observed.report()
-                .flatMap(report -> context.heartbeats().latest(report.identity()))
-                .filter(heartbeat -> heartbeat.level() >= FeatureLevel.V0_4)
-                .isPresent();
-        return observed.reportedState().filter(state -> supported).map(ReportedNodeState::replicationId);
+        return context.observed(candidate).reportedState().map(ReportedNodeState::replicationId);
     }
 
     boolean hasRestarted() {

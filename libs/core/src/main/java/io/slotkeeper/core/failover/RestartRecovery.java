@@ -6,7 +6,6 @@ import io.slotkeeper.core.diagnosis.Safeguards;
 import io.slotkeeper.core.diagnosis.SavedWrites;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.CheckpointTaken;
 import io.slotkeeper.core.raftlog.InSyncSetEnded;
@@ -58,8 +57,7 @@ final class RestartRecovery {
                         ? known
                         : new Attempt(runId, context.now().nanos(), new FinalReports(context, () -> {})));
         attempt.reports.request(view);
-        boolean recordable = context.features().supports(FeatureLevel.V0_4);
-        if (recordable && SavedWrites.isOnPrimary(view, attempt.reports::isFinal)) {
+        if (SavedWrites.isOnPrimary(view, attempt.reports::isFinal)) {
             context.propose(new CheckpointTaken(
                     shard,
                     view.shard().epoch(),
@@ -79,7 +77,7 @@ final class RestartRecovery {
                     context.now().epochMillis()));
         }
         // The wait is not reported while a proof is about to end it.
-        return automatic || (recordable && SavedWrites.isOnPrimary(view, replica -> true));
+        return automatic || SavedWrites.isOnPrimary(view, replica -> true);
     }
 
     /** Returns a checkpoint that no replica has reached. The primary is fenced, so no write can be confirmed before the commit. */

@@ -6,12 +6,9 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.raftlog.SentinelTargetChanged;
 import io.slotkeeper.core.request.MaintenanceResult;
-import io.slotkeeper.core.request.RefusalCode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -47,11 +44,6 @@ public final class SentinelClients {
 
     /** Records that a Sentinel client was directed to a node, and answers the request when that is committed. */
     public void onLookup(long requestId, NodeId node) {
-        if (!context.isReadable(RecordType.SENTINEL_TARGET_CHANGED)) {
-            context.refuse(
-                    requestId, RefusalCode.WRONG_STATE, "not all coordinators are known to run release 0.3 or later");
-            return;
-        }
         MaintenanceResult done = new MaintenanceResult.Done("", Optional.of(node), 0, "The lookup is recorded.");
         context.proposeFor(
                 requestId,
@@ -70,7 +62,7 @@ public final class SentinelClients {
         Node node = context.state().nodes().get(id);
         if (node == null) {
             context.propose(new SentinelTargetChanged(id, false));
-        } else if (!isDemoted(node) || !hasCapableAgent(node)) {
+        } else if (!isDemoted(node) || context.sessionOf(node).isEmpty()) {
             graceStartNanos.remove(id);
         } else if (context.now().millisSince(graceStartNanos.computeIfAbsent(id, first -> context.now()
                         .nanos()))
@@ -89,13 +81,6 @@ public final class SentinelClients {
                         && context.state().election(shard.id()).isEmpty()
                         && observed.isUpAs(NodeRole.REPLICA))
                 .orElseGet(observed::isUp);
-    }
-
-    private boolean hasCapableAgent(Node node) {
-        return context.sessionOf(node)
-                .flatMap(session -> context.heartbeats().latest(session.report().identity()))
-                .filter(heartbeat -> heartbeat.level() >= FeatureLevel.V0_3)
-                .isPresent();
     }
 
     /** Sends the command. After a failure, it is sent again when another grace period has passed. */

@@ -1,7 +1,6 @@
 package io.slotkeeper.core.lease;
 
 import io.slotkeeper.core.detect.AgentSession;
-import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
@@ -10,7 +9,6 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +22,6 @@ import java.util.Optional;
  * <pre>
  * situation                                                          granted lease
  * the regular lease was extended, or the agent has little CPU time   regular
- * an agent of the shard runs release 0.2                             regular
  * a peer lease is not available to bridge a late renewal             regular
  * an operation is running, and may keep the agents busy              regular
  * the renewals have not passed the {@link ShortLeaseTrial}           {@link LeaseTiming#trial}
@@ -111,22 +108,12 @@ public final class ShortLeases {
             return Optional.of("renewals were late");
         }
         ShardView view = context.view(shard);
-        if (view.anyNode(this::runsEarlierRelease)) {
-            return Optional.of("an agent runs an earlier release");
-        }
         if (!arePeersReady(view)) {
             return Optional.of("a replica is not available");
         }
         return context.state().operationsOf(shard.id()).hasLive()
                 ? Optional.of("an operation is running")
                 : Optional.empty();
-    }
-
-    private boolean runsEarlierRelease(ObservedNode node) {
-        return node.report()
-                .flatMap(report -> context.heartbeats().latest(report.identity()))
-                .filter(heartbeat -> heartbeat.level() < FeatureLevel.V0_3)
-                .isPresent();
     }
 
     private boolean arePeersReady(ShardView view) {
@@ -194,11 +181,7 @@ public final class ShortLeases {
         primary.probedAfterNanos = session.receivedNanos();
         ShardView view = viewOf(primary);
         int connectMillis = (int) setting.renewWithinMillis();
-        SilentNodeProbe.start(
-                context,
-                view,
-                view.primary(),
-                view.anyNode(this::runsEarlierRelease) ? Optional.empty() : Optional.of(connectMillis));
+        SilentNodeProbe.start(context, view, view.primary(), Optional.of(connectMillis));
         long leaseLeftMillis = setting.fencedAfterNanos() / 1_000_000 + 1 - silentMillis;
         context.emit(new Effect.WakeUp(Math.max(leaseLeftMillis, connectMillis + PROBE_REPORT_MILLIS)));
     }

@@ -17,30 +17,29 @@ import java.util.Optional;
 public final class FeatureGate {
     /** Why a record is withheld and what to do, as clauses. */
     public static final String REMEDY =
-            "a coordinator runs an earlier release, runs with --allow-rollback, or has not reported its version; upgrade and start all coordinators without --allow-rollback first";
+            "a coordinator runs an earlier release or has not reported its version; upgrade and start all coordinators first";
 
     /** A withheld proposal is repeated at least this often while it is still needed. */
     private static final long WITHHELD_TTL_MILLIS = 3000;
 
     private final ClusterModel model;
     private final Map<RecordType, Long> withheldNanos = new EnumMap<>(RecordType.class);
-    private int announced;
+    private int announced = FeatureLevel.OLDEST;
 
     FeatureGate(ClusterModel model) {
         this.model = model;
     }
 
     /**
-     * Processes the lowest level that the coordinators announce.
+     * Processes the lowest level that the coordinators announce. Every coordinator can read {@link FeatureLevel#OLDEST}, whatever it
+     * announces.
      *
-     * @return the record that commits it, if it is new and all coordinators can read that record
+     * @return the record that commits it, if it is new
      */
     public Optional<FeatureLevelRaised> onAnnounced(int level) {
-        announced = level;
-        return model.state().initialized()
-                        && level > model.state().featureLevel()
-                        && level >= RecordType.FEATURE_LEVEL_RAISED.level()
-                ? Optional.of(new FeatureLevelRaised(level))
+        announced = Math.max(level, FeatureLevel.OLDEST);
+        return model.state().initialized() && announced > model.state().featureLevel()
+                ? Optional.of(new FeatureLevelRaised(announced))
                 : Optional.empty();
     }
 
@@ -50,7 +49,7 @@ public final class FeatureGate {
 
     /** Returns whether all coordinators can read the formats of that level. */
     public boolean supports(int level) {
-        return level <= announced || level <= model.state().provenLevel();
+        return level <= announced || level <= model.state().featureLevel();
     }
 
     /** Records that a record of this type is needed, but was not proposed. */

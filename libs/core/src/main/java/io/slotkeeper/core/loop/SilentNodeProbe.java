@@ -28,7 +28,7 @@ public final class SilentNodeProbe {
     /**
      * Starts the probes with another connect timeout than the usual one.
      *
-     * @param connectMillis must be empty if an agent of the shard runs release 0.2
+     * @param connectMillis the connect timeout; empty for the usual one
      */
     public static void start(
             LoopContext context, ShardView shard, ObservedNode target, Optional<Integer> connectMillis) {

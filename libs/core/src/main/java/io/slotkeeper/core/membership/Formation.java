@@ -13,7 +13,6 @@ import io.slotkeeper.core.plan.NodePreferences;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.ClusterState;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.raftlog.ShardFormed;
 import io.slotkeeper.core.raftlog.ShardsPlanned;
 import io.slotkeeper.core.raftlog.SizeChanged;
@@ -71,7 +70,7 @@ public final class Formation {
                 || hasExistingCluster(context)) {
             return;
         }
-        if (!settings.equals(context.options().desiredSize()) && context.isReadable(RecordType.SIZE_CHANGED)) {
+        if (!settings.equals(context.options().desiredSize())) {
             context.propose(new SizeChanged(
                     context.options().desiredSize(), context.now().epochMillis()));
             return;

@@ -18,7 +18,6 @@ import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.raftlog.ExternalAddressChanged;
 import io.slotkeeper.core.raftlog.NodeRegistered;
-import io.slotkeeper.core.raftlog.RecordType;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -93,8 +92,8 @@ public final class Registration {
         dismiss(
                 agent,
                 "AGENT_TOO_OLD",
-                "Agent '" + agent.name() + "' is older than release 0.2.0, which this coordinator does not support. "
-                        + "Upgrade the agent. For a rolling upgrade from 0.1.0, upgrade all coordinators and agents to 0.2.0 first.");
+                "Agent '" + agent.name() + "' is older than release 0.4.0, which this coordinator does not support. "
+                        + "Upgrade the agent. For a rolling upgrade, upgrade all coordinators and agents to 0.4.0 first.");
     }
 
     public void onReport(AgentReport report) {
@@ -180,10 +179,8 @@ public final class Registration {
                 .findFirst();
         if (sameServer.isPresent()) {
             dismissSecondAgent(report.identity(), node, sameServer.get());
-        } else if (context.isReadable(RecordType.GROUP_CHANGED)) {
-            propose(node);
         } else {
-            context.features().onWithheld(RecordType.GROUP_CHANGED);
+            propose(node);
         }
     }
 

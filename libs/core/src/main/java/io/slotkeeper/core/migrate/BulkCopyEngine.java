@@ -15,7 +15,6 @@ import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.raftlog.BatchCopyStarted;
 import io.slotkeeper.core.raftlog.BatchCutOver;
 import io.slotkeeper.core.raftlog.BatchHandedOver;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -322,8 +321,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
             port.propose(new BatchCopyStarted(operation(), batch().number()));
         } else {
             BatchHandedOver handover = new BatchHandedOver(operation(), batch().number(), movedKeys, movedBytes);
-            boolean withCopyEnd = copyEnd.isPresent() && port.isReadable(RecordType.WINDOW_SWITCHED);
-            port.propose(withCopyEnd ? new BatchCutOver(handover, copyEnd.get()) : handover);
+            port.propose(copyEnd.isPresent() ? new BatchCutOver(handover, copyEnd.get()) : handover);
         }
     }
 

@@ -11,7 +11,6 @@ import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.raftlog.ClusterState;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -125,9 +124,6 @@ public interface MigrationPort {
 
     /** Proposes a record, unless a record with the same subject is pending. */
     boolean propose(SlotMapRecord record);
-
-    /** Returns whether every coordinator is known to be able to read records of this type. */
-    boolean isReadable(RecordType type);
 
     /** Returns whether a record about the batch is pending. */
     boolean isProposing(long operation, int batch);

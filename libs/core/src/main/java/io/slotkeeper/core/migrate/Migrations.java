@@ -26,7 +26,6 @@ import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ProposalSubject;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotSet;
@@ -138,8 +137,7 @@ public final class Migrations implements MigrationPort {
 
     @Override
     public boolean confirmsWrites() {
-        return context.options().policies().writeSafety() == WriteSafety.CONFIRMED
-                && context.isReadable(RecordType.CHECKPOINT_TAKEN);
+        return context.options().policies().writeSafety() == WriteSafety.CONFIRMED;
     }
 
     @Override
@@ -245,11 +243,6 @@ public final class Migrations implements MigrationPort {
     @Override
     public boolean propose(SlotMapRecord record) {
         return context.propose(record);
-    }
-
-    @Override
-    public boolean isReadable(RecordType type) {
-        return context.isReadable(type);
     }
 
     @Override

@@ -131,7 +131,7 @@ final class NodeStatusBuilder {
 
     private static String whyUnregistered(AgentReport report) {
         return report.nodeState().filter(ReportedNodeState::isStandalone).isPresent()
-                ? "not registered yet; groups need coordinators of release 0.3 or later"
+                ? "not registered yet"
                 : "not registered yet";
     }
 

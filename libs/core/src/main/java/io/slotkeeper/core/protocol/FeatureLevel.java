@@ -24,11 +24,14 @@ public final class FeatureLevel {
     /** The level of this release. */
     public static final int LATEST = V0_4;
 
+    /**
+     * The level of the oldest release that can run together with this one. Its features need no check, and the leader dismisses agents
+     * below it. The stored data of all earlier releases still opens.
+     */
+    public static final int OLDEST = V0_4;
+
     /** The level that a coordinator announces with {@code --allow-rollback}: that of the previous release. */
     public static final int ROLLBACK = V0_3;
-
-    /** The leader dismisses agents below this level. */
-    public static final int OLDEST_AGENT = V0_2;
 
     private FeatureLevel() {}
 }

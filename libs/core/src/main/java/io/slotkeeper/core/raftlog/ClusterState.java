@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * @param history the history events, newest last; at most {@link #HISTORY_LIMIT}
  * @param nextSequence the sequence number of the next history event
  * @param maintenance the replicated decisions that are not part of the slot map
- * @param featureLevel the level of the last {@link FeatureLevelRaised}; 0 if there is none. See {@link #provenLevel}
+ * @param featureLevel the level of the last {@link FeatureLevelRaised}; 0 if there is none
  * @param dataSets the identity of each managed shard's data
  */
 public record ClusterState(
@@ -174,15 +174,6 @@ public record ClusterState(
      */
     public long generation() {
         return electedEpochs.getOrDefault(GENERATION_KEY, 0L);
-    }
-
-    /**
-     * Returns the highest {@link FeatureLevel} that this state proves all coordinators to support. While the log must stay readable by
-     * release 0.3, it has no {@link #featureLevel}. What it holds is then the proof: an earlier leader has found that all coordinators
-     * can read it.
-     */
-    public int provenLevel() {
-        return featureLevel > 0 ? featureLevel : StateCodec.levelOf(this);
     }
 
     ClusterState withFeatureLevel(int level) {
@@ -427,7 +418,10 @@ public record ClusterState(
         return maintenance.operations();
     }
 
-    /** Returns the operations that share a queue with those on this shard: all in a cluster, and else those of the group. */
+    /**
+     * Returns the operations that share a queue with those on this shard: all in a cluster, and else those of the group.
+     * Records from before {@link FeatureLevel#V0_4} are replayed with one queue for all groups.
+     */
     public Operations operationsOf(String shard) {
         return map.isStandalone() && featureLevel >= FeatureLevel.V0_4
                 ? operations().of(shard)

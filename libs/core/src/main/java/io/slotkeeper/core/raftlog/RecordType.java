@@ -26,7 +26,7 @@ public enum RecordType {
     DECISION_NOTED(8, DecisionRecorded.class),
     PUBLISH_TIMED(9, PublishTimed.class),
     LEADER_PRESENT(10, LeaderNoOp.class),
-    SIZE_CHANGED(11, SizeChanged.class, FeatureLevel.V0_2),
+    SIZE_CHANGED(11, SizeChanged.class),
     OPERATION_STARTED(30, OperationStarted.class),
     OPERATION_CHANGED(31, OperationChanged.class),
     OPERATION_TUNED(32, OperationThrottled.class),
@@ -39,10 +39,10 @@ public enum RecordType {
     WINDOW_COPYING(39, BatchCopyStarted.class),
     OPERATION_REPLANNED(40, OperationReplanned.class),
     WINDOW_ENTRUSTED(41, AtomicMigrationStarted.class),
-    WINDOW_SWITCHED(42, BatchCutOver.class, FeatureLevel.V0_2),
-    COPY_END_CHANGED(43, CopyEndChanged.class, FeatureLevel.V0_2),
+    WINDOW_SWITCHED(42, BatchCutOver.class),
+    COPY_END_CHANGED(43, CopyEndChanged.class),
     REPLICAS_REQUIRED(20, ReplicasRequired.class),
-    LEASE_CHANGED(29, LeaseChanged.class, FeatureLevel.V0_2),
+    LEASE_CHANGED(29, LeaseChanged.class),
     MAINTENANCE_PAUSED(21, MaintenancePaused.class),
     PAUSE_COUNTED(22, PauseTimeUpdated.class),
     MAINTENANCE_ENDED(23, MaintenanceEnded.class),
@@ -52,23 +52,23 @@ public enum RecordType {
     SLOTS_TAKEN(27, SlotsTaken.class),
     SHARD_RECOVERED(28, ShardRecovered.class),
     CUSTODY_CHANGED(45, ManagementModeChanged.class),
-    ERA_BEGUN(49, GenerationStarted.class, FeatureLevel.V0_2),
+    ERA_BEGUN(49, GenerationStarted.class),
     REPLICAS_ADMITTED(46, ReplicasAdmitted.class),
     NODE_DROPPED(47, NodeDropped.class),
     FOREIGN_CHANGE_ANSWERED(48, ForeignChangeHandled.class),
-    OUTSIDE_ADDRESS_CHANGED(60, ExternalAddressChanged.class, FeatureLevel.V0_2),
-    DECLARATION_CHANGED(61, DeclarationChanged.class, FeatureLevel.V0_2),
-    DOWN_NODES_CHANGED(62, DownNodesChanged.class, FeatureLevel.V0_3),
-    SENTINEL_TARGET_CHANGED(63, SentinelTargetChanged.class, FeatureLevel.V0_3),
-    GROUP_CHANGED(64, GroupChanged.class, FeatureLevel.V0_3),
-    CHECKPOINT_TAKEN(65, CheckpointTaken.class, FeatureLevel.V0_3),
-    IN_SYNC_SET_ENDED(66, InSyncSetEnded.class, FeatureLevel.V0_3),
-    STANDBY_CHANGED(67, StandbyChanged.class, FeatureLevel.V0_3),
-    FEATURE_LEVEL_RAISED(68, FeatureLevelRaised.class, FeatureLevel.V0_4),
-    NODE_RETIRED(69, NodeRetired.class, FeatureLevel.V0_4),
-    DATA_SET_CHANGED(70, DataSetChanged.class, FeatureLevel.V0_4),
-    BACKUP_REPORTED(71, BackupReported.class, FeatureLevel.V0_4),
-    SETTINGS_REPLACED(72, SettingsReplaced.class, FeatureLevel.V0_4);
+    OUTSIDE_ADDRESS_CHANGED(60, ExternalAddressChanged.class),
+    DECLARATION_CHANGED(61, DeclarationChanged.class),
+    DOWN_NODES_CHANGED(62, DownNodesChanged.class),
+    SENTINEL_TARGET_CHANGED(63, SentinelTargetChanged.class),
+    GROUP_CHANGED(64, GroupChanged.class),
+    CHECKPOINT_TAKEN(65, CheckpointTaken.class),
+    IN_SYNC_SET_ENDED(66, InSyncSetEnded.class),
+    STANDBY_CHANGED(67, StandbyChanged.class),
+    FEATURE_LEVEL_RAISED(68, FeatureLevelRaised.class),
+    NODE_RETIRED(69, NodeRetired.class),
+    DATA_SET_CHANGED(70, DataSetChanged.class),
+    BACKUP_REPORTED(71, BackupReported.class),
+    SETTINGS_REPLACED(72, SettingsReplaced.class);
 
     private static final Map<Class<?>, RecordType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));
@@ -78,7 +78,7 @@ public enum RecordType {
     private final int level;
 
     <T extends Record & SlotMapRecord> RecordType(int tag, Class<T> record) {
-        this(tag, record, FeatureLevel.V0_1);
+        this(tag, record, FeatureLevel.OLDEST);
     }
 
     <T extends Record & SlotMapRecord> RecordType(int tag, Class<T> record, int level) {

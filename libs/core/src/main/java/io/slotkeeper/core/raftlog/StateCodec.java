@@ -19,7 +19,6 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.safety.DataSet;
@@ -109,15 +108,6 @@ public final class StateCodec {
                     out, new AllOwnSettings(state.maintenance().management().ownSettings()));
         }
         return out.toByteArray();
-    }
-
-    /** Returns the lowest {@link FeatureLevel} at which a state without a committed level can have come about. */
-    static int levelOf(ClusterState state) {
-        int format = format(state);
-        if (format >= WITH_CLIENT_STATE || state.map().isStandalone()) {
-            return FeatureLevel.V0_3;
-        }
-        return format > FORMAT || !state.maintenance().leases().isEmpty() ? FeatureLevel.V0_2 : FeatureLevel.V0_1;
     }
 
     /** Returns the oldest format that can represent the state. */

@@ -12,7 +12,6 @@ import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.DataSetChanged;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.safety.Origin;
 import io.slotkeeper.core.safety.Position;
@@ -116,8 +115,7 @@ public record DataSets(LoopContext context) {
     }
 
     private boolean propose(Shard shard, DataSet dataSet) {
-        boolean possible = context.isReadable(RecordType.DATA_SET_CHANGED)
-                && context.state().canHaveDataSet(shard);
+        boolean possible = context.state().canHaveDataSet(shard);
         if (possible) {
             context.propose(new DataSetChanged(shard.id(), shard.epoch(), dataSet));
         }

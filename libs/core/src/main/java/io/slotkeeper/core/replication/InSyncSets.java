@@ -17,7 +17,6 @@ import io.slotkeeper.core.raftlog.InSyncSetEnded;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.raftlog.PrimaryElected;
 import io.slotkeeper.core.raftlog.ProposalSubject;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.HashMap;
 import java.util.List;
@@ -81,10 +80,8 @@ public final class InSyncSets {
         if (obstacle.isPresent() || !hasServingPrimary(view)) {
             trackers.remove(shard.id());
             rounds.remove(shard.id());
-        } else if (context.isReadable(RecordType.CHECKPOINT_TAKEN)) {
-            advance(view);
         } else {
-            context.features().onWithheld(RecordType.CHECKPOINT_TAKEN);
+            advance(view);
         }
     }
 

@@ -7,7 +7,6 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
@@ -99,13 +98,7 @@ final class ReplicaBar {
 
     private boolean canBar(ObservedNode primary) {
         ReportedNodeState state = primary.reportedState().orElseThrow();
-        return context.features().supports(FeatureLevel.V0_4)
-                && !state.fullSyncBlocked()
-                && !state.fenced()
-                && primary.report()
-                        .flatMap(report -> context.heartbeats().latest(report.identity()))
-                        .filter(heartbeat -> heartbeat.level() >= FeatureLevel.V0_4)
-                        .isPresent();
+        return !state.fullSyncBlocked() && !state.fenced();
     }
 
     /** Returns the replicas that report a link to the primary. */

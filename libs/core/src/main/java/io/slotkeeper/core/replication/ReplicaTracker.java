@@ -10,7 +10,6 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.operation.SlotBatch;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -163,7 +162,7 @@ final class ReplicaTracker {
                                 recentlyRemoved(view, committed))
                         .toList(),
                 foreignReplicas(committed),
-                context.features().supports(FeatureLevel.V0_4) ? Safeguards.of(view) : Safeguards.NONE);
+                Safeguards.of(view));
         boolean changesSet = committed.isEmpty() || !committed.get().members().equals(plan.members());
         boolean due = context.now().millisSince(plannedNanos) >= MIN_INTERVAL_MILLIS
                 ? changesSet || barring || isBetter(view, plan, committed.get())

@@ -9,7 +9,6 @@ import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.CheckpointTaken;
@@ -46,7 +45,7 @@ final class Successions {
         Optional<Checkpoint> before = view.checkpoint().filter(checkpoint -> !checkpoint.isPending());
         Optional<ObservedNode> candidate =
                 view.replica(election.candidate()).filter(node -> node.isUpAs(NodeRole.REPLICA));
-        if (before.isEmpty() || candidate.isEmpty() || !context.features().supports(FeatureLevel.V0_4)) {
+        if (before.isEmpty() || candidate.isEmpty()) {
             return;
         }
         List<ObservedNode> others = view.nodes()

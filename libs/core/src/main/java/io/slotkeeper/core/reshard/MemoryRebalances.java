@@ -2,13 +2,11 @@ package io.slotkeeper.core.reshard;
 
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
-import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.migrate.PlanEstimator;
 import io.slotkeeper.core.migrate.ShardMeasurement;
 import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.operation.Operation;
-import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.plan.MemoryBalance;
 import io.slotkeeper.core.plan.MemoryPlanner;
@@ -17,8 +15,6 @@ import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.plan.ShardWeights;
 import io.slotkeeper.core.plan.Spread;
-import io.slotkeeper.core.protocol.FeatureLevel;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
@@ -27,15 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Handles requests for a rebalance by memory: measures all shards in parallel, and plans from the result. Such a
  * request is never queued, because an earlier operation would invalidate the measurement.
  */
 final class MemoryRebalances {
-    /** A record type of the release that introduced {@link OperationKind#REBALANCE_BY_MEMORY}. */
-    private static final RecordType SAME_RELEASE = RecordType.DOWN_NODES_CHANGED;
 
     private static final int MAX_NAMED_SLOTS = 5;
 
@@ -60,7 +53,6 @@ final class MemoryRebalances {
             List<Shard> shards = context.state().map().shards().stream()
                     .filter(shard -> !shard.slots().isEmpty() || weights.of(shard.id()) > 0)
                     .toList();
-            checkReleases(shards);
             Map<String, ShardMeasurement> results = new TreeMap<>();
             shards.forEach(shard -> estimator.measure(shard, result -> {
                 results.put(shard.id(), result);
@@ -97,32 +89,6 @@ final class MemoryRebalances {
                     "a rebalance by memory cannot be queued behind operation "
                             + live.get().id() + "; wait for it to end or abort it, then try again");
         }
-    }
-
-    private void checkReleases(List<Shard> shards) {
-        if (!context.isReadable(SAME_RELEASE)) {
-            throw new RefusedException(
-                    RefusalCode.WRONG_STATE,
-                    "a rebalance by memory needs release 0.3, but a coordinator runs an earlier release, runs with"
-                            + " --allow-rollback, or has not reported its version; finish the upgrade first");
-        }
-        String outdated = shards.stream()
-                .flatMap(Shard::nodes)
-                .filter(this::hasOutdatedAgent)
-                .map(Node::agent)
-                .collect(Collectors.joining(", "));
-        if (!outdated.isEmpty()) {
-            throw new RefusedException(
-                    RefusalCode.WRONG_STATE,
-                    "a rebalance by memory needs release 0.3; upgrade these agents first: " + outdated);
-        }
-    }
-
-    private boolean hasOutdatedAgent(Node node) {
-        return context.sessionOf(node)
-                .flatMap(session -> context.heartbeats().latest(session.report().identity()))
-                .filter(heartbeat -> heartbeat.level() < FeatureLevel.V0_3)
-                .isPresent();
     }
 
     private void checkUsable(Map<String, ShardMeasurement> results, Ownership measuredOwners) {

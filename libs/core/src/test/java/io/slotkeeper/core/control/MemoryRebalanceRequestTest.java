@@ -37,34 +37,13 @@ class MemoryRebalanceRequestTest {
     private static final OperationKind KIND = OperationKind.REBALANCE_BY_MEMORY;
 
     @Test
-    void aCoordinatorOfThePreviousReleaseCausesARefusal() {
-        Result.Refused refused = refusal(Samples.formed(), FeatureLevel.V0_2, FeatureLevel.LATEST);
-
-        assertThat(refused.code()).isEqualTo(RefusalCode.WRONG_STATE);
-        assertThat(refused.text()).contains("a coordinator runs an earlier release");
-    }
-
-    @Test
-    void anAgentOfThePreviousReleaseIsNamed() {
-        Result.Refused refused = refusal(Samples.formed(), FeatureLevel.LATEST, FeatureLevel.V0_2);
-
-        assertThat(refused.code()).isEqualTo(RefusalCode.WRONG_STATE);
-        assertThat(refused.text())
-                .endsWith("upgrade these agents first: " + Samples.node(1).agent());
-    }
-
-    @Test
     void theRequestIsNotQueued() {
-        assertThat(refusal(Samples.migrating(), FeatureLevel.LATEST, FeatureLevel.LATEST)
-                        .code())
-                .isEqualTo(RefusalCode.OPERATION_IN_PROGRESS);
+        assertThat(refusal(Samples.migrating()).code()).isEqualTo(RefusalCode.OPERATION_IN_PROGRESS);
     }
 
     @Test
     void aShardThatDoesNotRespondCausesARefusal() {
-        assertThat(refusal(Samples.formed(), FeatureLevel.LATEST, FeatureLevel.LATEST)
-                        .code())
-                .isEqualTo(RefusalCode.MEMORY_NOT_MEASURED);
+        assertThat(refusal(Samples.formed()).code()).isEqualTo(RefusalCode.MEMORY_NOT_MEASURED);
     }
 
     @Test
@@ -93,12 +72,12 @@ class MemoryRebalanceRequestTest {
         assertThat(OperationCodec.decodeResult(OperationCodec.encode(planned))).isEqualTo(planned);
     }
 
-    private static Result.Refused refusal(ClusterState state, int coordinatorLevel, int agentLevel) {
+    private static Result.Refused refusal(ClusterState state) {
         ControlLoop loop = new ControlLoop(ControlOptions.of(new ClusterSettings(2, 1)));
         loop.step(new ControlEvent.LeadershipGained(1, state, "c-1"), NOW);
-        loop.step(new ControlEvent.LeadershipConfirmed(0, coordinatorLevel), NOW);
-        Heartbeat heartbeat =
-                Heartbeat.of(agentLevel, Samples.report(1, "i1", 1, ProcessState.GONE, Samples.primaryView(1)));
+        loop.step(new ControlEvent.LeadershipConfirmed(0, FeatureLevel.LATEST), NOW);
+        Heartbeat heartbeat = Heartbeat.of(
+                FeatureLevel.LATEST, Samples.report(1, "i1", 1, ProcessState.GONE, Samples.primaryView(1)));
         loop.step(new ControlEvent.HeartbeatReceived(heartbeat), NOW);
         OperationRequest request = new OperationRequest.Start(
                 KIND, SlotSet.empty(), "", Placement.BALANCED, Map.of(), List.of(), MoveSettings.DEFAULTS, false);

@@ -30,17 +30,17 @@ class OutdatedAgentTest {
     }
 
     @Test
-    void anAgentOfTheFirstReleaseIsDismissedWithTheUpgradePath() {
-        assertThat(commandsFor(FeatureLevel.V0_1))
+    void anAgentOfAnUnsupportedReleaseIsDismissedWithTheUpgradePath() {
+        assertThat(commandsFor(FeatureLevel.OLDEST - 1))
                 .singleElement()
                 .isInstanceOfSatisfying(AgentCommand.Dismiss.class, dismiss -> {
                     assertThat(dismiss.code()).isEqualTo("AGENT_TOO_OLD");
-                    assertThat(dismiss.text()).contains("upgrade all coordinators and agents to 0.2.0 first");
+                    assertThat(dismiss.text()).contains("upgrade all coordinators and agents to 0.4.0 first");
                 });
     }
 
     @Test
     void anAgentOfThePreviousReleaseIsAccepted() {
-        assertThat(commandsFor(FeatureLevel.V0_2)).noneMatch(AgentCommand.Dismiss.class::isInstance);
+        assertThat(commandsFor(FeatureLevel.OLDEST)).noneMatch(AgentCommand.Dismiss.class::isInstance);
     }
 }

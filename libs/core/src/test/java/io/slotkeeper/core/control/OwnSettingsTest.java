@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.fixture.FakeGroups;
 import io.slotkeeper.core.fixture.FakeServer;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.request.ManagementAction;
 import io.slotkeeper.core.request.ManagementRequest;
@@ -54,16 +53,6 @@ class OwnSettingsTest {
         groups.accept(FakeGroups.adopt(GROUP));
         groups.accept(FakeGroups.release(GROUP));
         assertThat(lastRelease(replica).settings()).doesNotContainKey("replica-read-only");
-    }
-
-    @Test
-    void anAgentOfTheEarlierReleaseGetsACommandThatItCanRead() {
-        groups.accept(FakeGroups.adopt(GROUP));
-        replica.level = FeatureLevel.V0_3;
-        groups.settle();
-        groups.accept(FakeGroups.release(GROUP));
-
-        assertThat(lastRelease(replica).ownSettings()).isEmpty();
     }
 
     private void report(OwnSettings own) {

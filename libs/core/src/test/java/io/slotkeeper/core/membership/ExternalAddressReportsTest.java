@@ -73,13 +73,6 @@ class ExternalAddressReportsTest {
     }
 
     @Test
-    void nothingIsProposedAboveTheFeatureLevel() {
-        loop.step(new ControlEvent.LeadershipGained(1, Samples.formed(), "c-1"), NOW);
-        loop.step(new ControlEvent.LeadershipConfirmed(0, 0), NOW);
-        assertThat(proposedAfter("a1", EXTERNAL)).isEmpty();
-    }
-
-    @Test
     void nothingIsProposedForUnknownAgentsOrWithoutAnExternalAddress() {
         becomeLeader();
         assertThat(proposedAfter("a99", EXTERNAL)).isEmpty();

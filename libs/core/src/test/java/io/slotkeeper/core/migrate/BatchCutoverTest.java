@@ -188,18 +188,6 @@ class BatchCutoverTest extends CutoverFixture {
         assertAllKeysOnTarget(slots);
     }
 
-    @Test
-    void writesNoRecordThatThePreviousReleaseCannotRead() {
-        port.level = 0;
-        SlotSet slots = runUntilTargetOwnsSlots();
-        FakeSlots successor = port.node(replaceTheTargetsPrimary().id());
-        slots.stream().forEach(successor.keys::remove);
-        runSteps(600);
-
-        assertAllKeysOnTarget(slots);
-        assertThat(port.trace).noneMatch(line -> line.contains("BatchCutOver") || line.contains("CopyEndChanged"));
-    }
-
     /** The second new primary does not know the replication history in which the copy ended. */
     @ParameterizedTest(name = "each under another leader: {0}")
     @ValueSource(booleans = {false, true})

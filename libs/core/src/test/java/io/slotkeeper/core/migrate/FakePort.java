@@ -13,12 +13,10 @@ import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ProposalSubject;
-import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.Result;
 import io.slotkeeper.core.slot.SlotRange;
@@ -63,8 +61,6 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     Optional<DataReport> data = Optional.empty();
     /** The nodes that are running a long script, with the slots that they last reported as their own. */
     final Map<NodeId, SlotSet> busy = new HashMap<>();
-    /** The feature level of the records that all coordinators can read. */
-    int level = FeatureLevel.LATEST;
 
     final List<String> warnings = new ArrayList<>();
 
@@ -283,11 +279,6 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
         state = outcome.state();
         trace.add(
                 record + outcome.rejection().map(r -> " rejected: " + r.text()).orElse(""));
-    }
-
-    @Override
-    public boolean isReadable(RecordType type) {
-        return type.level() <= level;
     }
 
     @Override

@@ -55,7 +55,6 @@ public final class FakeAgent {
     private final ObservationSpan observed = new ObservationSpan();
     private SoleProcess soleProcess;
     private long sequence;
-    private int level = FeatureLevel.LATEST;
     private HeartbeatPacer pacer;
     private long dueNanos;
     private FakeNodeConnection connection;
@@ -175,11 +174,6 @@ public final class FakeAgent {
         return priority.isPresent();
     }
 
-    /** Sets the feature level that the agent announces. */
-    public void level(int newLevel) {
-        level = newLevel;
-    }
-
     /**
      * Hides the node from this agent only, whether it runs or not. With {@code NO_REPLY} the agent can kill the process, and has given
      * up waiting for it. With {@code REFUSED} it cannot see the process.
@@ -265,7 +259,7 @@ public final class FakeAgent {
         soleProcess.onReport(report);
         reportedCpuLimit = process.cpuLimitMillis();
         return new Heartbeat(
-                level,
+                FeatureLevel.LATEST,
                 report,
                 Optional.of(guard.takeLeaseStatus(identity, reportedCpuLimit)),
                 cluster.has(Flaw.DATA_NOT_TOLD) ? Optional.empty() : sentData,

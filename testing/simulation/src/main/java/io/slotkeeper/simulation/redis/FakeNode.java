@@ -66,7 +66,7 @@ public final class FakeNode extends FakeClusterMember {
     public NodeLocalConfig localConfig = new NodeLocalConfig(new TreeMap<>());
 
     /**
-     * The stats that the agent reports with the local config. Empty, as from an agent of 0.2, unless a test sets them.
+     * The stats that the agent reports with the local config. Empty unless a test sets them.
      */
     public Map<String, Long> localConfigStats = Map.of();
 

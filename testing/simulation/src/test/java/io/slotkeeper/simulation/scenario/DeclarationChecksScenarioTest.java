@@ -105,12 +105,10 @@ class DeclarationChecksScenarioTest {
     }
 
     @Test
-    void aDryRunChangesNothingAndIsNotSentToOlderAgents() {
+    void aDryRunChangesNothing() {
         MaintenanceRequest check = new MaintenanceRequest.Declare(USER, Optional.of("reset +get"), false, false, true);
         assertDone(submit(check));
         assertDone(submit(new MaintenanceRequest.Declare(LIMIT, Optional.of("1gb"), false, false, true)));
-        cluster.agents().forEach(agent -> agent.node().localConfigStats = Map.of());
-        assertRefused(submit(check), "earlier release");
 
         assertThat(cluster.sent(AgentCommand.CheckUser.class)).hasSize(1);
         assertThat(cluster.sent(AgentCommand.Declare.class)).isEmpty();

@@ -156,17 +156,17 @@ class DeclarationScenarioTest {
     }
 
     @Test
-    void aDeclarationIsRefusedWhileAnAgentRunsTheFirstRelease() {
+    void aDeclarationIsRefusedUntilEveryAgentHasReportedItsRevision() {
         reportRevision(cluster.primaryOf("s1"), 0, Map.of());
-        assertRefusedForAnEarlierRelease();
+        assertRefusedForAStartingAgent();
         agents().forEach(agent -> agent.reportCondition(condition(agent)));
-        assertRefusedForAnEarlierRelease();
+        assertRefusedForAStartingAgent();
         assertThat(cluster.sent(AgentCommand.Declare.class)).isEmpty();
     }
 
-    private void assertRefusedForAnEarlierRelease() {
+    private void assertRefusedForAStartingAgent() {
         assertThat(submit(CLIENTS)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                .contains("runs an earlier release"));
+                .contains("has just started"));
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.slotkeeper.core.overview.ShardStatus;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.MaintenanceResult;
-import io.slotkeeper.core.request.Result;
 import io.slotkeeper.simulation.cluster.FakeRaft;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
@@ -22,19 +21,19 @@ class FeatureLevelScenarioTest {
     void theInSyncSetShrinksAfterTheLeaderIsLost(boolean standalone, int level) {
         ConfirmedCluster shard = ConfirmedCluster.atLevel(standalone, level);
         ((FakeRaft) shard.cluster.consensus()).crash(shard.cluster.leader());
-        shard.cluster.readableLevel(FeatureLevel.V0_1);
+        shard.cluster.readableLevel(0);
         shard.run(3000);
 
         shard.crash("a2");
 
         shard.awaitAcks(1);
-        assertThat(shard.cluster.consensus().state().featureLevel()).isEqualTo(level == FeatureLevel.V0_4 ? level : 0);
+        assertThat(shard.cluster.consensus().state().featureLevel()).isGreaterThanOrEqualTo(FeatureLevel.OLDEST);
     }
 
     @Test
     void aNewLeaderUsesTheCommittedLevel() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        cluster.readableLevel(FeatureLevel.V0_1);
+        cluster.readableLevel(0);
         cluster.restartCoordinators();
         cluster.run(3000);
 
@@ -46,32 +45,14 @@ class FeatureLevelScenarioTest {
         assertThat(cluster.runUntil(() -> hasLongerLease(cluster), 5000)).isTrue();
     }
 
+    /** Release 0.4.0 announces level 2 if it runs with {@code --allow-rollback}, but reads all of level 3. */
     @Test
-    void withheldChangesAreReportedAndFollowTheUpgrade() {
-        StagedCluster cluster = StagedCluster.formedAtLevel(FeatureLevel.V0_1, 1, 2);
+    void theOldestSupportedLevelIsCommittedWhateverTheCoordinatorsAnnounce() {
+        StagedCluster cluster = StagedCluster.formedAtLevel(2, 1, 1);
+
+        assertThat(cluster.log().state().featureLevel()).isEqualTo(FeatureLevel.OLDEST);
+        assertThat(lookUp(cluster)).isInstanceOf(MaintenanceResult.Done.class);
         assertThat(warnings(cluster)).isEmpty();
-
-        cluster.crash(cluster.replicasOf("s1").get(0));
-        cluster.primaryOf("s1").process().limitCpu(50);
-        cluster.run(5000);
-
-        assertThat(cluster.map().downNodes()).isEmpty();
-        assertThat(hasLongerLease(cluster)).isFalse();
-        assertThat(lookUp(cluster)).isInstanceOf(Result.Refused.class);
-        assertThat(warnings(cluster)).singleElement().satisfies(warning -> {
-            assertThat(warning.code()).isEqualTo("CHANGES_WITHHELD");
-            assertThat(warning.text()).contains("DOWN_NODES_CHANGED", "LEASE_CHANGED");
-        });
-
-        cluster.readableLevel(FeatureLevel.V0_3);
-        cluster.run(2000);
-
-        assertThat(cluster.map().downNodes()).hasSize(1);
-        assertThat(hasLongerLease(cluster)).isTrue();
-        assertThat(warnings(cluster)).isEmpty();
-        assertThat(cluster.log().state().featureLevel())
-                .as("release 0.3 cannot read the level")
-                .isZero();
     }
 
     private static boolean hasLongerLease(StagedCluster cluster) {

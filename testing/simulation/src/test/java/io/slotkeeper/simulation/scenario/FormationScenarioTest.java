@@ -43,15 +43,12 @@ class FormationScenarioTest {
 
     @ParameterizedTest
     @CsvSource({
-        // Columns: nodes, feature level that all coordinators can read, planned shards, shards and replicas in the log.
-        "2, 1, 2, 2, 0",
-        "6, 1, 3, 3, 1",
-        "2, 0, 0, 3, 1"
+        // Columns: nodes,  planned shards, shards and replicas in the log.
+        "2, 2, 2, 0",
+        "6, 3, 3, 1"
     })
-    void aNewLeaderCanChangeTheSizeUntilTheShardsArePlanned(
-            int nodes, int level, int planned, int shards, int replicas) {
+    void aNewLeaderCanChangeTheSizeUntilTheShardsArePlanned(int nodes, int planned, int shards, int replicas) {
         StagedCluster cluster = StagedCluster.withoutAgents(new ClusterSettings(3, 1), new ClusterSettings(2, 0));
-        cluster.readableLevel(level);
         for (int i = 0; i < nodes; i++) {
             cluster.addAgent();
         }
@@ -61,7 +58,7 @@ class FormationScenarioTest {
         cluster.run(3000);
 
         assertThat(cluster.map().shards()).hasSize(planned);
-        assertThat(cluster.isReady()).isEqualTo(planned > 0);
+        assertThat(cluster.isReady()).isTrue();
         assertThat(cluster.leader().loop().state().settings()).contains(new ClusterSettings(shards, replicas));
     }
 

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
@@ -106,28 +104,6 @@ class ShortLeaseScenarioTest {
         primary.process().limitCpu(1);
         cluster.run(1500);
         assertThat(leaseMillis()).isEqualTo(8000);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anAgentOfAnEarlierReleaseReceivesNothingThatItCannotDecode(boolean isPrimary) {
-        FakeAgent old = isPrimary ? primary : replica;
-        old.stop();
-        old.level(FeatureLevel.V0_2);
-        old.restart();
-        cluster.run(1500);
-        long before = cluster.effects(Effect.Grant.class).count();
-        cluster.run(20_000);
-        cluster.isolate(primary);
-        cluster.run(3000);
-
-        assertThat(cluster.primaryOf("s1")).isEqualTo(replica);
-        assertThat(cluster.effects(Effect.Grant.class).skip(before).map(sent -> sent.grant()
-                        .timing()))
-                .containsOnly(LeaseTiming.defaults());
-        assertThat(cluster.sent(AgentCommand.ProbeNode.class))
-                .extracting(sent -> (AgentCommand.ProbeNode) sent.command().command())
-                .allMatch(probe -> probe.connectMillis().isEmpty());
     }
 
     private void awaitShortLease() {
