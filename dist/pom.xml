@@ -74,7 +74,7 @@
               </ignoredUnusedDeclaredDependencies>
               <ignoredNonTestScopedDependencies combine.children="append">
                 <!-- A transitive dependency of the CLI, which parses its settings with it. Tests use it to read
-                     compose.yaml. -->
+                     deploy/compose.yaml. -->
                 <ignoredNonTestScopedDependency>org.yaml:snakeyaml</ignoredNonTestScopedDependency>
                 <!-- A transitive dependency of the CLI. Tests use it to reserve ports. -->
                 <ignoredNonTestScopedDependency>io.slotkeeper:slotkeeper-local-cluster</ignoredNonTestScopedDependency>

@@ -175,9 +175,9 @@ public final class Packages {
                 source("systemd/virtual-address.conf"),
                 "slotkeeper/systemd/virtual-address.conf",
                 FileTree.REGULAR_MODE);
-        files.copy(repository("dist/haproxy/haproxy.cfg"), "slotkeeper/haproxy/haproxy.cfg", FileTree.REGULAR_MODE);
+        files.copy(repository("deploy/haproxy/haproxy.cfg"), "slotkeeper/haproxy/haproxy.cfg", FileTree.REGULAR_MODE);
         for (String name : MONITORING) {
-            files.copy(repository("dist/monitoring/" + name), "slotkeeper/monitoring/" + name, FileTree.REGULAR_MODE);
+            files.copy(repository("deploy/monitoring/" + name), "slotkeeper/monitoring/" + name, FileTree.REGULAR_MODE);
         }
         commands.forEach(
                 command -> files.add("man/man1/" + ManualPages.file(command) + ".1", ManualPages.of(command, version)));

@@ -52,7 +52,8 @@ class ComposeTest {
     }
 
     private static Map<String, Map<String, Object>> services() throws IOException {
-        Map<String, Map<String, Map<String, Object>>> file = new Yaml().load(Files.readString(Path.of("compose.yaml")));
+        Map<String, Map<String, Map<String, Object>>> file =
+                new Yaml().load(Files.readString(Path.of("../deploy/compose.yaml")));
         return file.get("services");
     }
 

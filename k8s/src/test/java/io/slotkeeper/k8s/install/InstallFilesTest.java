@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * them.
  */
 class InstallFilesTest {
-    private static final Path ROOT = Path.of("deploy");
+    private static final Path ROOT = Path.of("../deploy/kubernetes");
     private static final CustomResources API = new CustomResources(RedisCluster.class);
     private static final CustomResources GROUP_API = new CustomResources(RedisGroup.class);
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());

@@ -20,9 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks the files in {@code dist/monitoring}. {@code -Dslotkeeper.docs.write=true} regenerates the derived files. */
+/** Checks the files in {@code deploy/monitoring}. {@code -Dslotkeeper.docs.write=true} regenerates the derived files. */
 class MonitoringFilesTest {
-    private static final Path ROOT = Path.of("../dist/monitoring");
+    private static final Path ROOT = Path.of("../deploy/monitoring");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
     private static final Pattern METRIC = Pattern.compile("slotkeeper_[a-z_]+");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what a user of the real kubectl sees while the Kubernetes operator runs. */
 class KubectlTest extends ReconcilerFixture {
-    private static final Path SAMPLE = Path.of("deploy/samples/minimal.yaml");
+    private static final Path SAMPLE = Path.of("../deploy/kubernetes/samples/minimal.yaml");
 
     @TempDir
     Path home;

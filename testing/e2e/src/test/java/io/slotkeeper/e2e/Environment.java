@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /** The settings of a test run, which CONTRIBUTING.md describes. A test is skipped if a variable that it needs is not set. */
 final class Environment {
-    static final Path DEPLOY = Path.of("../../k8s/deploy");
+    static final Path DEPLOY = Path.of("../../deploy/kubernetes");
 
     private Environment() {}
 
