@@ -104,44 +104,48 @@ install_hosts() {
 step_install() { install_hosts OLDER; }
 step_install_newer() { install_hosts NEWER; }
 
-settings_of() { on "$1" grep -v '^allow-rollback:' /etc/slotkeeper/{agent,coordinator}.yaml; }
+settings_of() { on "$1" cat /etc/slotkeeper/{agent,coordinator}.yaml; }
 main_pid() { on "$1" systemctl show --value -p MainPID "$2"; }
 
-# Runs the block $1 of the upgrade section on each host, which must then have the package $2.
+upgrade_block() { block 'Upgrade or roll back Slotkeeper' "$1"; }
+
+# Runs the block $2 of the upgrade section on the host $1, which must then have the package $3.
 change_version() {
-  local host settings server agent began
+  local settings server began=$SECONDS
+  settings=$(settings_of "$1") server=$(main_pid "$1" redis-server)
+  upgrade_block "$2" | script_on "$1"
+  echo "FIGURE apt installed the ${3,,} package on host $1 in $((SECONDS - began)) s"
+  [ $((SECONDS - began)) -le "$apt_seconds" ] || fail "apt took more than $apt_seconds s"
+  [ "$(on "$1" cat /usr/share/slotkeeper/lib/version)" = "$(dpkg-deb -f "$work/slotkeeper_$3_all.deb" Version)" ]
+  [ "$(settings_of "$1")" = "$settings" ] || fail "the settings have changed"
+  [ "$(main_pid "$1" redis-server)" = "$server" ] || fail "the server has restarted"
+}
+
+agent_is_ready() { on "$workstation" curl -sSf -m 5 --cacert certs/ca.crt "https://10.0.0.$1:8081/health/ready"; }
+
+step_upgrade() {
+  local host agent
+  on "$workstation" rm -f before-upgrade.json
+  upgrade_block 1 | script_on_workstation
   for host in "${nodes[@]}"; do
-    if [ "$2" = NEWER ] && [ "$host" -le 3 ]; then write_on "$host" -a /etc/slotkeeper/coordinator.yaml <<<'allow-rollback: true'; fi
-    settings=$(settings_of "$host") server=$(main_pid "$host" redis-server) agent=$(main_pid "$host" "slotkeeper-agent@a$host")
-    began=$SECONDS
-    block 'Upgrade or roll back Slotkeeper' "$1" | script_on "$host"
-    echo "FIGURE apt installed the ${2,,} package on host $host in $((SECONDS - began)) s"
-    [ $((SECONDS - began)) -le "$apt_seconds" ] || fail "apt took more than $apt_seconds s"
-    [ "$(on "$host" cat /usr/share/slotkeeper/lib/version)" = "$(dpkg-deb -f "$work/slotkeeper_$2_all.deb" Version)" ]
-    [ "$(settings_of "$host")" = "$settings" ] || fail "the settings have changed"
-    [ "$(main_pid "$host" redis-server)" = "$server" ] || fail "the server has restarted"
+    agent=$(main_pid "$host" "slotkeeper-agent@a$host")
+    change_version "$host" 2 NEWER
     [ "$(main_pid "$host" "slotkeeper-agent@a$host")" != "$agent" ] || fail "the agent has not restarted"
     await 120 agent_is_ready "$host"
     settle
   done
 }
 
-agent_is_ready() { on "$workstation" curl -sSf -m 5 --cacert certs/ca.crt "https://10.0.0.$1:8081/health/ready"; }
-
-step_upgrade() { change_version 1 NEWER; }
-
 step_roll_back() {
-  change_version 2 OLDER
-  [ "$mode" = cluster ] || redis "$(a_primary)" CONFIG SET repl-diskless-sync-delay 0 >/dev/null
-}
-
-step_finish_upgrade() {
   local host
-  change_version 1 NEWER
+  for host in "${nodes[@]}"; do change_version "$host" 3 OLDER; done
   for host in 1 2 3; do
-    script_on "$host" <<<"sed -i '/^allow-rollback:/d' /etc/slotkeeper/coordinator.yaml; systemctl restart slotkeeper-coordinator"
-    settle
+    on "$workstation" cat before-upgrade.json | write_on "$host" before-upgrade.json
+    upgrade_block 4 | script_on "$host"
   done
+  for host in "${nodes[@]}"; do on "$host" systemctl start "slotkeeper-agent@a$host"; done
+  if [ "$mode" = group ]; then await 180 sk adopt --group "$shard"; else await 180 sk adopt; fi
+  settle
 }
 
 step_verify() {

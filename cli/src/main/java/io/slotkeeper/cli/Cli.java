@@ -2,7 +2,6 @@ package io.slotkeeper.cli;
 
 import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
-import io.slotkeeper.cli.config.FormerNames;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.quickstart.QuickstartCommand;
 import io.slotkeeper.cli.server.RunAgentCommand;
@@ -55,7 +54,6 @@ public final class Cli {
         return IntStream.of(2, 1)
                 .filter(count -> count <= words.length)
                 .mapToObj(count -> String.join(" ", Arrays.copyOf(words, count)))
-                .map(FormerNames::current)
                 .flatMap(name -> all.stream().filter(command -> command.name().equals(name)))
                 .findFirst()
                 .filter(command -> !isConfigCommand(command.name()))
@@ -70,7 +68,7 @@ public final class Cli {
 
     /** Runs a command and returns its exit code. */
     public int execute(String... words) {
-        String[] args = joinCommandName(withCurrentCommandName(words));
+        String[] args = joinCommandName(words);
         ConfiguredDefaults defaults;
         try {
             defaults =
@@ -86,14 +84,6 @@ public final class Cli {
         root.setParameterExceptionHandler((failure, given) -> Errors.reportUsageError(failure, given, defaults));
         root.setExecutionExceptionHandler((failure, command, parsed) -> Errors.report(command, failure));
         return root.execute(args);
-    }
-
-    private static String[] withCurrentCommandName(String... words) {
-        String[] args = words.clone();
-        if (args.length > 0 && !args[0].startsWith("-")) {
-            args[0] = FormerNames.current(args[0]);
-        }
-        return args;
     }
 
     /**
@@ -149,7 +139,6 @@ public final class Cli {
             ServiceLoader.load(SubcommandProvider.class)
                     .forEach(provider -> provider.commands().forEach(root::addSubcommand));
         }
-        root.getSubcommands().values().forEach(command -> FormerNames.acceptIn(command.getCommandSpec()));
         configureHelp(root);
         root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList());
         return root;

@@ -1,7 +1,6 @@
 package io.slotkeeper.cli;
 
 import io.slotkeeper.cli.config.ConfiguredDefaults;
-import io.slotkeeper.cli.config.FormerNames;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.io.PrintWriter;
@@ -51,7 +50,7 @@ final class Errors {
     private static boolean isOnCommandLine(ParameterException failure, String[] args) {
         return failure.getArgSpec() instanceof OptionSpec option
                 && Arrays.stream(args)
-                        .map(arg -> FormerNames.current(arg.split("=", 2)[0]))
+                        .map(arg -> arg.split("=", 2)[0])
                         .anyMatch(Arrays.asList(option.names())::contains);
     }
 }

@@ -38,7 +38,6 @@ import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.publish.VoterLogs;
 import io.slotkeeper.coordinator.topology.TopologyPort;
 import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -88,12 +87,7 @@ public final class Coordinator {
         this.options = options;
         // The group may have grown or shrunk since --peers was configured, so the data directory takes precedence.
         this.alone = KnownGroup.size(options.dataDir()).orElse(options.peers().size()) == 1;
-        this.control = new Control(
-                options.id(),
-                options.allowRollback() ? FeatureLevel.ROLLBACK : FeatureLevel.LATEST,
-                options.control(),
-                options.drills(),
-                registry);
+        this.control = new Control(options.id(), options.control(), options.drills(), registry);
         BuildInfo.current().bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);

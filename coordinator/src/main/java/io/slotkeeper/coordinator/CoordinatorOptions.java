@@ -28,7 +28,6 @@ import java.util.TreeMap;
  * @param eventBusPort the port at which applications reach the event bus; 0 selects any free port
  * @param zone the failure domain; empty if unknown
  * @param replacement when this coordinator replaces one with the same ID whose data directory was lost
- * @param allowRollback whether to write only data that the previous release can read, so that a rollback stays possible
  * @param drills the faults that this coordinator or its agents may inject on request
  * @param access authentication and encryption of REST, the stream and the bridge
  * @param identity the certificates with which agents and coordinators authenticate each other; if empty, any process
@@ -50,7 +49,6 @@ public record CoordinatorOptions(
         int eventBusPort,
         String zone,
         Replacement replacement,
-        boolean allowRollback,
         DrillPermission drills,
         AccessOptions access,
         Optional<ClusterIdentity> identity,
@@ -111,7 +109,6 @@ public record CoordinatorOptions(
             int eventBusPort,
             String zone,
             Replacement replacement,
-            boolean allowRollback,
             DrillPermission drills,
             AccessOptions access,
             Optional<ClusterIdentity> identity,
@@ -130,7 +127,6 @@ public record CoordinatorOptions(
                 eventBusPort,
                 zone,
                 replacement,
-                allowRollback,
                 drills,
                 access,
                 identity,

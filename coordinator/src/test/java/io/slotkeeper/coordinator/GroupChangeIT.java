@@ -112,7 +112,6 @@ class GroupChangeIT {
                 0,
                 "",
                 Replacement.NEVER,
-                false,
                 DrillPermission.NONE,
                 AccessOptions.OPEN,
                 Optional.empty(),

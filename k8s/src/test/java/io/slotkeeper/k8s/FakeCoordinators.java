@@ -48,7 +48,7 @@ public final class FakeCoordinators implements CoordinatorApi {
     private boolean reachable = true;
     private boolean formed = true;
     private Optional<String> refusal = Optional.empty();
-    private Optional<String> earlierRelease = Optional.empty();
+    private Optional<String> declarationRefusal = Optional.empty();
 
     /** Creates a formed, healthy cluster. */
     public FakeCoordinators(String cluster, int shards, int pods) {
@@ -249,12 +249,9 @@ public final class FakeCoordinators implements CoordinatorApi {
         return users;
     }
 
-    /**
-     * Simulates coordinators or agents of an earlier release, which refuse managed settings with this code. An empty
-     * value ends the simulation.
-     */
-    public void earlierRelease(Optional<String> code) {
-        earlierRelease = code;
+    /** Refuses all further managed settings with this code. */
+    public void refuseDeclarations(String code) {
+        declarationRefusal = Optional.of(code);
     }
 
     @Override
@@ -273,8 +270,8 @@ public final class FakeCoordinators implements CoordinatorApi {
 
     private void refuseDeclaration() {
         refuseIfConfigured("DECLARATION_REFUSED");
-        earlierRelease.ifPresent(code -> {
-            throw new CoordinatorsException(code, "an agent runs an earlier release", null);
+        declarationRefusal.ifPresent(code -> {
+            throw new CoordinatorsException(code, "an agent has just started", null);
         });
     }
 
@@ -309,7 +306,7 @@ public final class FakeCoordinators implements CoordinatorApi {
         hasLeader = yes;
     }
 
-    /** Returns the mutable set of voters. While it is empty, the coordinators behave like those of release 0.1. */
+    /** Returns the mutable set of voters.  While it is empty, the group is unknown. */
     public SortedSet<String> voters() {
         return voters;
     }

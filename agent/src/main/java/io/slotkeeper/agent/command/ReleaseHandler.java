@@ -36,7 +36,7 @@ final class ReleaseHandler implements CommandHandler<AgentCommand.Release> {
         if (refusal.isPresent()) {
             return Future.succeededFuture(Outcome.failed(refusal.get()));
         }
-        // The Raft log lacks the newest values, and all further ones while a coordinator runs release 0.3.
+        // The Raft log lacks the newest values.
         return configure
                 .restore()
                 .compose(restored -> configure.applyWithoutSaving(command.settings()))

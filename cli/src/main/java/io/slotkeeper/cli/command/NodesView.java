@@ -67,9 +67,8 @@ public final class NodesView {
         return Cell.of(state, state.equals("up") ? Style.GOOD : Style.BAD);
     }
 
-    /** Returns the membership state, or {@code unknown} for coordinators of release 0.2, which do not report it. */
     private static Cell membership(JsonNode node) {
-        String state = node.has("membership") ? Json.text(node.path("membership")) : "unknown";
+        String state = Json.text(node.path("membership"));
         return Cell.of(state, state.equals("left") ? Style.BAD : Style.PLAIN);
     }
 

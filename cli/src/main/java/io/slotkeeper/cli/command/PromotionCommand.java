@@ -96,7 +96,7 @@ abstract class PromotionCommand extends ClientCommand {
                     result.path("blockedMillis").asDouble()));
         }
         terminal.line(terminal.paint(Style.GOOD, text.append('.').toString()));
-        // Coordinators of earlier releases do not report the loss. A switchover never loses writes.
+        // A switchover never loses writes.
         String loss = Json.text(result.path("loss"));
         if (kind.equals("failover") && !loss.isEmpty()) {
             terminal.line(loss);

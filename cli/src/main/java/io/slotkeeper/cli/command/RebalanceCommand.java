@@ -41,7 +41,6 @@ public final class RebalanceCommand extends SlotOperationCommand {
     @Override
     public void addSlotFields(Map<String, Object> request) {
         spread.addTo(request);
-        // Coordinators of release 0.2 reject the field, so the default is not sent.
         if (by == Measure.MEMORY) {
             if (!spread.placement.equals("balanced")) {
                 throw new ParameterException(

@@ -30,9 +30,6 @@ public final class SettingsSetCommand extends DeclareCommand {
     @Override
     Map<String, Object> request() {
         String setting = name.toLowerCase(Locale.ROOT);
-        // Coordinators of release 0.2 reject the unknown field "force".
-        return force
-                ? Map.of("setting", setting, "value", value, "force", true)
-                : Map.of("setting", setting, "value", value);
+        return Map.of("setting", setting, "value", value, "force", force);
     }
 }

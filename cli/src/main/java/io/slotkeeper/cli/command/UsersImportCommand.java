@@ -107,11 +107,6 @@ public final class UsersImportCommand extends ClientCommand {
                         terminal.message("Skipping user '" + user.name() + "': the agents log in with it.");
                     case "DECLARATION_REFUSED" ->
                         problems.add("line " + user.line() + ", user '" + user.name() + "': " + e.detail());
-                    case "UNKNOWN_PATH" ->
-                        throw new CommandFailure(
-                                ExitCode.FAILED,
-                                "The coordinator runs an earlier release that cannot validate users. Upgrade it first.",
-                                e);
                     default -> throw e;
                 }
             }

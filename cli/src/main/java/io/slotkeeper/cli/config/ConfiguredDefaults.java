@@ -30,21 +30,17 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
         if (!(argument instanceof OptionSpec option) || !SettingNames.isSetting(option)) {
             return null;
         }
-        List<String> keys = SettingNames.acceptedKeys(option);
-        for (String key : keys) {
-            String variable = SettingNames.variable(key);
-            String fromEnvironment = environment.get(variable);
-            if (fromEnvironment != null && !fromEnvironment.isEmpty()) {
-                origins.put(option.longestName(), "environment variable " + variable);
-                return SettingText.normalize(option, fromEnvironment);
-            }
+        String variable = SettingNames.variable(option);
+        String fromEnvironment = environment.get(variable);
+        if (fromEnvironment != null && !fromEnvironment.isEmpty()) {
+            origins.put(option.longestName(), "environment variable " + variable);
+            return SettingText.normalize(option, fromEnvironment);
         }
-        for (String key : keys) {
-            ConfigFile.Entry entry = file.entries().get(key);
-            if (entry != null) {
-                origins.put(option.longestName(), entry.location() + ", key \"" + key + "\"");
-                return SettingText.normalize(option, entry.value());
-            }
+        String key = SettingNames.key(option);
+        ConfigFile.Entry entry = file.entries().get(key);
+        if (entry != null) {
+            origins.put(option.longestName(), entry.location() + ", key \"" + key + "\"");
+            return SettingText.normalize(option, entry.value());
         }
         return null;
     }
@@ -57,21 +53,16 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
     }
 
     /**
-     * Rejects keys in the file that are not settings of the command, and a setting given under both of its names.
+     * Rejects keys in the file that are not settings of the command.
      *
      * @throws ConfigException naming the first such key and its line; for an unknown key also the closest known one
      */
     public void requireKnownKeys(CommandSpec command) {
         Set<String> known = SettingNames.keys(command);
         file.entries().forEach((key, entry) -> {
-            String current = SettingNames.currentKey(key);
-            if (!known.contains(current)) {
+            if (!known.contains(key)) {
                 throw new ConfigException(entry.location() + ": \"" + key + "\" is not a setting of `"
                         + command.qualifiedName() + "`. " + suggestion(key, known));
-            }
-            if (!current.equals(key) && file.entries().containsKey(current)) {
-                throw new ConfigException(entry.location() + ": \"" + key + "\" is the former name of \"" + current
-                        + "\", which is also set. Remove one of them.");
             }
         });
     }
@@ -80,7 +71,7 @@ public final class ConfiguredDefaults implements IDefaultValueProvider {
     public long countUnknownKeys(CommandSpec command) {
         Set<String> known = SettingNames.keys(command);
         return file.entries().keySet().stream()
-                .filter(key -> !known.contains(SettingNames.currentKey(key)))
+                .filter(key -> !known.contains(key))
                 .count();
     }
 

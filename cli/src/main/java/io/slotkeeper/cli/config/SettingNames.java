@@ -1,6 +1,5 @@
 package io.slotkeeper.cli.config;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,24 +27,7 @@ final class SettingNames {
 
     /** Returns the flag's environment variable. */
     static String variable(OptionSpec option) {
-        return variable(key(option));
-    }
-
-    /** Returns the environment variable for a key. */
-    static String variable(String key) {
-        return "SLOTKEEPER_" + key.replace('-', '_').toUpperCase(Locale.ROOT);
-    }
-
-    /** Returns the flag's key, followed by its former key if the flag was renamed. */
-    static List<String> acceptedKeys(OptionSpec option) {
-        return FormerNames.former(option.longestName())
-                .map(former -> List.of(key(option), former.substring(2)))
-                .orElse(List.of(key(option)));
-    }
-
-    /** Returns the current name of a key. A key that was never renamed is returned unchanged. */
-    static String currentKey(String key) {
-        return FormerNames.current("--" + key).substring(2);
+        return "SLOTKEEPER_" + key(option).replace('-', '_').toUpperCase(Locale.ROOT);
     }
 
     /** Returns all keys of a command, sorted. */

@@ -25,7 +25,6 @@ import java.util.Optional;
  * @param peers the Raft address of every coordinator by ID, including this one
  * @param dataDir the directory for the Raft log and snapshots
  * @param replacement when this coordinator replaces one with the same ID whose data directory is lost
- * @param allowRollback whether to write only records that the previous release can read
  * @param cluster the cluster to form, and its policies
  * @param drills which faults the coordinator and its agents may inject
  * @param access the tokens and TLS settings of the REST API, the stream and the bridge
@@ -40,7 +39,6 @@ public record CoordinatorSettings(
         Map<String, String> peers,
         Path dataDir,
         Replacement replacement,
-        boolean allowRollback,
         ClusterSpec cluster,
         DrillPermission drills,
         AccessOptions access,

@@ -85,7 +85,6 @@ public final class DefaultLauncher implements ProcessLauncher {
                 settings.ports().eventBus(),
                 "",
                 settings.replacement(),
-                settings.allowRollback(),
                 settings.drills(),
                 settings.access(),
                 settings.membership().identity(ClusterRole.COORDINATOR),

@@ -185,7 +185,6 @@ public final class QuickstartCluster implements AutoCloseable {
                 peers,
                 directory.coordinator(id(index)),
                 Replacement.NEVER,
-                false,
                 new CoordinatorSettings.ClusterSpec(
                         topology.shards(),
                         topology.replicas(),

@@ -30,10 +30,6 @@ record Preflight(RollStatus status, Progress progress, boolean allowDowntime) {
     }
 
     private void checkCluster() {
-        if (status.nodes().stream().anyMatch(node -> !node.json().has("runId"))) {
-            throw refused(
-                    "The coordinator does not report run IDs. A roll needs coordinators of release 0.3 or later.");
-        }
         if (!status.hasGroups() && !status.isManagedCluster()) {
             throw refused("A roll needs a formed cluster that Slotkeeper manages. "
                     + Json.text(status.json().path("text")));

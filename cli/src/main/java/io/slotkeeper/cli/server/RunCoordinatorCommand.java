@@ -113,14 +113,6 @@ public final class RunCoordinatorCommand extends ServerCommand {
     boolean replaceWhenEmpty;
 
     @Option(
-            names = "--allow-rollback",
-            fallbackValue = "true",
-            description =
-                    "Keeps the Raft log readable by the previous release, so that the coordinators can be"
-                            + " downgraded. Set it when you upgrade a coordinator: once all run this release without the flag, they commit the new feature level, and the flag has no effect.")
-    boolean allowRollback;
-
-    @Option(
             names = "--shards",
             paramLabel = "N",
             defaultValue = "3",
@@ -341,7 +333,6 @@ public final class RunCoordinatorCommand extends ServerCommand {
                 all,
                 dataDir,
                 replacement(),
-                allowRollback,
                 new CoordinatorSettings.ClusterSpec(
                         shards,
                         replicas,

@@ -74,9 +74,4 @@ public final class ErrorReply {
                         || TRANSIENT_CODES.stream()
                                 .anyMatch(code -> message.equals(code) || message.startsWith(code + " ")));
     }
-
-    /** The name of {@link #isTransient} up to release 0.3. */
-    public static boolean isPassing(String message) {
-        return isTransient(message);
-    }
 }

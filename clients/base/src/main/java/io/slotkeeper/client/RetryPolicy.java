@@ -86,14 +86,4 @@ public record RetryPolicy(Duration retryTimeout, Resend resend, Optional<Duratio
     public boolean mustConfirm(String command) {
         return confirmTimeout.isPresent() && CommandNames.isWrite(command);
     }
-
-    /** The name of {@link #retryTimeout} up to release 0.3. */
-    public Duration patience() {
-        return retryTimeout;
-    }
-
-    /** The name of {@link #withRetryTimeout} up to release 0.3. */
-    public RetryPolicy withPatience(Duration longest) {
-        return withRetryTimeout(longest);
-    }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param primary the node that accepts writes while the shard is active; during a failover this is still the old
  *     primary; empty if the shard has none
  * @param replicas the other nodes of the shard, including those that are down
- * @param downNodes the IDs of the nodes that are down, hung or unreachable; coordinators before 0.3 report none
+ * @param downNodes the IDs of the nodes that are down, hung or unreachable
  * @param mode {@code cluster}, or {@code standalone} for a group
  * @param acks the number of replicas that must acknowledge a write, by {@code WAIT}, for it to be confirmed; empty if the
  *     shard does not protect confirmed writes

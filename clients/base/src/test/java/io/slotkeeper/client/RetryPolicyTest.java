@@ -72,13 +72,4 @@ class RetryPolicyTest {
         assertThatThrownBy(() -> RetryPolicy.DEFAULT.withRetryTimeout(Duration.ofSeconds(-1)))
                 .hasMessageContaining("must not be negative");
     }
-
-    @Test
-    void theNamesOfRelease03StillWork() {
-        assertThat(RetryPolicy.DEFAULT.withPatience(Duration.ofSeconds(7)).patience())
-                .hasSeconds(7);
-        assertThat(ErrorReply.isPassing("LOADING Redis is loading the dataset in memory"))
-                .isTrue();
-        assertThat(ErrorReply.isPassing("ERR syntax error")).isFalse();
-    }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.core.protocol.Declared;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;
@@ -47,9 +46,8 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
 
     private void show(RoutingContext ctx) {
         Declared all = operations.state().maintenance().declared();
-        Optional<String> group = QueryParameter.group(ctx)
-                .or(HttpAccess.caller(ctx).grant()::group)
-                .filter(name -> operations.state().featureLevel() >= FeatureLevel.V0_4);
+        Optional<String> group =
+                QueryParameter.group(ctx).or(HttpAccess.caller(ctx).grant()::group);
         Declared declared = group.map(all::ofGroup).orElse(all);
         ObjectNode json = ApiJson.object().put("revision", all.revision());
         group.ifPresent(name -> json.put("group", name)

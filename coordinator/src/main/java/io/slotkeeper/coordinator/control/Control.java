@@ -41,7 +41,6 @@ import java.util.stream.Collectors;
  */
 public final class Control implements CoordinatorOperations {
     private final String id;
-    private final int level;
     private final Set<String> watched = ConcurrentHashMap.newKeySet();
     private final ControlOptions options;
     private final ControlMetrics metrics;
@@ -63,13 +62,10 @@ public final class Control implements CoordinatorOperations {
      * Creates the component without starting the control loop.
      *
      * @param id the ID of this coordinator
-     * @param level the highest feature level of records that may be written to the log, see
-     *     {@link io.slotkeeper.core.raftlog.RecordType}
      * @param drills the faults that this coordinator or its agents may inject on request
      */
-    public Control(String id, int level, ControlOptions options, DrillPermission drills, MeterRegistry registry) {
+    public Control(String id, ControlOptions options, DrillPermission drills, MeterRegistry registry) {
         this.id = id;
-        this.level = level;
         this.options = options;
         this.leaderDrill = new LeaderDrill(id, () -> coordinators().size(), drills);
         this.metrics = new ControlMetrics(registry);
@@ -105,7 +101,7 @@ public final class Control implements CoordinatorOperations {
         liveProgress = new LiveProgressCalls(bus.transport());
         diagnoses = new DiagnosisCalls(bus.transport());
         ControlPorts ports = new ControlPorts(
-                id, this::coordinators, level, bus.transport(), inbox, consensus, publisher, next -> state = next);
+                id, this::coordinators, bus.transport(), inbox, consensus, publisher, next -> state = next);
         verticle = new ControlVerticle(new ControlLoop(options), ports, leaderDrill, metrics, load);
         bus.onLeft(this::memberLeft);
         coordinators().forEach(peer -> watch(bus, peer));

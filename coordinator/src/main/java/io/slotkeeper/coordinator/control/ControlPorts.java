@@ -13,8 +13,6 @@ import java.util.function.Supplier;
  *
  * @param id the ID of this coordinator
  * @param peers supplies the IDs of all current coordinators of the group, including this coordinator
- * @param level the highest feature level of records that this coordinator allows in the log, see
- *     {@link io.slotkeeper.core.raftlog.RecordType}
  * @param transport the connections to agents and other coordinators
  * @param inbox passes work from other threads to the control loop's context
  * @param log the log to which decisions are committed
@@ -24,7 +22,6 @@ import java.util.function.Supplier;
 record ControlPorts(
         String id,
         Supplier<Set<String>> peers,
-        int level,
         MessageTransport transport,
         Inbox inbox,
         ConsensusLog log,

@@ -31,7 +31,7 @@ record DiagnosisCalls(MessageTransport transport) {
                 question -> overview.get().map(DiagnosisCalls::write).map(JsonMessage::encode));
     }
 
-    /** Returns a follower's overview with the leader's diagnosis. The future fails if the leader does not answer, or runs release 0.3. */
+    /** Returns a follower's overview with the leader's diagnosis. The future fails if the leader does not answer. */
     Future<ClusterOverview> ask(String leader, ClusterOverview own) {
         return transport
                 .request(address(leader), EMPTY, TIMEOUT_MILLIS)

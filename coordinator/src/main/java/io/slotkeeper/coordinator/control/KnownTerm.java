@@ -13,13 +13,11 @@ import java.nio.charset.StandardCharsets;
  * @param level the coordinator's {@link FeatureLevel}
  */
 public record KnownTerm(long term, int level) {
-    /** The request body. It must not be empty, because a coordinator of release 0.2.0 then omits its level. */
-    private static final byte[] QUESTION = "level".getBytes(StandardCharsets.US_ASCII);
 
     /** Queries a coordinator. The future fails if the coordinator does not reply in time. */
     public static Future<KnownTerm> ask(MessageTransport transport, String coordinator, long timeoutMillis) {
         return transport
-                .request(AddressNames.term(coordinator), QUESTION, timeoutMillis)
+                .request(AddressNames.term(coordinator), new byte[0], timeoutMillis)
                 .map(KnownTerm::of);
     }
 

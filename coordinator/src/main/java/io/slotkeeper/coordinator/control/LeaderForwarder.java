@@ -6,7 +6,6 @@ import io.slotkeeper.coordinator.JsonMessage;
 import io.slotkeeper.core.migrate.PlanEstimator;
 import io.slotkeeper.core.migrate.ShardMeasurement;
 import io.slotkeeper.core.operation.OperationKind;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.OperationRequest;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -46,48 +45,19 @@ record LeaderForwarder(MessageTransport transport, AppliedPosition progress) {
      * here, so that the client's next read sees the change.
      */
     Future<Result> forward(String leader, Request<?> request) {
-        return isRebalanceByMemory(request) ? sendIfSupported(leader, request) : send(leader, request);
-    }
-
-    private static boolean isRebalanceByMemory(Request<?> request) {
-        return request instanceof OperationRequest.Start start && start.kind() == OperationKind.REBALANCE_BY_MEMORY;
-    }
-
-    /** A leader of release 0.2 cannot decode the request, which would look like an unknown outcome. */
-    private Future<Result> sendIfSupported(String leader, Request<?> request) {
-        Result outdated = new Result.Refused(
-                RefusalCode.WRONG_STATE,
-                "the request needs release 0.3, but the leader " + leader
-                        + " runs an earlier release or runs with --allow-rollback; finish the upgrade first");
-        return KnownTerm.ask(transport, leader, DEFAULT_TIMEOUT_MILLIS)
-                .compose(
-                        known -> known.level() < FeatureLevel.V0_3
-                                ? Future.succeededFuture(outdated)
-                                : send(leader, request),
-                        failure -> Future.succeededFuture(new Result.Refused(
-                                RefusalCode.NOT_LEADER, "the leader " + leader + " cannot be reached; try again")));
-    }
-
-    private Future<Result> send(String leader, Request<?> request) {
         RequestCodec codec = RequestCodec.of(request);
         byte[] bytes = JsonMessage.encode(codec.write(request));
         return transport
-                .request(address(leader, codec.addressOf(request)), bytes, timeoutMillis(request) + MARGIN_MILLIS)
+                .request(address(leader, codec.address()), bytes, timeoutMillis(request) + MARGIN_MILLIS)
                 .map(JsonMessage::decode)
                 .compose(reply -> progress.await(reply.getLong(PROGRESS, 0L)).map(reached -> codec.readResult(reply)))
                 .otherwise(failure -> RequestFailedException.isUndelivered(failure)
-                        ? new Result.Refused(RefusalCode.NOT_LEADER, undelivered(leader, request))
+                        ? new Result.Refused(
+                                RefusalCode.NOT_LEADER, "the leader " + leader + " cannot be reached; try again")
                         : new Result.Refused(
                                 RefusalCode.OUTCOME_UNKNOWN,
                                 "the leader " + leader
                                         + " did not answer; check the status before repeating the request"));
-    }
-
-    private static String undelivered(String leader, Request<?> request) {
-        return RequestCodec.isExtended(request)
-                ? "the leader " + leader + " cannot be reached, or runs release 0.2, which supports neither a zone nor"
-                        + " force; try again once all coordinators are upgraded"
-                : "the leader " + leader + " cannot be reached; try again";
     }
 
     /** Returns how long the leader may take to process the request. */
@@ -105,7 +75,9 @@ record LeaderForwarder(MessageTransport transport, AppliedPosition progress) {
             return request instanceof MaintenanceRequest.Drain drain ? drain.timeoutMillis() : 0;
         }
         if (request instanceof OperationRequest.Start start) {
-            return (isRebalanceByMemory(start) ? ShardMeasurement.TIMEOUT_MILLIS : OperationRequests.SPARE_WAIT_MILLIS)
+            return (start.kind() == OperationKind.REBALANCE_BY_MEMORY
+                            ? ShardMeasurement.TIMEOUT_MILLIS
+                            : OperationRequests.SPARE_WAIT_MILLIS)
                     + (start.dryRun() ? PlanEstimator.TIMEOUT_MILLIS : 0);
         }
         return request instanceof OperationRequest ? 0 : DEFAULT_TIMEOUT_MILLIS;

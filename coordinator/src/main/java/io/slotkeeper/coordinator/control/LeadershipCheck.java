@@ -30,7 +30,6 @@ final class LeadershipCheck {
     private final MessageTransport transport;
     private final ConsensusLog log;
     private final String self;
-    private final int level;
     private final Supplier<Set<String>> group;
     private final Consumer<ControlEvent> loop;
     /** The feature levels that the other coordinators have reported, by ID. */
@@ -40,7 +39,6 @@ final class LeadershipCheck {
         this.transport = transport;
         this.log = ports.log();
         this.self = ports.id();
-        this.level = ports.level();
         this.group = ports.peers();
         this.loop = loop;
     }
@@ -48,7 +46,8 @@ final class LeadershipCheck {
     /** Starts answering other coordinators with this coordinator's term and feature level. */
     void serve() {
         transport.handleRequests(
-                AddressNames.term(self), question -> Future.succeededFuture(new KnownTerm(log.term(), level).encode()));
+                AddressNames.term(self),
+                question -> Future.succeededFuture(new KnownTerm(log.term(), FeatureLevel.LATEST).encode()));
     }
 
     /** Queries the other coordinators, and reports the outcome to the control loop exactly once. */
@@ -76,9 +75,7 @@ final class LeadershipCheck {
     }
 
     private int clusterLevel(List<String> others) {
-        return others.stream()
-                .mapToInt(other -> levels.getOrDefault(other, FeatureLevel.V0_1))
-                .reduce(level, Math::min);
+        return others.stream().mapToInt(other -> levels.getOrDefault(other, 0)).reduce(FeatureLevel.LATEST, Math::min);
     }
 
     /** Another coordinator's verdict on this leadership. */

@@ -20,30 +20,22 @@ import java.util.Locale;
 
 /**
  * Encodes the requests and results that coordinators exchange. Each kind has its own address and is encoded with
- * {@link RecordJson}. The formats are those of release 0.2.0, because the leader or the caller may run that release
- * during an upgrade.
+ * {@link RecordJson}. The leader or the caller may run release 0.4.0 during an upgrade, so the readers also accept its spellings.
  */
 enum RequestCodec {
     PROMOTION("promote", List.of(PromotionRequest.class)) {
-        /** A dry run is sent as a separate kind, so that no leader can mistake it for a real promotion. */
+        /** Release 0.4.0 takes only this prefix of the kind for a dry run, and would otherwise promote the replica. */
         private static final String DRY_RUN = "DRY_RUN_OF_";
 
         @Override
         JsonObject write(Request<?> request) {
             JsonObject json = super.write(request);
-            if (!isExtended(request)) {
-                json.remove("zone");
-                json.remove("force");
-            }
             return json.getBoolean("dryRun") ? json.put("kind", DRY_RUN + json.getString("kind")) : json;
         }
 
         @Override
         Request<?> readRequest(JsonObject json) {
-            String kind = json.getString("kind");
-            boolean dryRun = kind.startsWith(DRY_RUN);
-            return super.readRequest(
-                    json.put("dryRun", dryRun).put("kind", dryRun ? kind.substring(DRY_RUN.length()) : kind));
+            return super.readRequest(json.put("kind", json.getString("kind").replace(DRY_RUN, "")));
         }
 
         @Override
@@ -69,17 +61,13 @@ enum RequestCodec {
                     MaintenanceRequest.ListLostWrites.class,
                     MaintenanceRequest.AccessLostWrites.class,
                     MaintenanceRequest.SentinelLookup.class)) {
-        /**
-         * The label for a dry run. A leader of release 0.2 ignores unknown fields and would execute the request, but it
-         * refuses this unknown label.
-         */
+        /** The label under which release 0.4.0 sends the dry run of a declaration. */
         private static final String CHECK = "checkDeclaration";
 
         @Override
         JsonObject write(Request<?> request) {
             JsonObject json = super.write(request);
-            boolean check = request instanceof MaintenanceRequest.Declare declare && declare.dryRun();
-            return json.put(check ? CHECK : label(request.getClass()), json.remove(firstField(request.getClass())));
+            return json.put(label(request.getClass()), json.remove(firstField(request.getClass())));
         }
 
         @Override
@@ -132,10 +120,7 @@ enum RequestCodec {
         }
     },
     MANAGEMENT("custody", List.of(ManagementRequest.class)) {
-        /**
-         * The prefix of an action on a group. A leader of release 0.2 ignores unknown fields and would adopt or release
-         * its cluster, but it refuses an unknown action.
-         */
+        /** The prefix with which release 0.4.0 sends an action on a group. */
         private static final String ON_GROUP = "ON_GROUP_";
 
         /** The name under which all releases send the action. */
@@ -144,12 +129,7 @@ enum RequestCodec {
         @Override
         JsonObject write(Request<?> request) {
             JsonObject json = super.write(request);
-            Object action = json.remove("action");
-            if (json.getValue("group") == null) {
-                json.remove("group");
-                return json.put(ACTION, action);
-            }
-            return json.put(ACTION, ON_GROUP + action);
+            return json.put(ACTION, json.remove("action"));
         }
 
         @Override
@@ -170,7 +150,7 @@ enum RequestCodec {
         }
     };
 
-    /** A leader of release 0.2 would ignore a zone and {@code force}, but it does not serve this address. */
+    /** Release 0.4.0 sends a promotion with a zone or {@code force} to this address. */
     private static final String EXTENDED_PROMOTION = "promote-extended";
 
     final List<Class<? extends Record>> types;
@@ -196,17 +176,6 @@ enum RequestCodec {
     /** Returns all addresses at which a coordinator accepts this kind of request. */
     List<String> addresses() {
         return this == PROMOTION ? List.of(address, EXTENDED_PROMOTION) : List.of(address);
-    }
-
-    /** Returns the address for one request. */
-    String addressOf(Request<?> request) {
-        return isExtended(request) ? EXTENDED_PROMOTION : address;
-    }
-
-    /** Returns whether the request is a promotion with fields that release 0.2 does not know. */
-    static boolean isExtended(Request<?> request) {
-        return request instanceof PromotionRequest promotion
-                && (promotion.force() || promotion.zone().isPresent());
     }
 
     JsonObject write(Request<?> request) {

@@ -320,22 +320,10 @@ public final class CoordinatorGroup implements Admission {
         transport.handleRequests(
                 address(id, "expel"),
                 message -> changeVoters("Removing", message, (leaderLog, voter) -> leaderLog.removeVoter(voter.id())));
-        transport.handleRequests(address(id, "include"), message -> changeVoters("Adding", message, this::addVoter));
+        transport.handleRequests(
+                address(id, "include"), message -> changeVoters("Adding", message, ConsensusLog::addVoter));
         transport.handleRequests(address(id, "invite"), message -> onInvited());
         transport.handleRequests(address(id, "dismiss"), message -> onRemoved());
-    }
-
-    /**
-     * Adds a voter. A new voter name is refused while a rollback must stay possible. This includes the replacement of a
-     * lost coordinator at a different address.
-     */
-    private void addVoter(ConsensusLog leaderLog, Voter voter) {
-        if (!voter.name().equals(voter.id()) && !leaderLog.voters().contains(voter)) {
-            RollbackCheck.refusalReason(bus.transport(), leaderLog.voters()).ifPresent(reason -> {
-                throw new IllegalStateException(reason);
-            });
-        }
-        leaderLog.addVoter(voter);
     }
 
     private Future<byte[]> onInvited() {
@@ -384,8 +372,7 @@ public final class CoordinatorGroup implements Admission {
 
     private Future<byte[]> changeVoters(String action, byte[] message, BiConsumer<ConsensusLog, Voter> change) {
         JsonObject body = JsonMessage.decode(message);
-        // An earlier release sends no name, and uses the ID as the voter name.
-        Voter voter = new Voter(body.getString("name", body.getString("id")), body.getString("address"));
+        Voter voter = new Voter(body.getString("name"), body.getString("address"));
         Callable<byte[]> work = () -> {
             ConsensusLog leaderLog = log.filter(ConsensusLog::isLeader)
                     .orElseThrow(() -> new IllegalStateException(id + " is not the leader"));

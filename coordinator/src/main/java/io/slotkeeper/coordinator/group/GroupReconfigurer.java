@@ -176,11 +176,7 @@ public final class GroupReconfigurer implements GroupOperations {
                             + " coordinators already, and more would slow down every decision without adding"
                             + " safety; remove one first");
         }
-        return RollbackCheck.refusalReason(transport, log.voters())
-                .map(reason -> GroupChangeResult.refused(RefusalCode.WRONG_STATE, reason))
-                .or(() -> awaitQuorum(others, 1))
-                .or(() -> checkWaitingAt(added, address))
-                .orElseGet(() -> invite(added, address));
+        return awaitQuorum(others, 1).or(() -> checkWaitingAt(added, address)).orElseGet(() -> invite(added, address));
     }
 
     /** Returns a refusal unless the coordinator is waiting to be added at exactly this address. */

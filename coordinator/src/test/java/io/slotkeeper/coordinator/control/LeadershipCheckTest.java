@@ -52,31 +52,16 @@ class LeadershipCheckTest {
     @Test
     void theFeatureLevelIsTheLowestThatAnyCoordinatorAnnounces() {
         replies("c2", "7 1");
-        assertThat(check(new Leader(7, true), "c1", "c2"))
-                .isEqualTo(new ControlEvent.LeadershipConfirmed(3, FeatureLevel.V0_2));
+        assertThat(check(new Leader(7, true), "c1", "c2")).isEqualTo(new ControlEvent.LeadershipConfirmed(3, 1));
         assertThat(check(new Leader(7, true), "c1", "c2", "c3")).isEqualTo(CONFIRMED);
         replies("c2", "7 0");
         assertThat(check(new Leader(7, true), "c1", "c2")).isEqualTo(CONFIRMED);
     }
 
     @Test
-    void allowingRollbackCapsTheFeatureLevel() {
-        replies("c2", "7 " + FeatureLevel.LATEST);
-        assertThat(check(FeatureLevel.ROLLBACK, new Leader(7, true), "c1", "c2"))
-                .isEqualTo(new ControlEvent.LeadershipConfirmed(3, FeatureLevel.ROLLBACK));
-    }
-
-    @Test
     void theAnswerHasTermAndLevel() {
         ControlPorts ports = new ControlPorts(
-                "c1",
-                () -> Set.of("c1"),
-                FeatureLevel.LATEST,
-                transport,
-                new Inbox(),
-                new Leader(7, true),
-                null,
-                state -> {});
+                "c1", () -> Set.of("c1"), transport, new Inbox(), new Leader(7, true), null, state -> {});
         new LeadershipCheck(transport, ports, events::add).serve();
 
         assertThat(transport.request(AddressNames.term("c1"), new byte[1], 1000).await())
@@ -134,7 +119,7 @@ class LeadershipCheckTest {
     }
 
     private void repliesWithTerm(String coordinator, long term) {
-        replies(coordinator, term + " " + FeatureLevel.V0_1);
+        replies(coordinator, term + " 0");
     }
 
     private void replies(String coordinator, String answer) {
@@ -143,12 +128,9 @@ class LeadershipCheckTest {
     }
 
     private ControlEvent check(ConsensusLog log, String... peers) {
-        return check(FeatureLevel.LATEST, log, peers);
-    }
 
-    private ControlEvent check(int level, ConsensusLog log, String... peers) {
         ControlPorts ports =
-                new ControlPorts("c1", () -> Set.of(peers), level, transport, new Inbox(), log, null, state -> {});
+                new ControlPorts("c1", () -> Set.of(peers), transport, new Inbox(), log, null, state -> {});
         LeadershipCheck check = new LeadershipCheck(transport, ports, events::add);
         vertx.getOrCreateContext().runOnContext(v -> check.confirm(new Effect.ConfirmLeadership(3, 7)));
         try {

@@ -13,7 +13,6 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.LiveProgress;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.DrillPermission;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
@@ -36,8 +35,8 @@ class LiveProgressTest {
     private final Vertx vertx = Vertx.vertx();
     private final MessageTransport transport = new ConnectionManager(vertx).transport();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final Control follower = new Control(
-            "c1", FeatureLevel.LATEST, ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
+    private final Control follower =
+            new Control("c1", ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
     private final SlotMapPublisher publisher =
             new SlotMapPublisher(vertx.eventBus(), () -> false, new CoordinatorMetrics(registry), follower::published);
     private final FollowingLog log = new FollowingLog();

@@ -11,7 +11,6 @@ import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.DrillPermission;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ElectionKind;
@@ -36,8 +35,8 @@ class ReplayTest {
     private final Vertx vertx = Vertx.vertx();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final CoordinatorMetrics metrics = new CoordinatorMetrics(registry);
-    private final Control control = new Control(
-            "c1", FeatureLevel.LATEST, ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
+    private final Control control =
+            new Control("c1", ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
     private final SlotMapPublisher publisher =
             new SlotMapPublisher(vertx.eventBus(), control::isLeader, metrics, control::published);
     private final LeadingLog log = new LeadingLog();

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The JSON texts in this test are the wire format of release 0.2.0. Never change them. */
+/** The JSON texts in this test are the wire format of release 0.4.0. Never change them. */
 class RequestCodecTest {
     private static final String ID = "00000000000000000000000000000000000000a1";
     private static final Node NODE = new Node(new NodeId(ID), "10.0.0.1", 6379, 16379, "a", "a1");
@@ -162,6 +162,8 @@ class RequestCodecTest {
 
     static Stream<Request<?>> laterRequests() {
         return Stream.of(
+                new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 2000, true, Optional.of("b"), true),
+                new ManagementRequest(ManagementAction.RELEASE, false, Optional.of("jobs")),
                 new MaintenanceRequest.Reassign("s1", true),
                 new MaintenanceRequest.Declare("user:app", Optional.of("on"), true),
                 new MaintenanceRequest.Declare("setting:save", Optional.empty(), false),
@@ -185,20 +187,24 @@ class RequestCodecTest {
         assertThat(codec.readRequest(codec.write(request).copy())).isEqualTo(request);
     }
 
-    /** That release does not support dry runs and would otherwise promote the replica. */
+    /** Release 0.4.0 ignores the field {@code dryRun}, and would otherwise promote the replica. */
     @Test
-    void aLeaderOfTheFirstReleaseRefusesADryRun() {
+    void aDryRunOfAPromotionHasItsOwnKind() {
         PromotionRequest request = new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.empty(), 2000, true);
         JsonObject written = RequestCodec.PROMOTION.write(request);
         assertThat(Stream.of(ElectionKind.values()).map(ElectionKind::name)).doesNotContain(written.getString("kind"));
         assertThat(RequestCodec.PROMOTION.readRequest(written)).isEqualTo(request);
     }
 
-    /** A leader of release 0.2 would ignore the flag and apply the declaration. */
     @Test
-    void aCheckDoesNotLookLikeADeclaration() {
-        Request<?> check = new MaintenanceRequest.Declare("user:app", Optional.of("+get"), false, false, true);
-        assertThat(RequestCodec.MAINTENANCE.write(check).fieldNames()).doesNotContain("declare");
+    void theOtherSpellingsOfThePreviousReleaseAreRead() {
+        assertThat(RequestCodec.MANAGEMENT.readRequest(
+                        json("{'wish':'ON_GROUP_RELEASE','dryRun':false,'group':'jobs'}")))
+                .isEqualTo(new ManagementRequest(ManagementAction.RELEASE, false, Optional.of("jobs")));
+        assertThat(RequestCodec.MAINTENANCE.readRequest(
+                        json("{'checkDeclaration':'user:app','value':'+get','dryRun':true}")))
+                .isEqualTo(new MaintenanceRequest.Declare("user:app", Optional.of("+get"), false, false, true));
+        assertThat(RequestCodec.PROMOTION.addresses()).contains("promote-extended");
     }
 
     @Test

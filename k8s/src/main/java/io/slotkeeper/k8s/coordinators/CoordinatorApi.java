@@ -79,7 +79,7 @@ public interface CoordinatorApi {
     void resetSetting(String name);
 
     /**
-     * Returns the members of the group. Returns an empty list if the coordinators run release 0.1, which cannot list them.
+     * Returns the members of the group.
      *
      * @param leader the coordinator to ask; empty to ask any, whose answer may be outdated
      * @throws CoordinatorsException if no answer arrives

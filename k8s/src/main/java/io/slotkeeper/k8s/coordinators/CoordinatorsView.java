@@ -59,7 +59,7 @@ public record CoordinatorsView(
      * @param up whether the server responds and its agent sends heartbeats
      * @param linkUp whether the node is a replica whose replication link is up
      * @param keys the key count when the node last responded; 0 if it has never responded; or {@link #UNKNOWN_KEY_COUNT}
-     * @param memory empty if the agent has not reported it recently, or runs release 0.1
+     * @param memory empty if the agent has not reported it recently
      */
     public record Node(
             String agent,

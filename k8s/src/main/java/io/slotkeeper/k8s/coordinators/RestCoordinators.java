@@ -34,7 +34,6 @@ public final class RestCoordinators implements CoordinatorApi {
     private static final int SWITCHOVER_TIMEOUT_MILLIS = 2000;
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration GROUP_CHANGE_TIMEOUT = Duration.ofSeconds(45);
-    private static final String UNKNOWN_PATH = "UNKNOWN_PATH";
 
     /** This finding is ignored: every finding blocks a rolling update, but only the update can resolve this one. */
     private static final String BOOT_GUARD_MISSING = "BOOT_GUARD_MISSING";
@@ -157,15 +156,7 @@ public final class RestCoordinators implements CoordinatorApi {
 
     @Override
     public List<GroupMember> group(Optional<String> leader) {
-        String body;
-        try {
-            body = call(() -> leader.map(byId::get).orElse(client).get("/v1/coordinators"));
-        } catch (CoordinatorsException e) {
-            if (e.code().equals(UNKNOWN_PATH)) {
-                return List.of();
-            }
-            throw e;
-        }
+        String body = call(() -> leader.map(byId::get).orElse(client).get("/v1/coordinators"));
         try {
             List<GroupMember> members = new ArrayList<>();
             for (JsonNode each : JSON.readTree(body).path("coordinators")) {

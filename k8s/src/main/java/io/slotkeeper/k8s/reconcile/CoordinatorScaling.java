@@ -86,7 +86,7 @@ final class CoordinatorScaling {
             return podCount == count
                     ? ScalePlan.NONE
                     : ScalePlan.waiting("the group has up to " + podCount + " coordinators, and shrinks to " + count
-                            + " when it has a leader that runs release 0.2 or later");
+                            + " when it has a leader ");
         }
         Set<Integer> exited = IntStream.range(0, CoordinatorsSpec.MAX_COUNT)
                 .filter(ordinal ->

@@ -36,13 +36,6 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class RedisConfigUpdater {
-    /**
-     * The reason code from coordinators that do not support managed settings. {@code WRONG_STATE} means that another
-     * coordinator or an agent does not support them.
-     */
-    private static final String UNKNOWN_PATH = "UNKNOWN_PATH";
-
-    private static final String WRONG_STATE = "WRONG_STATE";
 
     private final RedisClusterSpec spec;
     private final boolean formed;
@@ -167,20 +160,9 @@ final class RedisConfigUpdater {
             changes.add(name + " is " + (removed ? "reset to the server default" : value.get()));
             return Outcome.DECLARED;
         } catch (CoordinatorsException e) {
-            if (e.code().equals(UNKNOWN_PATH) || (e.code().equals(WRONG_STATE) && mayBeOfEarlierRelease())) {
-                return Outcome.NEEDS_RESTART;
-            }
             problems.add(name + ": " + e.getMessage());
             return Outcome.DEFERRED;
         }
-    }
-
-    /**
-     * Returns whether the spec pins an image, which may be of an earlier release. All other pods are about to get the
-     * images of this release, which support managed settings.
-     */
-    private boolean mayBeOfEarlierRelease() {
-        return spec.agent().image() != null || spec.coordinators().image() != null;
     }
 
     /** Returns a description of each change that was applied to all nodes. */

@@ -35,6 +35,8 @@ final class SpecChecks {
     private static final Pattern NAME = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");
     private static final Pattern DIRECTIVE = Pattern.compile("[a-z][a-z0-9-]*");
 
+    private static final Pattern UNSUPPORTED_IMAGE = Pattern.compile(".*:v?0\\.[123]\\.[0-9][^/]*");
+
     private SpecChecks() {}
 
     /** Returns the first problem with its reason and remedy, or empty if the spec is valid. */
@@ -47,7 +49,9 @@ final class SpecChecks {
                     + maxLength
                     + " lower-case letters, digits and dashes, beginning with a letter");
         }
-        Optional<String> coordinators = sharingProblem(cluster).or(() -> encryptionProblem(cluster));
+        Optional<String> coordinators = imageProblem(cluster.clusterSpec())
+                .or(() -> sharingProblem(cluster))
+                .or(() -> encryptionProblem(cluster));
         if (coordinators.isPresent()) {
             return coordinators;
         }
@@ -112,18 +116,17 @@ final class SpecChecks {
             return Optional.of(
                     "encryption.enabled: shared coordinators need certificates, which keep each agent to its group");
         }
-        return pinsEarlierRelease(spec)
-                        && (set
-                                || spec.coordinators().shared() != null
-                                || spec.encryption().requested().orElse(false))
-                ? Optional.of("encryption and shared coordinators need the images of release 0.4 or later")
-                : Optional.empty();
+        return Optional.empty();
     }
 
-    /** Returns whether the spec names an image whose tag is a release before 0.4. */
-    static boolean pinsEarlierRelease(RedisClusterSpec spec) {
+    /** Refuses an image whose tag is a release that cannot run together with this one. */
+    private static Optional<String> imageProblem(RedisClusterSpec spec) {
         return Stream.of(spec.agent().image(), spec.coordinators().image())
-                .anyMatch(image -> image != null && image.matches(".*:v?0\\.[123]\\.[0-9][^/]*"));
+                .filter(image ->
+                        image != null && UNSUPPORTED_IMAGE.matcher(image).matches())
+                .findFirst()
+                .map(image -> "the image " + image
+                        + " is too old: upgrade it to release 0.4 with the Kubernetes operator of that release first");
     }
 
     /** Renders the spec once, so that a refused template stops the reconciliation before it has changed anything. */

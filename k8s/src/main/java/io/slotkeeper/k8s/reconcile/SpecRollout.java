@@ -118,12 +118,8 @@ final class SpecRollout {
             report.expectLeader();
         }
         EncryptionSwitch encryption = new EncryptionSwitch(actions, allSets, pods, view);
-        Inherited inherited = new Inherited(
-                encryption.desired(isMaintenanceWindowOpen()),
-                TlsSecret.nodeDomain(actions, redisSets),
-                redisSets.stream()
-                        .map(set -> LivePods.digest(set.getSpec().getTemplate().getMetadata()))
-                        .collect(Collectors.toSet()));
+        Inherited inherited =
+                new Inherited(encryption.desired(isMaintenanceWindowOpen()), TlsSecret.nodeDomain(actions, redisSets));
         if (inherited.encryption() != Encryption.OFF && !new Certificates(actions, coordinatorOwner).ensure()) {
             return;
         }

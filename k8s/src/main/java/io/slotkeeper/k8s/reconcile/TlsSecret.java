@@ -59,8 +59,7 @@ final class TlsSecret {
         String wildcard = "\\*\\." + names.nodes() + "\\." + names.namespace() + "\\.svc(\\.[a-z0-9.-]+)?";
         return Optional.ofNullable(spec.tls())
                 .filter(tls -> !Boolean.FALSE.equals(tls.announceNames())
-                        && !spec.network().hasExternalClients()
-                        && !SpecChecks.pinsEarlierRelease(spec))
+                        && !spec.network().hasExternalClients())
                 .flatMap(tls -> actions.applier().secret(names.namespace(), tls.secretName()))
                 .flatMap(secret ->
                         hostNames(secret).filter(name -> name.matches(wildcard)).findFirst())

@@ -195,7 +195,7 @@ final class CoordinatorPods {
                 "--lease=" + failover.leaseMillis() + "ms",
                 "--promote-partitioned=" + failover.promotePartitioned(),
                 "--write-safety=" + failover.writeSafety().name().toLowerCase(Locale.ROOT)));
-        // These flags are omitted by default, because coordinators of release 0.2 do not start with them.
+        // These flags are omitted by default, because a new flag in the template would restart the pods.
         if (Boolean.TRUE.equals(failover.uncleanRecovery())) {
             arguments.add("--unclean-recovery=true");
         }
@@ -227,7 +227,7 @@ final class CoordinatorPods {
                 + yamlList("peers", ids, id -> id + "=" + names.coordinatorHost(id) + ":" + Ports.RAFT)
                 // A claim stays bound to its volume, so an empty data directory means that the data was lost.
                 + (ids.size() > 1 ? "replace-when-empty: true\n" : "")
-                + (request.hasCoordinatorsBefore03() ? "" : "cluster-name: \"" + names.prefix() + "\"\n");
+                + "cluster-name: \"" + names.prefix() + "\"\n";
         return new ConfigMapBuilder()
                 .withMetadata(names.metadata(names.coordinators(), names.labels(ResourceNames.COORDINATOR)))
                 .addToData("coordinator.yaml", text)
@@ -240,7 +240,7 @@ final class CoordinatorPods {
 
     /**
      * Returns the seeds of the agents. The headless Service resolves to all coordinators. The first pod, which always
-     * exists, is named too, because agents before 0.3 use only one address of each name.
+     * exists, is named too, because removing it from the template would restart all Redis pods.
      */
     static String seeds(ResourceNames names) {
         return names.coordinatorHost(names.coordinatorId(0)) + ":" + Ports.CLUSTER + "," + names.coordinatorsHost()

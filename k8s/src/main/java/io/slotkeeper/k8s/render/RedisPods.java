@@ -119,12 +119,10 @@ final class RedisPods {
         Encryption encryption = request.inherited().encryption();
         encryption.addTo(
                 rendered.getSpec(), rendered.getSpec().getInitContainers().get(0), names.agentCertificate());
-        PodTemplateSpec current =
+        PodTemplateSpec template =
                 new PodTemplates(request, "redis").merge(rendered, spec.redis().podTemplate());
-        Optional<TemplateOf03> earlier = TemplateOf03.ifLive(current, request);
-        PodTemplateSpec template = earlier.map(TemplateOf03::template).orElse(current);
         Map<String, String> annotations = new TreeMap<>(template.getMetadata().getAnnotations());
-        annotations.put(ResourceNames.RENDERED, earlier.map(TemplateOf03::hash).orElseGet(() -> digest(current)));
+        annotations.put(ResourceNames.RENDERED, digest(template));
         encryption.annotate(annotations);
         request.directives().pendingConfigHash().ifPresent(file -> annotations.put(ResourceNames.CORRECTED, file));
         template.getMetadata().setAnnotations(annotations);
@@ -184,8 +182,7 @@ final class RedisPods {
                 fieldEnv("POD_IP", "status.podIP"),
                 fieldEnv("POD_NAME", "metadata.name"),
                 env("CLUSTER", names.namespace() + "/" + names.cluster()),
-                // Earlier coordinators do not form a shard from fenced nodes.
-                env("BOOT_GUARD", names.standalone() || !request.hasCoordinatorsBefore03() ? "yes" : "no"),
+                env("BOOT_GUARD", "yes"),
                 env("CONF_DIR", CONF_DIR),
                 env("DATA_DIR", DATA_DIR),
                 env("RUN_DIR", RUN_DIR),

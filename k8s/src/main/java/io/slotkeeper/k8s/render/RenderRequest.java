@@ -96,9 +96,4 @@ public record RenderRequest(
         return Objects.requireNonNullElse(
                 coordinatorOwner.clusterSpec().coordinators().image(), images.coordinator());
     }
-
-    /** Returns whether that image is release 0.1 or 0.2, which a spec may still pin. */
-    boolean hasCoordinatorsBefore03() {
-        return coordinatorImage().matches(".*:v?0\\.[12]\\.[0-9][^/]*");
-    }
 }

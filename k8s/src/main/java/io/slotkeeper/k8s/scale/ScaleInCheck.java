@@ -27,10 +27,6 @@ record ScaleInCheck(CoordinatorsView view, double containerLimitBytes) {
     /** Returns the plan that holds back the removal of these shards, or empty if their keys fit. */
     Optional<ScalePlan> objection(Set<String> leaving) {
         List<Node> primaries = view.nodes().stream().filter(Node::primary).toList();
-        if (primaries.stream().allMatch(node -> node.memory().isEmpty())) {
-            // Agents of release 0.1 do not report their memory.
-            return Optional.empty();
-        }
         Optional<Node> unknown =
                 primaries.stream().filter(node -> node.memory().isEmpty()).findFirst();
         if (unknown.isPresent()) {

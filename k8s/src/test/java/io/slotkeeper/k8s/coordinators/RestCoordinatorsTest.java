@@ -146,7 +146,7 @@ class RestCoordinatorsTest {
     }
 
     @Test
-    void coordinatorsOfTheFirstReleaseDoNotSupportManagedSettings() {
+    void aRefusedSettingKeepsItsCode() {
         assertThatThrownBy(() -> coordinators.declareSetting("maxmemory", "1gb"))
                 .isInstanceOfSatisfying(
                         CoordinatorsException.class, e -> assertThat(e.code()).isEqualTo("UNKNOWN_PATH"));

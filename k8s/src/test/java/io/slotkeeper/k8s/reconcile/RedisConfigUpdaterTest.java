@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests changes of {@code redis.config}. Directives that servers accept at runtime replace no pod. */
 class RedisConfigUpdaterTest extends ReconcilerFixture {
@@ -147,27 +145,17 @@ class RedisConfigUpdaterTest extends ReconcilerFixture {
         assertThat(pods()).isEqualTo(before);
     }
 
-    /** Images that are pinned in the spec do not change when the Kubernetes operator is upgraded. */
-    @ParameterizedTest
-    @CsvSource({"UNKNOWN_PATH, '', true", "WRONG_STATE, 'agent: {image: a}', true", "WRONG_STATE, '', false"})
-    void processesOfTheFirstReleaseGetChangesByRestarts(String code, String images, boolean replaced) {
-        applySpec(images + "\nredis: {config: {maxmemory: 1gb}}");
+    @Test
+    void aChangeThatTheAgentsCannotTakeYetReplacesNoPod() {
+        applySpec("redis: {config: {maxmemory: 1gb}}");
         settle();
         List<String> before = pods();
-        coordinators.earlierRelease(Optional.of(code));
-        applySpec(images + "\nredis: {config: {maxmemory: 2gb}}");
-        if (replaced) {
-            reconcileUntil(() -> pods().stream().noneMatch(before::contains));
-            settle();
-            assertThat(file()).contains("maxmemory 2gb\n");
-            assertThat(status("UpdateBlocked")).isEqualTo("False AsExpected");
-        } else {
-            settle();
-            assertThat(pods())
-                    .as("no pod is replaced, because the images are about to be upgraded")
-                    .isEqualTo(before);
-            assertThat(status("UpdateBlocked")).isEqualTo("True SettingsNotDeclared");
-        }
+        coordinators.refuseDeclarations("WRONG_STATE");
+        applySpec("redis: {config: {maxmemory: 2gb}}");
+        settle();
+
+        assertThat(pods()).isEqualTo(before);
+        assertThat(status("UpdateBlocked")).isEqualTo("True SettingsNotDeclared");
     }
 
     /**

@@ -58,6 +58,15 @@ class SpecChecksTest {
                 .hasValueSatisfying(text -> assertThat(text).contains(reason));
     }
 
+    @ParameterizedTest
+    @CsvSource({"agent, 0.3.0, true", "coordinators, v0.2.1, true", "agent, 0.4.0, false", "agent, 10.3.0, false"})
+    void anImageBeforeThePreviousReleaseIsRefused(String part, String tag, boolean refused) {
+        assertThat(SpecChecks.problem(Clusters.of("demo", part + ": {image: 'example/image:" + tag + "'}"))
+                        .filter(text -> text.contains("too old"))
+                        .isPresent())
+                .isEqualTo(refused);
+    }
+
     private static Optional<String> problem(String line) {
         return SpecChecks.problem(Serialization.unmarshal("""
                 apiVersion: slotkeeper.io/v1alpha1

@@ -14,11 +14,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.slotkeeper.k8s.Clusters;
 import io.slotkeeper.k8s.api.RedisCluster;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -320,54 +316,12 @@ class RenderingTest {
                 .isEqualTo("83d44eca0b97f598");
     }
 
-    /** Release 0.3.0 rendered this fingerprint for the same spec. */
-    @Test
-    void podsOfRelease03KeepTheirTemplateUntilTheSpecChanges() {
-        Inherited running = new Inherited(Encryption.OFF, Optional.empty(), Set.of("e72ced0d566a4ef3"));
-        Function<String, String> fingerprint = image -> {
-            RenderRequest fresh = RenderRequest.ofSpec(
-                    Clusters.of("demo", "agent: {image: '" + image + "'}\nredis: {image: 'redis:7.2'}"), IMAGES, "");
-            return new RedisPods(new RenderRequest(
-                            fresh.cluster(),
-                            IMAGES,
-                            fresh.podsBySet(),
-                            3,
-                            fresh.directives(),
-                            "",
-                            true,
-                            new TreeMap<>(),
-                            false,
-                            Optional.empty(),
-                            "",
-                            fresh.cluster(),
-                            running))
-                    .render(0, 2)
-                    .getSpec()
-                    .getTemplate()
-                    .getMetadata()
-                    .getAnnotations()
-                    .get(ResourceNames.RENDERED);
-        };
-
-        assertThat(fingerprint.apply("agent:1")).isEqualTo("e72ced0d566a4ef3");
-        assertThat(fingerprint.apply("agent:2")).isNotEqualTo("e72ced0d566a4ef3");
-    }
-
     @Test
     void redisPodsBootFenced() {
         StatefulSet set = new RedisPods(RenderRequest.ofSpec(Clusters.named("demo"), IMAGES, "")).render(0, 2);
         assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv())
                 .extracting(variable -> variable.getName() + "=" + variable.getValue())
                 .contains("BOOT_GUARD=yes");
-    }
-
-    @Test
-    void podsOfAnEarlierReleaseDoNotBootFenced() {
-        StatefulSet set =
-                new RedisPods(RenderRequest.ofSpec(Clusters.named("demo"), Images.ofRelease("0.2.0"), "")).render(0, 2);
-        assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv())
-                .extracting(variable -> variable.getName() + "=" + variable.getValue())
-                .contains("BOOT_GUARD=no");
     }
 
     @Test

@@ -51,9 +51,9 @@ class ScaleInCheckTest {
     }
 
     @Test
-    void doesNotApplyToAgentsThatNeverReportMemory() {
+    void waitsIfNoAgentReportsItsMemory() {
         assertThat(new ScaleInCheck(view(shard -> Optional.empty()), MIB).objection(Set.of("s4")))
-                .isEmpty();
+                .isPresent();
     }
 
     private static CoordinatorsView view(IntFunction<Optional<Memory>> memory) {

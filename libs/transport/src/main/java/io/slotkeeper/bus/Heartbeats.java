@@ -1,7 +1,5 @@
 package io.slotkeeper.bus;
 
-import io.slotkeeper.bus.legacy.LegacyReceiver;
-import io.slotkeeper.bus.legacy.LegacySender;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.Series;
 import io.slotkeeper.core.codec.MalformedEncodingException;
@@ -16,27 +14,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the {@link Heartbeat}s of an agent to all coordinators, in the protocol version that each coordinator supports.
+ * Sends the {@link Heartbeat}s of an agent to all coordinators.
  * An instance is not thread-safe.
  */
 public final class Heartbeats {
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
 
     private final Series series;
-    private final LegacySender legacy;
     private Optional<Heartbeat> previous = Optional.empty();
 
     /** Creates the sender of one agent. */
     public Heartbeats(MessageTransport transport) {
         this.series = transport.series(AddressNames.HEARTBEATS);
-        this.legacy = new LegacySender(transport);
     }
 
     public void send(Heartbeat heartbeat) {
         previous.ifPresentOrElse(
                 before -> series.sendDelta(heartbeat.encodeAfter(before), heartbeat::encode),
                 () -> series.send(heartbeat.encode()));
-        legacy.send(heartbeat, previous);
         previous = Optional.of(heartbeat);
     }
 
@@ -48,7 +43,6 @@ public final class Heartbeats {
                     scope.map(own -> within(own, listener)).orElse(listener);
             return lenient(message -> checked.accept(reader.read(message)));
         });
-        LegacyReceiver.listen(transport, listener, Heartbeats::lenient);
     }
 
     private static Consumer<Heartbeat> within(AgentScope scope, Consumer<Heartbeat> listener) {

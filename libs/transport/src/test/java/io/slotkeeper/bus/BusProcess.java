@@ -46,12 +46,13 @@ public final class BusProcess {
     private static void serve(Vertx vertx, MessageTransport transport, String name) {
         transport.handleRequests(AddressNames.agent(name, "i"), Future::succeededFuture);
         vertx.setPeriodic(
-                PERIOD_MILLIS, id -> transport.send(AddressNames.REPORTS, name.getBytes(StandardCharsets.UTF_8)));
+                PERIOD_MILLIS, id -> transport.send(AddressNames.HEARTBEATS, name.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static void coordinate(Vertx vertx, MessageTransport transport) {
         transport.subscribe(
-                AddressNames.REPORTS, message -> printOnce("RECEIVED " + new String(message, StandardCharsets.UTF_8)));
+                AddressNames.HEARTBEATS,
+                message -> printOnce("RECEIVED " + new String(message, StandardCharsets.UTF_8)));
         for (String agent : List.of("a1", "a2")) {
             vertx.setPeriodic(PERIOD_MILLIS, id -> transport
                     .request(AddressNames.agent(agent, "i"), new byte[] {1}, 500)

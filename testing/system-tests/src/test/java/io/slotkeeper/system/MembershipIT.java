@@ -110,7 +110,6 @@ class MembershipIT {
                 0,
                 "",
                 Replacement.NEVER,
-                false,
                 DrillPermission.NONE,
                 AccessOptions.OPEN,
                 Optional.empty(),

@@ -248,8 +248,6 @@ final class SystemOptions implements Cloneable {
      */
     UnaryOperator<RedisServerOptions> redisOptions() {
         AtomicInteger agents = new AtomicInteger();
-        // Release 0.2.0 does not form a cluster from fenced nodes.
-        boolean bootGuard = release.launcher().isEmpty();
         return inClusterMode -> {
             RedisServerOptions defaults = standalone() ? inClusterMode.withoutClusterMode() : inClusterMode;
             RedisServerOptions options = hostLayout
@@ -261,7 +259,7 @@ final class SystemOptions implements Cloneable {
             RedisServerOptions synced = appendFsync
                     .map(policy -> options.withLine("appendfsync " + policy))
                     .orElse(options);
-            RedisServerOptions configured = plainConf ? synced.withRedisDefaults() : synced.withBootGuard(bootGuard);
+            RedisServerOptions configured = plainConf ? synced.withRedisDefaults() : synced.withBootGuard(true);
             RedisServerOptions encrypted = tls.map(configured::withTls).orElse(configured);
             RedisServerOptions secured = password.map(encrypted::withPassword).orElse(encrypted);
             return overSockets ? secured.withUnixSocket(options.directory().resolve("redis.sock")) : secured;

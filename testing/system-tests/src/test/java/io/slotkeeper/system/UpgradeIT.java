@@ -7,15 +7,18 @@ import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.WriteLoad;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades the processes of an earlier release to this one and rolls them back, under write load.
- * {@code -Dslotkeeper.released=DIR} names a build of the earlier release. Coordinators go first in both directions, so
- * that the coordinators of each release run with the agents of the other.
+ * Upgrades the processes of the previous release to this one under write load, in both orders, and goes back from a backup.
+ * {@code -Dslotkeeper.released=DIR} names a build of the previous release.
  */
 class UpgradeIT {
     private static final int DAYS = 30;
@@ -24,25 +27,77 @@ class UpgradeIT {
     private static final List<String> AGENTS = List.of("a1", "a2");
 
     @Test
-    void upgradesAndRollsBackUnderLoad() {
+    void upgradesTheAgentsFirstAndGoesBackFromABackup() throws IOException {
         Release earlier = Release.earlier();
         try (SystemCluster cluster = start("upgrade", earlier)) {
-            roll(cluster, COORDINATORS, Release.THIS_AS_SHIPPED, "--allow-rollback");
-            failOver(cluster);
+            Path backup = cluster.scratch().resolve("before-upgrade.json");
+            assertSucceeds(cluster.cli("coordinator", "backup", backup.toString()));
+
             roll(cluster, AGENTS, Release.THIS_AS_SHIPPED);
             failOver(cluster);
-            roll(cluster, COORDINATORS, earlier);
+            roll(cluster, COORDINATORS, Release.THIS_AS_SHIPPED);
             failOver(cluster);
-            roll(cluster, AGENTS, earlier);
+
+            goBack(cluster, earlier, backup);
             failOver(cluster);
         }
     }
 
+    /** With that flag, the previous release stays at an older feature level, and announces it during the upgrade. */
+    @Test
+    void upgradesTheCoordinatorsFirstAlthoughTheyAllowedARollback(@TempDir Path directory) throws IOException {
+        Path config = Files.writeString(directory.resolve("coordinator.yaml"), "zone: a\nallow-rollback: true\n");
+        try (SystemCluster cluster = start("upgrade-older-level", Release.earlier(), "--config=" + config)) {
+            Files.writeString(config, "zone: a\n");
+            roll(cluster, COORDINATORS, Release.THIS_AS_SHIPPED);
+            failOver(cluster);
+            roll(cluster, AGENTS, Release.THIS_AS_SHIPPED);
+            failOver(cluster);
+        }
+    }
+
+    /** Follows docs/manual-install.md. The primary is not the one that the backup names. */
+    private static void goBack(SystemCluster cluster, Release earlier, Path backup) throws IOException {
+        try (WriteLoad load = cluster.load(2)) {
+            load.awaitMore(100, SystemCluster.SOON);
+            AGENTS.forEach(name -> stop(cluster.agent(name)));
+            COORDINATORS.forEach(id -> stop(cluster.coordinator(id)));
+
+            for (String id : COORDINATORS) {
+                Path data = cluster.coordinators().dataDir(id);
+                Files.move(data, data.resolveSibling(id + "-newer"));
+                List<String> restore = new ArrayList<>(cluster.coordinators().arguments(id));
+                restore.addAll(List.of("restore", backup.toString()));
+                try (JavaProcess process = JavaProcess.slotkeeper(
+                        earlier, List.of(), cluster.logs().resolve(id + "-restore.log"), List.of(), restore)) {
+                    assertThat(process.awaitExit(SystemCluster.SOON)).isZero();
+                }
+                cluster.replace(id, earlier);
+            }
+            AGENTS.forEach(name -> cluster.replace(name, earlier));
+            Await.asserted(SystemCluster.SOON, () -> assertSucceeds(cluster.cli("adopt")));
+            cluster.awaitHealthy();
+
+            load.awaitMore(100, SystemCluster.SOON);
+            assertNoErrorsOrLoss(cluster, load);
+        }
+    }
+
+    private static void stop(JavaProcess process) {
+        process.terminate();
+        process.awaitExit(SystemCluster.SOON);
+    }
+
+    private static void assertSucceeds(CommandResult result) {
+        assertThat(result.code()).as(result.toString()).isZero();
+    }
+
     /** Starts a cluster with long leases. Other tests cover short leases on a busy machine. */
-    private static SystemCluster start(String name, Release release) {
+    private static SystemCluster start(String name, Release release, String... flags) {
         return SystemCluster.start(SystemOptions.of(name, 1, 1)
                 .withCoordinators(3)
-                .withCoordinatorFlags("--lease=5s")
+                .withCoordinatorFlags(
+                        Stream.concat(Stream.of("--lease=5s"), Stream.of(flags)).toArray(String[]::new))
                 .withRelease(release));
     }
 
@@ -50,11 +105,11 @@ class UpgradeIT {
      * Replaces the processes one by one. After each replacement, every coordinator must serve a switchover, and clients
      * must see no error.
      */
-    private static void roll(SystemCluster cluster, List<String> members, Release next, String... arguments) {
+    private static void roll(SystemCluster cluster, List<String> members, Release next) {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             for (String member : members) {
-                cluster.replace(member, next, arguments);
+                cluster.replace(member, next);
                 cluster.awaitHealthy();
                 assertThat(load.history().errors())
                         .as("until %s was replaced", member)

@@ -1,7 +1,6 @@
 package io.slotkeeper.core.protocol;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The addresses of the messages between agents and coordinators, and the names of Hazelcast member attributes. */
@@ -11,14 +10,6 @@ public final class AddressNames {
      * body.
      */
     public static final String HEARTBEATS = "slotkeeper.internal.heartbeats";
-
-    // Release 0.2.0 sends each heartbeat section as a separate message to one of these addresses.
-    public static final String REPORTS = "slotkeeper.internal.reports";
-    public static final String OUTSIDE = "slotkeeper.internal.outside";
-    public static final String DATA = "slotkeeper.internal.data";
-    public static final String CONDITIONS = "slotkeeper.internal.conditions";
-    public static final String NOTES = "slotkeeper.internal.notes";
-    public static final String LOADS = "slotkeeper.internal.loads";
 
     /**
      * Coordinators announce their topology ports to each other here. The body contains the coordinator's id, a host at
@@ -55,8 +46,6 @@ public final class AddressNames {
 
     private static final String LEASES = "slotkeeper.internal.leases.";
     private static final String AGENT = "slotkeeper.internal.agent.";
-    private static final Set<String> SENT_BY_AGENTS =
-            Set.of(HEARTBEATS, REPORTS, OUTSIDE, DATA, CONDITIONS, NOTES, LOADS);
 
     private AddressNames() {}
 
@@ -65,7 +54,7 @@ public final class AddressNames {
      * send to any other address.
      */
     public static boolean isOpenToAgents(String address) {
-        return SENT_BY_AGENTS.contains(address);
+        return address.equals(HEARTBEATS);
     }
 
     /** Returns whether agents receive leases or commands at the address. */
@@ -91,7 +80,7 @@ public final class AddressNames {
     }
 
     /**
-     * Returns the address for querying a coordinator's current term. The body must not be empty. The reply is the term,
+     * Returns the address for querying a coordinator's current term. The body is ignored. The reply is the term,
      * a space, and the coordinator's {@link FeatureLevel}, both in decimal.
      */
     public static String term(String coordinator) {

@@ -6,17 +6,6 @@ package io.slotkeeper.core.protocol;
  * {@link Heartbeat}. Levels are plain numbers, so that the level of a later release compares correctly.
  */
 public final class FeatureLevel {
-    /** Release 0.1.0. Its stored data still opens, but its agents are refused. */
-    public static final int V0_1 = 0;
-
-    /**
-     * Release 0.2.0: managed users, settings and functions, external addresses, coordinator generations, adaptive
-     * leases, and adding or moving coordinators.
-     */
-    public static final int V0_2 = 1;
-
-    /** Release 0.3.0: the tagged {@link Heartbeat}, down nodes in the slot map, disconnecting Sentinel clients, groups without cluster mode, confirmed writes, and standbys. */
-    public static final int V0_3 = 2;
 
     /** Release 0.4.0: the feature level and the identity of data in the Raft log, and removed nodes that have a new ID. */
     public static final int V0_4 = 3;
@@ -29,9 +18,6 @@ public final class FeatureLevel {
      * below it. The stored data of all earlier releases still opens.
      */
     public static final int OLDEST = V0_4;
-
-    /** The level that a coordinator announces with {@code --allow-rollback}: that of the previous release. */
-    public static final int ROLLBACK = V0_3;
 
     private FeatureLevel() {}
 }

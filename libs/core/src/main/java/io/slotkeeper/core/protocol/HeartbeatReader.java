@@ -8,7 +8,7 @@ import java.util.function.Function;
 /** Rebuilds the {@link Heartbeat}s that one agent sends over one connection. Not thread-safe. */
 public final class HeartbeatReader {
     private final ReportReader reports = new ReportReader();
-    private int level = FeatureLevel.V0_3;
+    private int level = FeatureLevel.OLDEST;
     private Optional<AgentLeaseStatus> leaseStatus = Optional.empty();
     private Optional<DataReport> data = Optional.empty();
     private Optional<NodeCondition> condition = Optional.empty();

@@ -109,7 +109,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return new NodeCondition(agent, instance, updated);
     }
 
-    /** Returns the digests of {@link #withUserRules}; absent for agents of release 0.2. */
+    /** Returns the digests of {@link #withUserRules}. */
     public Optional<SortedMap<String, String>> userRules() {
         return named(USER_RULES);
     }
@@ -173,7 +173,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return new NodeCondition(agent, instance, updated);
     }
 
-    /** Returns the priority of {@link #withReplication}. Agents of release 0.2 do not report it. */
+    /** Returns the priority of {@link #withReplication}. */
     public OptionalInt priority() {
         return count(PRIORITY);
     }
@@ -196,7 +196,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return new NodeCondition(agent, instance, updated);
     }
 
-    /** Returns the replica count of {@link #withStream}. Agents of release 0.3 do not report it. */
+    /** Returns the replica count of {@link #withStream}. */
     public OptionalInt responsiveReplicas() {
         return count(RESPONSIVE_REPLICAS);
     }
@@ -237,7 +237,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return new NodeCondition(agent, instance, updated);
     }
 
-    /** Returns the settings of {@link #withSettings}. Agents of release 0.3 report none. */
+    /** Returns the settings of {@link #withSettings}. */
     public SortedMap<String, String> settings() {
         return named(SETTING).orElseGet(TreeMap::new);
     }
@@ -249,7 +249,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return new NodeCondition(agent, instance, updated);
     }
 
-    /** Returns the values of {@link #withOwnSettings}. Agents of release 0.3 report none. */
+    /** Returns the values of {@link #withOwnSettings}. */
     public OwnSettings ownSettings() {
         return named(OWN_SETTING).map(OwnSettings::new).orElse(OwnSettings.NONE);
     }
@@ -275,7 +275,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return count(ADVISED_BACKLOG);
     }
 
-    /** Returns whether the agent saves lost writes. Those of release 0.3 do not. */
+    /** Returns whether the agent saves lost writes.  */
     public boolean savesLostWrites() {
         return facts.containsKey(LOST_WRITES);
     }
@@ -313,7 +313,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return new NodeCondition(agent, instance, updated);
     }
 
-    /** Returns what a check of {@link #withChecks} has found, if it has failed. Agents of release 0.3 run no checks. */
+    /** Returns what a check of {@link #withChecks} has found, if it has failed. */
     public Optional<String> failure(FailoverCheck check) {
         return Optional.ofNullable(facts.get(FAILED_CHECK + check.name()));
     }
@@ -336,19 +336,19 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return new NodeCondition(agent, instance, updated);
     }
 
-    /** Returns whether the digest of {@link #withKnownNodes} differs from this one. Agents of release 0.2 report none. */
+    /** Returns whether the digest of {@link #withKnownNodes} differs from this one. */
     public boolean knowsOtherNodesThan(long digest) {
         String reported = facts.get(KNOWN_NODES);
         return reported != null && !reported.equals(Long.toHexString(digest));
     }
 
-    /** Returns the import of {@link #withImport}. Agents of release 0.2 do not report it. */
+    /** Returns the import of {@link #withImport}. */
     public Optional<UnfinishedImport> unfinishedImport() {
         return Optional.ofNullable(facts.get(IMPORT_SOURCE))
                 .map(source -> new UnfinishedImport(source, Boolean.parseBoolean(facts.get(IMPORT_RUNNING))));
     }
 
-    /** Returns the product and version of the server. Agents of release 0.2 do not report them. */
+    /** Returns the product and version of the server. */
     public Optional<ServerRelease> release() {
         return ServerRelease.parse(facts.getOrDefault(SERVER, ""));
     }

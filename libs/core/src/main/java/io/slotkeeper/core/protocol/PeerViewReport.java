@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * A compact {@link AgentReport} that means "only the node's view of its peers has changed". All agents send one after a
- * node has failed or was promoted, so it must be cheap to read. Coordinators of 0.2.0 never receive it.
+ * node has failed or was promoted, so it must be cheap to read.
  */
 public record PeerViewReport(BriefReport progress, long viewDigest, List<NodeId> disconnectedPeers) {
     /** Distinct from the formats of full and {@link BriefReport brief} reports. */

@@ -199,8 +199,7 @@ public sealed interface SlotCommand extends AgentCommand {
 
     /**
      * Measures the memory usage of each slot. Changes nothing, and can also run on a replica of the owner. The text of
-     * the reply lists the {@link SlotUsage} of the keys that this command has reached. Sent only to agents of
-     * {@link FeatureLevel#V0_3} or later.
+     * the reply lists the {@link SlotUsage} of the keys that this command has reached.
      *
      * @param method how to measure
      * @param slots the slots to measure, all of which the node must serve

@@ -41,7 +41,7 @@ class HeartbeatTest {
     }
 
     @Test
-    void aChangedViewIsNotBriefEnoughForThePreviousRelease() {
+    void aChangedViewDoesNotFitABriefReport() {
         assertThat(BriefReport.of(withDisconnectedPeer(2).report(), FIRST.report()))
                 .isEmpty();
     }

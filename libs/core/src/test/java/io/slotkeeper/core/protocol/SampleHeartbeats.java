@@ -9,6 +9,9 @@ import java.util.Optional;
 
 /** Sample heartbeats of agent a2, whose node is a replica. */
 public final class SampleHeartbeats {
+    /** The feature level in the golden files. */
+    private static final int LEVEL = 2;
+
     private static final ReportedNodeState VIEW = Samples.replicaView(2, 1);
 
     private SampleHeartbeats() {}
@@ -16,7 +19,7 @@ public final class SampleHeartbeats {
     /** Returns a heartbeat with every section. Only the offset depends on the sequence number. */
     public static Heartbeat full(String instance, long sequence, long uptimeSeconds) {
         return new Heartbeat(
-                FeatureLevel.V0_3,
+                LEVEL,
                 Samples.report(2, instance, sequence, ProcessState.UP, VIEW.withProgress(1000 * sequence, 50)),
                 Optional.of(new AgentLeaseStatus(
                         "a2",
@@ -44,6 +47,6 @@ public final class SampleHeartbeats {
     }
 
     public static Heartbeat bare(String instance, long sequence) {
-        return Heartbeat.of(FeatureLevel.V0_3, full(instance, sequence, 0).report());
+        return Heartbeat.of(LEVEL, full(instance, sequence, 0).report());
     }
 }

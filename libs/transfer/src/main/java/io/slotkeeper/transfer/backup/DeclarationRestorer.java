@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -26,8 +25,8 @@ import java.util.stream.Stream;
 record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String> listener) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final int MAX_ATTEMPTS = 10;
-    /** The error codes of a cluster whose coordinators or agents run release 0.2, which has no check endpoint. */
-    private static final Set<String> CANNOT_CHECK = Set.of("UNKNOWN_PATH", "WRONG_STATE");
+    /** The error code while no agent can check a value, for example because one has just started. */
+    private static final String CANNOT_CHECK = "WRONG_STATE";
 
     private record Item(String kind, String name, String field, String value) {
         String request(Optional<String> group, boolean force) {
@@ -45,15 +44,14 @@ record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String
         }
     }
 
-    /** Creates a restorer that leaves other groups alone, unless the user asks otherwise or the coordinators run release 0.3. */
+    /** Creates a restorer that leaves other groups alone, unless the user asks otherwise . */
     static DeclarationRestorer of(DataSet data, RestoreOptions options, Consumer<String> listener) {
         Optional<String> group = data.group()
                 .filter(name -> !options.has(RestoreOptions.Flag.CHANGE_OTHER_GROUPS))
                 .filter(name -> {
                     JsonNode declared = Json.parse(Declarations.query(data));
-                    return declared.has("group")
-                            && (!data.otherGroups().isEmpty()
-                                    || declared.path("hasOwnEntries").asBoolean());
+                    return !data.otherGroups().isEmpty()
+                            || declared.path("hasOwnEntries").asBoolean();
                 });
         return new DeclarationRestorer(data, group, listener);
     }
@@ -81,7 +79,7 @@ record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String
             try {
                 post(Declarations.PATH + "/check", item.request(group, false));
             } catch (ProblemException e) {
-                if (CANNOT_CHECK.contains(e.code())) {
+                if (CANNOT_CHECK.equals(e.code())) {
                     listener.accept("Warning: users and settings cannot be checked in advance: " + e.getMessage());
                     break;
                 }

@@ -235,10 +235,8 @@ final class SourceFence implements Closeable {
                 || servers.require(node, "CONFIG", "GET", MAX_LAG_SETTING)
                         .configValue()
                         .equals("0")) {
-            throw new IOException(
-                    node + " accepts writes again, because something has reset its " + MIN_REPLICAS_SETTING
-                            + (managed.contains(node) ? " (Slotkeeper 0.2 does so under --write-safety strict)" : "")
-                            + ". Prevent that, or stop all writers and add --writers-stopped");
+            throw new IOException(node + " accepts writes again, because something has reset its "
+                    + MIN_REPLICAS_SETTING + ". Prevent that, or stop all writers and add --writers-stopped");
         }
     }
 

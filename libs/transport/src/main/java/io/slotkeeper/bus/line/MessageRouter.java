@@ -148,11 +148,8 @@ final class MessageRouter implements MessageTransport {
 
     @Override
     public Series series(String address) {
-        return series(address, Optional.empty());
-    }
 
-    private Series series(String address, Optional<String> successor) {
-        OutgoingSeries outgoing = new OutgoingSeries(address, lastSeriesId.incrementAndGet(), successor);
+        OutgoingSeries outgoing = new OutgoingSeries(address, lastSeriesId.incrementAndGet());
         return new Series() {
             @Override
             public void send(byte[] full) {
@@ -166,16 +163,9 @@ final class MessageRouter implements MessageTransport {
 
             private void write(Optional<byte[]> delta, Supplier<byte[]> full) {
                 onContext(() -> {
-                    if (successor.filter(handlers::containsKey).isEmpty()) {
-                        deliverLocally(address, full);
-                    }
+                    deliverLocally(address, full);
                     outgoing.write(connectionsTo(address), delta, full);
                 });
-            }
-
-            @Override
-            public Series unlessServed(String other) {
-                return series(address, Optional.of(other));
             }
         };
     }

@@ -18,7 +18,6 @@ final class OutgoingSeries {
     private final String address;
     private final String deltaMarker;
     private final long number;
-    private final Optional<String> successor;
     /** The connections that accepted the previous message and whose remote process can read deltas. */
     private List<ControlConnection> upToDate = List.of();
 
@@ -27,20 +26,17 @@ final class OutgoingSeries {
      *
      * @param number the series ID, which is unique within this process and not 0
      */
-    OutgoingSeries(String address, long number, Optional<String> successor) {
+    OutgoingSeries(String address, long number) {
         this.address = address;
         this.deltaMarker = IncomingSeries.deltaMarker(address);
         this.number = number;
-        this.successor = successor;
     }
 
     void write(Collection<ControlConnection> connections, Optional<byte[]> delta, Supplier<byte[]> full) {
         List<ControlConnection> deltaReceivers = new ArrayList<>();
         List<ControlConnection> fullReceivers = new ArrayList<>();
         for (ControlConnection connection : connections) {
-            if (successor.filter(connection.servedAddresses()::contains).isEmpty()) {
-                (delta.isPresent() && upToDate.contains(connection) ? deltaReceivers : fullReceivers).add(connection);
-            }
+            (delta.isPresent() && upToDate.contains(connection) ? deltaReceivers : fullReceivers).add(connection);
         }
         upToDate = new ArrayList<>();
         write(deltaReceivers, delta::orElseThrow);

@@ -17,7 +17,4 @@ public interface Series {
      * @param full supplies the full message for all other receivers; may be called on another thread
      */
     void sendDelta(byte[] delta, Supplier<byte[]> full);
-
-    /** Returns a new series to the same address that skips every process that serves the {@code successor} address. */
-    Series unlessServed(String successor);
 }

@@ -97,7 +97,7 @@ class MutualTlsConnectionTest {
     void anAgentSendsHeartbeatsAndReceivesCommandsButCannotSendCommands() {
         ConnectionManager c1 = manager(coordinator);
         List<String> received = new CopyOnWriteArrayList<>();
-        for (String address : List.of(AddressNames.REPORTS, AddressNames.HTTP)) {
+        for (String address : List.of(AddressNames.HEARTBEATS, AddressNames.HTTP)) {
             c1.transport().subscribe(address, message -> received.add(address));
         }
         c1.transport().handleRequests(REQUESTS, Future::succeededFuture);
@@ -114,9 +114,9 @@ class MutualTlsConnectionTest {
         assertThat(answers(c1.transport(), AddressNames.term("c2"))).isFalse();
         Awaitility.await().until(() -> answers(c2, REQUESTS));
         a1.send(AddressNames.HTTP, PAYLOAD);
-        a1.send(AddressNames.REPORTS, PAYLOAD);
+        a1.send(AddressNames.HEARTBEATS, PAYLOAD);
         Awaitility.await().until(() -> !received.isEmpty());
-        assertThat(received).containsOnly(AddressNames.REPORTS);
+        assertThat(received).containsOnly(AddressNames.HEARTBEATS);
     }
 
     @Test
