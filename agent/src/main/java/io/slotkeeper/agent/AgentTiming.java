@@ -10,8 +10,8 @@ import java.time.Duration;
  * @param retry the delay before reconnecting after any other connection failure; default 500 ms
  * @param connectTimeout the timeout for establishing a connection; default 1 s
  * @param hangAfter how long a probe may stay unanswered before the node is reported as silent; default 1 s
- * @param busyAfter how long a node may stay silent before it counts as hung, even if its process is running; default 15
- *     s
+ * @param busyAfter how long a node may stay silent before it counts as hung, even if its process is running; twice as
+ *     long during a command other than a script; default 30 s
  * @param answerTimeout how long the agent waits for the node's reply before a command's outcome is unknown; default 5 s
  */
 public record AgentTiming(
@@ -44,7 +44,7 @@ public record AgentTiming(
                 Duration.ofMillis(500),
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(1),
-                Duration.ofSeconds(15),
+                Duration.ofSeconds(30),
                 Duration.ofSeconds(5));
     }
 

@@ -54,18 +54,18 @@ class LongScriptIT {
     }
 
     @Test
-    void stopScriptKillsAScriptOnAReplicaButNotOnAPrimary() {
+    void stopScriptKillsAScriptOnAReplicaAndOnAPrimary() {
         try (AgentHarness harness = AgentHarness.of(RedisBinary.find(), 2)) {
             harness.formPair();
             LongScript onPrimary = new LongScript(harness.redis.server(0).address());
             LongScript onReplica = new LongScript(harness.redis.server(1).address());
             try (onPrimary) {
-                assertThat(harness.execute(0, new AgentCommand.StopScript()).text())
-                        .contains("not a replica");
                 harness.expectDone(1, new AgentCommand.StopScript());
 
                 Awaitility.await().until(onReplica::hasEnded);
-                assertThat(onPrimary.hasEnded()).isFalse();
+
+                harness.expectDone(0, new AgentCommand.StopScript());
+                Awaitility.await().until(onPrimary::hasEnded);
             } finally {
                 onReplica.close();
             }

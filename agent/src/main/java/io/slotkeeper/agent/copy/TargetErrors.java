@@ -27,7 +27,7 @@ final class TargetErrors {
         }
         if (error.contains("invalid bulk length")) {
             return MoveProblem.TARGET_REFUSES.message(
-                    "a key is larger than the target's proto-max-bulk-len; raise that setting for the migration");
+                    "a key is larger than the target's proto-max-bulk-len; raise it with `slotkeeper settings set`");
         }
         if (error.contains("Bad data format") || error.contains("payload version")) {
             return MoveProblem.TARGET_REFUSES.message("the target cannot read the keys (" + error + ")");

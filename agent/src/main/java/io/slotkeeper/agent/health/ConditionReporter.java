@@ -116,7 +116,7 @@ public final class ConditionReporter {
                         .map(state -> checks.run(state, aclLines).compose(done -> ownSettings.check(state)))
                         .orElseGet(Future::succeededFuture))
                 .compose(checked -> node.run(ConditionQueries.OBSTACLES))
-                .onSuccess(replies -> publish(server, replies))
+                .compose(replies -> ownObstacle(replies).onSuccess(own -> publish(server, replies, own)))
                 .onComplete(done -> checking = false);
     }
 
@@ -131,17 +131,32 @@ public final class ConditionReporter {
         libraries = ConditionQueries.libraries(replies.get(1));
     }
 
-    private Optional<WriteObstacle> obstacle(ServerProcess server, List<NodeReply> replies) {
+    /** Returns the obstacle that the server itself reports. */
+    private Future<Optional<WriteObstacle>> ownObstacle(List<NodeReply> replies) {
+        Optional<WriteObstacle> found = ConditionQueries.obstacle(replies);
+        boolean clustered =
+                node.state().nodeState().filter(state -> !state.isStandalone()).isPresent();
+        if (!clustered || found.filter(WriteObstacle::isDiskError).isEmpty()) {
+            return Future.succeededFuture(found);
+        }
+        return node.run(ConditionQueries.SAVE_CLUSTER_CONFIG)
+                .map(saved -> ConditionQueries.cannotSaveClusterConfig(saved)
+                        ? Optional.of(WriteObstacle.CLUSTER_CONFIG_FAILS)
+                        : found);
+    }
+
+    private Optional<WriteObstacle> obstacle(
+            ServerProcess server, List<NodeReply> replies, Optional<WriteObstacle> own) {
         // Protected mode applies only while the default user has no password.
         String defaultUser = users.map(all -> all.get("default")).orElse("");
         admission.check(
                 ConditionQueries.bind(replies), server.runId() + defaultUser + ConditionQueries.admission(replies));
         Optional<WriteObstacle> paused = pause.check();
-        return ConditionQueries.obstacle(replies).or(admission::obstacle).or(() -> paused);
+        return own.or(admission::obstacle).or(() -> paused);
     }
 
-    private void publish(ServerProcess server, List<NodeReply> replies) {
-        Optional<WriteObstacle> obstacle = obstacle(server, replies);
+    private void publish(ServerProcess server, List<NodeReply> replies, Optional<WriteObstacle> own) {
+        Optional<WriteObstacle> obstacle = obstacle(server, replies, own);
         AgentIdentity self = identity.get();
         listener.accept(declared.addTo(NodeCondition.of(self.name(), self.instance(), obstacle, users, libraries)
                 .withUserRules(userRules)

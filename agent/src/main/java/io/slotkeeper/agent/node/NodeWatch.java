@@ -371,10 +371,10 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         }
 
         @Override
-        public ProcessState classifySilence(long silentNanos, long now) {
+        public ProcessState classifySilence(long silentNanos, boolean inScript, long now) {
             boolean silenceAllowed = now - silenceAllowedUntil < 0
                     || (silentNanos < LARGEST_VALUE_MILLIS * 1_000_000 && probe.isImporting());
-            return osProcess.classifySilence(silentNanos, silenceAllowed);
+            return osProcess.classifySilence(silentNanos, inScript, silenceAllowed);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.process;
 
+import io.slotkeeper.core.agent.CpuTimes;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -8,19 +9,18 @@ import java.util.OptionalLong;
  * Classifies a node that does not answer a probe. Does no I/O; its only state is the recorded samples.
  *
  * <pre>
- * silent for      state of the process                                  result
- * hang-after      stopped, dead, or in uninterruptible sleep, and has   HUNG
- *                 used no CPU time for half of hang-after
- * hang-after      running, or sleeping voluntarily                      BUSY
- * hang-after      not visible to the agent                              SILENT
- * busy-after      any                                                   HUNG
+ * state of the process                                      HUNG after
+ * stopped or dead                                           half of hang-after in that state
+ * in uninterruptible sleep, as on a stalled disk            busy-after in that state
+ * running a script, idle, or not visible to the agent       busy-after without a reply
+ * running any other command                                 twice busy-after without a reply
  * </pre>
  *
- * <p>Time that the process spent waiting for a CPU does not count as silence. A process that was not scheduled is
- * neither busy nor hung.
+ * <p>Until then the node is BUSY, or SILENT if its process is not visible. A command gets more time than a script, because
+ * it ends by itself and its client would repeat it on the successor. An idle process does not get the agent's probes.
  *
- * <p>A node that was given a long command is allowed to be silent. It stays BUSY after busy-after and when its process
- * is not visible, and is HUNG only if the process is stuck.
+ * <p>Time that the process spent waiting for a CPU does not count as silence. A node that Slotkeeper has given a long
+ * command is allowed to be silent, and is HUNG only by the first two rows.
  */
 final class HangDetector {
     private final long hangAfterNanos;
@@ -29,6 +29,8 @@ final class HangDetector {
     private long stuckSinceNanos;
     private OptionalLong waitedBefore = OptionalLong.empty();
     private long waitedNanos;
+    private long ranNanos;
+    private boolean idle;
 
     HangDetector(long hangAfterNanos, long busyAfterNanos) {
         this.hangAfterNanos = hangAfterNanos;
@@ -39,11 +41,14 @@ final class HangDetector {
      * Records a sample of the process.
      *
      * @param stat empty if the process is not visible
-     * @param waited the total nanoseconds that the process has waited for a CPU since its start
+     * @param times the times of the main thread
      */
-    void sample(Optional<ProcessStat> stat, long waited, long now) {
-        waitedBefore = waitedBefore.isPresent() ? waitedBefore : OptionalLong.of(waited);
-        waitedNanos = waited - waitedBefore.getAsLong();
+    void sample(Optional<ProcessStat> stat, CpuTimes times, long now) {
+        waitedBefore = OptionalLong.of(waitedBefore.orElse(times.waitedNanos()));
+        waitedNanos = times.waitedNanos() - waitedBefore.getAsLong();
+        // An event loop without work wakes up for its timers and sleeps again.
+        idle |= isAsleep(last) && isAsleep(stat) && times.ranNanos() > ranNanos;
+        ranNanos = times.ranNanos();
         boolean same = last.isPresent()
                 && stat.isPresent()
                 && last.get().isStuck()
@@ -55,27 +60,38 @@ final class HangDetector {
         last = stat;
     }
 
+    private static boolean isAsleep(Optional<ProcessStat> stat) {
+        return stat.filter(seen -> seen.state() == 'S').isPresent();
+    }
+
     /** Discards the samples because the node has replied. */
     void reset() {
         last = Optional.empty();
         waitedBefore = OptionalLong.empty();
         waitedNanos = 0;
+        idle = false;
     }
 
-    /** Classifies a node that has been silent for at least {@code hang-after}. */
-    ProcessState classify(long silentNanos, boolean silenceAllowed, long now) {
-        if (silentNanos - waitedNanos >= busyAfterNanos && !silenceAllowed) {
+    /**
+     * Classifies a node that has been silent for at least {@code hang-after}.
+     *
+     * @param inScript whether the server replies with {@code BUSY}
+     */
+    ProcessState classify(long silentNanos, boolean inScript, boolean silenceAllowed, long now) {
+        boolean inCommand = last.isPresent() && !inScript && !idle;
+        boolean overdue = silentNanos - waitedNanos >= (inCommand ? 2 : 1) * busyAfterNanos;
+        if (frozenNanos(now) > 0 || (overdue && !silenceAllowed)) {
             return ProcessState.HUNG;
         }
-        if (last.isEmpty()) {
-            return silenceAllowed ? ProcessState.BUSY : ProcessState.SILENT;
-        }
-        boolean stuck = last.get().isStuck() && now - stuckSinceNanos >= hangAfterNanos / 2;
-        return stuck ? ProcessState.HUNG : ProcessState.BUSY;
+        return last.isPresent() || silenceAllowed ? ProcessState.BUSY : ProcessState.SILENT;
     }
 
-    /** Returns how long the process has been stuck without using CPU time, if the last sample still holds; 0 if it is not stuck. */
+    /** Returns how long the process has been stuck without using CPU time, if that makes it HUNG; otherwise 0. */
     long frozenNanos(long now) {
-        return last.filter(ProcessStat::isStuck).isPresent() ? now - stuckSinceNanos : 0;
+        long stuckNanos = now - stuckSinceNanos;
+        return last.filter(ProcessStat::isStuck)
+                .filter(stat -> stuckNanos >= (stat.state() == 'D' ? busyAfterNanos : hangAfterNanos / 2))
+                .map(stat -> stuckNanos)
+                .orElse(0L);
     }
 }

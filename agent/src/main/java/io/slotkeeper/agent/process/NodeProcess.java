@@ -192,10 +192,9 @@ public final class NodeProcess {
         sampling = true;
         IdentifiedProcess process = found.get();
         cpuTimes(process.runId)
-                .map(CpuTimes::waitedNanos)
-                .compose(waited -> vertx.executeBlocking(() -> stat(process), false)
+                .compose(times -> vertx.executeBlocking(() -> stat(process), false)
                         .otherwise(Optional.empty())
-                        .onSuccess(stat -> hangDetector.sample(stat, waited, System.nanoTime())))
+                        .onSuccess(stat -> hangDetector.sample(stat, times, System.nanoTime())))
                 .onComplete(looked -> sampling = false);
     }
 
@@ -287,10 +286,11 @@ public final class NodeProcess {
     /**
      * Classifies a node that has been silent for at least {@code hang-after}.
      *
+     * @param inScript whether the server replies with {@code BUSY}
      * @param silenceAllowed whether the node was given a long command
      */
-    public ProcessState classifySilence(long silentNanos, boolean silenceAllowed) {
-        return hangDetector.classify(silentNanos, silenceAllowed, System.nanoTime());
+    public ProcessState classifySilence(long silentNanos, boolean inScript, boolean silenceAllowed) {
+        return hangDetector.classify(silentNanos, inScript, silenceAllowed, System.nanoTime());
     }
 
     /**

@@ -2,14 +2,18 @@ package io.slotkeeper.agent.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.agent.CpuTimes;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Times are in milliseconds; hang-after is 1000 and busy-after is 15000. */
+/** Times are in milliseconds; hang-after is 1000 and busy-after is 30000. */
 class HangDetectorTest {
-    private final HangDetector detector = new HangDetector(1_000_000_000L, 15_000_000_000L);
+    private final HangDetector detector = new HangDetector(1_000_000_000L, 30_000_000_000L);
     private long waitedMillis;
+    private long ranMillis;
 
     @Test
     void stoppedProcessHangs() {
@@ -28,19 +32,50 @@ class HangDetectorTest {
     }
 
     @Test
-    void waitingForADeviceWithProgressIsNoHang() {
+    void aStalledDiskIsWaitedForUntilBusyAfter() {
         sample('D', 50, 400);
-        sample('D', 51, 900);
-        assertThat(classify(1000, 1000)).isEqualTo(ProcessState.BUSY);
+        sample('D', 50, 900);
+        assertThat(classify(30_000, 30_000)).isEqualTo(ProcessState.BUSY);
+        assertThat(detector.frozenNanos(nanos(30_000))).isZero();
+        assertThat(classify(30_400, 30_400)).isEqualTo(ProcessState.HUNG);
     }
 
     @Test
-    void runningOrSleepingProcessIsBusyUntilBusyAfter() {
+    void waitingForADeviceWithProgressIsNoHang() {
+        sample('D', 50, 400);
+        sample('D', 51, 40_000);
+        assertThat(classify(41_000, 41_000)).isEqualTo(ProcessState.BUSY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(chars = {'R', 'S'})
+    void aCommandGetsTwiceBusyAfter(char state) {
+        sample(state, 50, 400);
+        ranMillis += state == 'R' ? 100 : 0;
+        sample(state, 50, 500);
+        assertThat(classify(59_999, 60_000)).isEqualTo(ProcessState.BUSY);
+        assertThat(classify(60_000, 60_000)).isEqualTo(ProcessState.HUNG);
+    }
+
+    @Test
+    void aScriptGetsBusyAfter() {
         sample('R', 50, 400);
-        assertThat(classify(14_999, 15_000)).isEqualTo(ProcessState.BUSY);
+        assertThat(detector.classify(nanos(29_999), true, false, nanos(30_000))).isEqualTo(ProcessState.BUSY);
+        assertThat(detector.classify(nanos(30_000), true, false, nanos(30_000))).isEqualTo(ProcessState.HUNG);
+    }
+
+    /** A firewall may drop all packets to the server's port. */
+    @Test
+    void anIdleProcessGetsBusyAfter() {
+        sample('S', 50, 400);
+        ranMillis += 1;
         sample('S', 50, 500);
-        assertThat(classify(14_999, 15_000)).isEqualTo(ProcessState.BUSY);
-        assertThat(classify(15_000, 15_000)).isEqualTo(ProcessState.HUNG);
+        assertThat(classify(29_999, 30_000)).isEqualTo(ProcessState.BUSY);
+        assertThat(classify(30_000, 30_000)).isEqualTo(ProcessState.HUNG);
+
+        detector.reset();
+        sample('R', 50, 31_000);
+        assertThat(classify(30_000, 61_000)).isEqualTo(ProcessState.BUSY);
     }
 
     /** The cause may be a CPU limit or an overloaded machine. */
@@ -50,36 +85,44 @@ class HangDetectorTest {
         sample('R', 50, 400);
         waitedMillis += 14_000;
         sample('R', 51, 15_000);
-        assertThat(classify(28_999, 29_000)).isEqualTo(ProcessState.BUSY);
-        assertThat(classify(29_000, 29_000)).isEqualTo(ProcessState.HUNG);
+        assertThat(classify(73_999, 74_000)).isEqualTo(ProcessState.BUSY);
+        assertThat(classify(74_000, 74_000)).isEqualTo(ProcessState.HUNG);
     }
 
     @Test
     void anInvisibleProcessIsSilent() {
-        detector.sample(Optional.empty(), 0, 400);
+        detector.sample(Optional.empty(), CpuTimes.UNKNOWN, 400);
         assertThat(classify(1000, 1000)).isEqualTo(ProcessState.SILENT);
-        assertThat(classify(15_000, 15_000)).isEqualTo(ProcessState.HUNG);
+        assertThat(classify(30_000, 30_000)).isEqualTo(ProcessState.HUNG);
+    }
+
+    @Test
+    void anExemptNodeIsHungOnlyWhenItIsStuck() {
+        assertThat(classifyExempt(70_000)).isEqualTo(ProcessState.BUSY);
+        sample('R', 1, 0);
+        sample('R', 500, 70_000);
+        assertThat(classifyExempt(70_000)).isEqualTo(ProcessState.BUSY);
+        sample('T', 500, 70_000);
+        sample('T', 500, 71_000);
+        assertThat(classifyExempt(71_000)).isEqualTo(ProcessState.HUNG);
     }
 
     private void sample(char state, long ticks, long millis) {
         detector.sample(
                 Optional.of(new ProcessStat(state, ProcessLiveness.RUNNING, ticks, 1)),
-                waitedMillis * 1_000_000,
-                millis * 1_000_000);
-    }
-
-    @Test
-    void anExemptNodeIsHungOnlyWhenItIsStuck() {
-        assertThat(detector.classify(20_000_000_000L, true, 0)).isEqualTo(ProcessState.BUSY);
-        sample('R', 1, 0);
-        sample('R', 500, 20_000);
-        assertThat(detector.classify(20_000_000_000L, true, 20_000_000_000L)).isEqualTo(ProcessState.BUSY);
-        sample('T', 500, 20_000);
-        sample('T', 500, 21_000);
-        assertThat(detector.classify(21_000_000_000L, true, 21_000_000_000L)).isEqualTo(ProcessState.HUNG);
+                new CpuTimes(nanos(ranMillis), nanos(waitedMillis), state == 'R'),
+                nanos(millis));
     }
 
     private ProcessState classify(long silentMillis, long nowMillis) {
-        return detector.classify(silentMillis * 1_000_000, false, nowMillis * 1_000_000);
+        return detector.classify(nanos(silentMillis), false, false, nanos(nowMillis));
+    }
+
+    private ProcessState classifyExempt(long millis) {
+        return detector.classify(nanos(millis), false, true, nanos(millis));
+    }
+
+    private static long nanos(long millis) {
+        return millis * 1_000_000;
     }
 }

@@ -107,7 +107,7 @@ public record AgentSettings(
      */
     public record HangTimeouts(Duration after, Duration busyAfter) {
         /** The defaults of the flags. */
-        public static final HangTimeouts DEFAULTS = new HangTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(15));
+        public static final HangTimeouts DEFAULTS = new HangTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(30));
     }
 
     /**

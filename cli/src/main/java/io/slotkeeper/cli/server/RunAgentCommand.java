@@ -124,10 +124,10 @@ public final class RunAgentCommand extends ServerCommand {
     @Option(
             names = "--busy-after",
             paramLabel = "DURATION",
-            defaultValue = "15s",
+            defaultValue = "30s",
             converter = DurationConverter.class,
-            description = "Time without a reply after which even a busy node (a long script, for example) counts"
-                    + " as hung. Must exceed --hang-after. Default: ${DEFAULT-VALUE}.")
+            description = "Time without a reply after which even a running node counts as hung. A command other than"
+                    + " a script gets twice as long. Must exceed --hang-after. Default: ${DEFAULT-VALUE}.")
     Duration busyAfter;
 
     @Option(

@@ -34,6 +34,7 @@ public record NotifyOptions(Optional<Path> webhook, Optional<Path> command, Set<
                             "REPLICAS_LAG",
                             "CONFIRMED_WRITES_AT_RISK",
                             "CANNOT_FENCE",
+                            "FAILOVER_DID_NOT_HELP",
                             "PARTITION_POLICY",
                             "COPY_WITHHELD",
                             "FOREIGN_DATA",

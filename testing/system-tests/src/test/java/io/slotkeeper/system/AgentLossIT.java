@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class AgentLossIT {
     private static final Duration OBSERVATION_TIME = Duration.ofSeconds(10);
     /** An agent reports a node as hung after this time without a reply, whatever the state of the node's process. */
-    private static final Duration BUSY_AFTER = Duration.ofSeconds(15);
+    private static final Duration BUSY_AFTER = Duration.ofSeconds(30);
     /** One and a half heartbeat intervals. After this time the agent has sent a probe to its frozen node. */
     private static final Duration PROBE_SENT_AFTER = Duration.ofMillis(150);
 

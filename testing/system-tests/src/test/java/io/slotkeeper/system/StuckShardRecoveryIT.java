@@ -139,7 +139,12 @@ class StuckShardRecoveryIT {
                         cluster.rest().get("/v1/status").path("ready").asBoolean())
                 .isTrue());
 
-        // The node may have exited already, as a replica does when it cannot save.
+        try (RedisProbe probe = cluster.probe(primary)) {
+            probe.command("READONLY");
+            Await.asserted(SystemCluster.SOON, () -> assertThat(probe.command("GET", "written"))
+                    .as("the former primary applies writes although it cannot save")
+                    .isEqualTo("after"));
+        }
         cluster.server(primary).kill9();
         Files.delete(rdb.resolve("in-the-way"));
         Files.delete(rdb);

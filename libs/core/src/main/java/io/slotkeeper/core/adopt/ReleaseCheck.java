@@ -5,6 +5,7 @@ import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  *   <li>No primary is blocking a full sync to a replica that has, or may have, data that the primary lacks.
  *   <li>No primary may turn out to be in that state.
  *   <li>No former primary still claims slots, or keeps keys that its successor may lack.
+ *   <li>No replica has a disk error, which would crash it once it has its own settings again.
  * </ul>
  */
 final class ReleaseCheck {
@@ -56,6 +58,10 @@ final class ReleaseCheck {
 
     private static Optional<String> risk(ShardView shard, ObservedNode replica) {
         String primary = shard.primary().name();
+        if (replica.obstacle().filter(WriteObstacle::isDiskError).isPresent()) {
+            return Optional.of(
+                    replica.name() + " cannot write to its disk, and would crash after a release; repair or stop it");
+        }
         if (ShardConditions.claims(shard, replica) || ShardConditions.wouldLoseKeysAsReplica(shard, replica)) {
             return Optional.of(replica.name() + " and " + primary
                     + " both act as the primary, and Redis would discard the data of one of them; wait until the first becomes a replica, or follow the advice in `slotkeeper"

@@ -36,8 +36,12 @@ public final class ProcessTracker {
         /** Checks the process and its port while the agent has no connection. */
         ProcessEvidence checkEvidence(ConnectFailure lastFailure);
 
-        /** Classifies a process that has been silent for at least {@code hang-after}. */
-        ProcessState classifySilence(long silentNanos, long now);
+        /**
+         * Classifies a process that has been silent for at least {@code hang-after}.
+         *
+         * @param inScript whether the server replies with {@code BUSY}
+         */
+        ProcessState classifySilence(long silentNanos, boolean inScript, long now);
 
         /** Returns for how long a hung process has provably not run. */
         long frozenNanos();
@@ -162,7 +166,7 @@ public final class ProcessTracker {
             process = ProcessState.UNKNOWN;
             loss = ContactLoss.REFUSED;
         } else {
-            process = silent >= hangAfterNanos ? host.classifySilence(silent, now) : answered;
+            process = silent >= hangAfterNanos ? host.classifySilence(silent, silence.isBusy(), now) : answered;
             downNanos = process == ProcessState.HUNG ? host.frozenNanos() : 0;
             // Report the loss early, so that the probes of other hosts are in when the node counts as silent.
             loss = silent >= hangAfterNanos / 2 && !silence.isBusy() ? ContactLoss.NO_REPLY : ContactLoss.NONE;

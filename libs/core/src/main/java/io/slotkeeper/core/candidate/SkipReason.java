@@ -6,6 +6,8 @@ public enum SkipReason {
     MAINTENANCE_PAUSE("failovers are paused for maintenance"),
     /** The shard's last failover is too recent. */
     MIN_INTERVAL("the shard was failed over less than failover-min-interval ago"),
+    /** The primary soon had the same problem as the one that it replaced. */
+    FAILOVER_DID_NOT_HELP("the previous primary was replaced for the same reason, and that did not help"),
     /** No replica is eligible for promotion. */
     NO_ELIGIBLE_REPLICA("no replica can be promoted"),
     /** The replicas that are otherwise eligible lag too far behind. */

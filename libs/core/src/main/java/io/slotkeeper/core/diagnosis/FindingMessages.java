@@ -81,12 +81,15 @@ final class FindingMessages {
     }
 
     static String primaryHung(ShardView view) {
-        return "Primary " + view.primary().name() + " does not answer, and its process is stopped or stuck.";
+        return "Primary " + view.primary().name()
+                + (view.primary().isBusyTooLong()
+                        ? " is running, but has not answered for too long."
+                        : " does not answer, and its process is stopped or stuck.");
     }
 
     static String primaryBusy(ShardView view) {
         return "Primary " + view.primary().name()
-                + " does not answer, but appears to be busy. Slotkeeper waits until the agent's --busy-after timeout expires. To fail over now, run `slotkeeper failover "
+                + " does not answer, but appears to be busy. Slotkeeper waits, because the load would follow a failover. To kill the server and fail over now, run `slotkeeper failover "
                 + view.shard().id() + "`.";
     }
 
@@ -116,7 +119,7 @@ final class FindingMessages {
     static String refusesWrites(ShardView view) {
         WriteObstacle obstacle = view.primary().obstacle().orElseThrow();
         return "Primary " + view.primary().name() + " cannot serve clients: " + obstacle.text() + ". To fix this, "
-                + obstacle.remedy() + ".";
+                + obstacle.remedy(view.shard()) + ".";
     }
 
     static String replicaRefusesWrites(ShardView view) {
@@ -124,7 +127,7 @@ final class FindingMessages {
                 .filter(replica -> replica.obstacle().isPresent())
                 .map(replica -> "Replica " + replica.name() + " could not serve clients if it were promoted: "
                         + replica.obstacle().get().text() + ". To fix this, "
-                        + replica.obstacle().get().remedy() + ".")
+                        + replica.obstacle().get().remedy(view.shard()) + ".")
                 .collect(Collectors.joining(" "));
     }
 

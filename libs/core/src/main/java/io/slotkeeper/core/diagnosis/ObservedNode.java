@@ -195,6 +195,16 @@ public record ObservedNode(
         return crossCheck == CrossCheck.ALIVE && isIn(ProcessState.SILENT);
     }
 
+    /** Returns whether the node counts as hung only because it has not answered for too long: its process still runs. */
+    public boolean isBusyTooLong() {
+        return isIn(ProcessState.HUNG) && report.orElseThrow().downMicros() == 0;
+    }
+
+    /** Like {@link #isBusyTooLong}, and the server replies with {@code BUSY}. */
+    public boolean isInScriptTooLong() {
+        return isBusyTooLong() && contactLoss() == ContactLoss.NONE;
+    }
+
     /** Returns whether this replica has failed to apply commands of its primary, and so lacks writes despite its offset. */
     public boolean hasDiverged() {
         return condition.filter(facts -> facts.applyErrors() > 0).isPresent();

@@ -53,6 +53,7 @@ public final class Failovers {
 
     private final FailoverBackoff backoff;
     private final BlockedReplicas blockedReplicas;
+    private final BusyPrimaries busyPrimaries;
     private final RestartRecovery restartRecovery;
     private final LastResort lastResort;
 
@@ -70,6 +71,7 @@ public final class Failovers {
         this.backoff = new FailoverBackoff(context);
         this.roleChanges = new RoleChanges(context, promotions, events, backoff);
         this.blockedReplicas = new BlockedReplicas(context);
+        this.busyPrimaries = new BusyPrimaries(context);
         this.restartRecovery = new RestartRecovery(context);
         this.lastResort = new LastResort(context, promotions);
     }
@@ -89,7 +91,7 @@ public final class Failovers {
             return;
         }
         if (!roleChanges.handle(view)) {
-            act(view, decide(view, findings));
+            act(view, busyPrimaries.review(view, decide(view, findings)));
         }
         if (context.options().policies().disposableData().includes(shard.id())
                 && !context.isProposing(ProposalSubject.shard(shard.id()))) {

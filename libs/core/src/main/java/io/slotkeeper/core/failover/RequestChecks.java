@@ -12,6 +12,7 @@ import io.slotkeeper.core.observation.NodeNames;
 import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.raftlog.ProposalSubject;
@@ -138,6 +139,14 @@ final class RequestChecks {
                     RefusalCode.PRIMARY_DOWN,
                     "primary " + primary.name()
                             + " does not answer, and a switchover needs a running primary; use failover"));
+        }
+        if (request.kind() == ElectionKind.SWITCHOVER
+                && primary.obstacle().equals(Optional.of(WriteObstacle.CLUSTER_CONFIG_FAILS))) {
+            return Optional.of(Checked.refused(
+                    RefusalCode.WRONG_STATE,
+                    "primary " + primary.name() + " cannot save its nodes.conf, so it would exit when its role changes;"
+                            + " free space on its disk, or accept that with `slotkeeper failover "
+                            + view.shard().id() + "`"));
         }
         return request.kind() == ElectionKind.FAILOVER
                 ? fenceObstacle(view).map(reason -> Checked.refused(RefusalCode.PRIMARY_NOT_FENCED, reason))

@@ -183,8 +183,8 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
         return inSync
                 ? replica.obstacle()
                         .filter(obstacle -> !isEquallyFull(view, obstacle))
-                        .map(obstacle ->
-                                "it would reject clients, because " + obstacle.text() + "; " + obstacle.remedy())
+                        .map(obstacle -> "it would reject clients, because " + obstacle.text() + "; "
+                                + obstacle.remedy(view.shard()))
                 : Optional.of("its replication link to the primary is not up; wait until it is in sync");
     }
 

@@ -2,15 +2,15 @@ package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.diagnosis.AnalysisCode;
 import io.slotkeeper.core.diagnosis.Finding;
-import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardAnalyzer;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.WriteObstacle;
-import io.slotkeeper.core.request.PromotionResult;
+import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.request.Result;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,94 +25,98 @@ import java.util.Optional;
  * the primary has rejected clients for {@link #SWITCH_AFTER_MILLIS},
  * and a replica could serve them                                           switch over
  * no replica can take over                                                 record each reason once
- * the new primary rejects clients too                                      double the delay before each
- *                                                                          further switchover
+ * the switchover is rolled back                                            retry at growing intervals
+ * the new primary soon rejects clients too                                 wait; see {@link FailedRemedies}
  * </pre>
  */
 public final class WriteFailureSwitchover {
     static final long SWITCH_AFTER_MILLIS = 2000;
 
-    private static final long MIN_BACKOFF_MILLIS = 5000;
-    private static final int MAX_DOUBLINGS = 7;
-    /** The backoff is reset after this time without another attempt. */
-    private static final long RESET_AFTER_MILLIS = 1_800_000;
+    private static final long MIN_RETRY_MILLIS = 5000;
+    private static final AnalysisCode CODE = AnalysisCode.PRIMARY_REFUSES_WRITES;
 
     private final LoopContext context;
     private final Promotions promotions;
-    private final Map<String, Long> refusingSince = new HashMap<>();
-    private final Map<String, Attempts> attempts = new HashMap<>();
+    private final FailedRemedies remedies;
+    private final Map<String, Outage> byShard = new HashMap<>();
 
-    private record Attempts(int count, long lastNanos, String refusal) {
-        long backoffMillis() {
-            return MIN_BACKOFF_MILLIS << Math.min(count - 1, MAX_DOUBLINGS);
+    /** The time during which one primary rejects clients. */
+    private static final class Outage {
+        private final NodeId primary;
+        private final long sinceNanos;
+        private long nextAttemptMillis = SWITCH_AFTER_MILLIS;
+        private String recordedReason = "";
+
+        Outage(NodeId primary, long sinceNanos) {
+            this.primary = primary;
+            this.sinceNanos = sinceNanos;
         }
     }
 
     public WriteFailureSwitchover(LoopContext context, Promotions promotions) {
         this.context = context;
+        this.remedies = new FailedRemedies(context);
         this.promotions = promotions;
     }
 
     public void reconcile(Shard shard) {
-        ShardView view = context.view(shard);
-        Optional<Finding> finding = refusal(view);
+        Optional<Finding> finding = refusal(context.view(shard));
         if (finding.isEmpty()) {
-            refusingSince.remove(shard.id());
+            byShard.remove(shard.id());
             return;
         }
-        long since =
-                refusingSince.computeIfAbsent(shard.id(), id -> context.now().nanos());
-        boolean due = shard.state() == ShardState.ACTIVE
-                && !context.state().maintenance().isPaused(shard.id())
-                && context.now().millisSince(since) >= SWITCH_AFTER_MILLIS
-                && !checkBackingOff(shard.id())
-                && !view.replicas().isEmpty();
-        if (due) {
-            Attempts before = attempts.get(shard.id());
-            int count = before == null ? 1 : before.count + 1;
-            attempts.put(shard.id(), new Attempts(count, context.now().nanos(), before == null ? "" : before.refusal));
-            promotions.switchOver(
-                    shard.id(),
-                    Optional.empty(),
-                    finding.get().code().name(),
-                    finding.get().text(),
-                    result -> onResult(shard.id(), result));
+        NodeId primary = shard.primary().id();
+        Outage outage = byShard.compute(
+                shard.id(),
+                (id, known) -> known != null && known.primary.equals(primary)
+                        ? known
+                        : new Outage(primary, context.now().nanos()));
+        long lastedMillis = context.now().millisSince(outage.sinceNanos);
+        if (lastedMillis < outage.nextAttemptMillis
+                || shard.state() != ShardState.ACTIVE
+                || shard.replicas().isEmpty()
+                || context.state().maintenance().isPaused(shard.id())) {
+            return;
+        }
+        outage.nextAttemptMillis = lastedMillis + MIN_RETRY_MILLIS;
+        if (remedies.mustWait(shard, lastedMillis)) {
+            recordOnce(shard.id(), outage, FailedRemedies.REASON.name(), FailedRemedies.REASON.text());
+        } else {
+            remedies.onAttempt(shard);
+            switchOver(shard.id(), outage, finding.get());
         }
     }
 
     private static Optional<Finding> refusal(ShardView view) {
-        Optional<WriteObstacle> obstacle =
-                Optional.of(view.primary()).flatMap(ObservedNode::obstacle).filter(WriteObstacle::replicaHelps);
-        return obstacle.isEmpty()
-                ? Optional.empty()
-                : ShardAnalyzer.analyze(view).stream()
-                        .filter(finding -> finding.code() == AnalysisCode.PRIMARY_REFUSES_WRITES)
-                        .findFirst();
+        return view.primary()
+                .obstacle()
+                .filter(WriteObstacle::replicaHelps)
+                .flatMap(obstacle -> ShardAnalyzer.analyze(view).stream()
+                        .filter(finding -> finding.code() == CODE)
+                        .findFirst());
     }
 
-    private boolean checkBackingOff(String shard) {
-        Attempts last = attempts.get(shard);
-        if (last != null && context.now().millisSince(last.lastNanos) > RESET_AFTER_MILLIS) {
-            attempts.remove(shard);
-            return false;
+    private void switchOver(String shard, Outage outage, Finding finding) {
+        promotions.switchOver(shard, Optional.empty(), CODE.name(), finding.text(), result -> {
+            if (result instanceof Result.Refused refused) {
+                recordOnce(shard, outage, refused.code().name(), refused.text());
+            }
+        });
+        if (context.isProposing(ProposalSubject.shard(shard))) {
+            // A refused switchover costs nothing, but one that is rolled back has paused the clients.
+            outage.nextAttemptMillis +=
+                    Math.min(context.now().millisSince(outage.sinceNanos), FailedRemedies.HOLD_MILLIS);
         }
-        return last != null && context.now().millisSince(last.lastNanos) < last.backoffMillis();
     }
 
-    private void onResult(String shard, PromotionResult result) {
-        Attempts last = attempts.get(shard);
-        if (last == null || !(result instanceof Result.Refused refused)) {
-            return;
-        }
-        // A refused switchover costs nothing, so retry soon: the replica may have recovered by then.
-        attempts.put(shard, new Attempts(1, last.lastNanos, refused.text()));
-        if (!refused.text().equals(last.refusal)) {
+    private void recordOnce(String shard, Outage outage, String code, String reason) {
+        if (!reason.equals(outage.recordedReason)) {
+            outage.recordedReason = reason;
             context.recordEvent(
                     Effect.ReportEvent.Level.WARNING,
                     shard,
-                    refused.code().name(),
-                    "The primary of shard " + shard + " rejects clients, but the automatic switchover failed: "
-                            + refused.text() + ".");
+                    code,
+                    "The primary of shard " + shard + " rejects clients, but is not switched over: " + reason + ".");
         }
     }
 }

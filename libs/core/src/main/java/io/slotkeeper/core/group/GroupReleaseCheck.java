@@ -4,6 +4,7 @@ import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +36,9 @@ final class GroupReleaseCheck {
                             && !node.reportedState().orElseThrow().fullSyncBlocked()
                     ? Optional.empty()
                     : Optional.of("the data on " + node.name() + " has not been compared with its replicas' yet");
+        }
+        if (node.obstacle().filter(WriteObstacle::isDiskError).isPresent()) {
+            return Optional.of(node.name() + " cannot write to its disk, and would crash after a release");
         }
         return node.reportedState()
                         .flatMap(ReportedNodeState::primary)

@@ -130,7 +130,7 @@ final class SmallSlotPlacer {
                 .orElseThrow(() -> new PlanRefusedException(
                         PlanRefusal.NOT_ENOUGH_MEMORY,
                         "shard " + layout.owner(slot).id + " has weight 0, but no other shard has room for its slot "
-                                + slot + "; raise maxmemory or add a shard first"));
+                                + slot + "; raise maxmemory with `slotkeeper settings set`, or add a shard first"));
         double acceptable = emptiest.level(emptiest.bytes() + layout.largeBytes());
         return Stream.of(Math.max(0, slot - 1), Math.min(KeySlot.SLOTS - 1, slot + 1))
                 .map(layout::owner)

@@ -408,8 +408,8 @@ public sealed interface AgentCommand
     }
 
     /**
-     * Runs {@code SCRIPT KILL} and {@code FUNCTION KILL}. It is allowed only on a replica, whose scripts cannot have
-     * written anything. Succeeds if a script was stopped. The server reads these commands only after the script has
+     * Runs {@code SCRIPT KILL} and {@code FUNCTION KILL}. The server refuses them for a script that has written.
+     * Succeeds if a script was stopped. The server reads these commands only after the script has
      * exceeded {@code busy-reply-threshold}.
      */
     record StopScript() implements AgentCommand {}

@@ -8,7 +8,8 @@ import java.util.Optional;
  * stable reason codes.
  */
 public enum MoveProblem {
-    TARGET_OUT_OF_MEMORY("free memory on the target, or raise its maxmemory, then resume or abort the operation"),
+    TARGET_OUT_OF_MEMORY(
+            "free memory on the target, or raise maxmemory with `slotkeeper settings set`, then resume or abort the operation"),
     BUSY_KEY("delete the wrong copy of the key, then resume the operation"),
     TARGET_REFUSES("fix that error on the target, then resume the operation"),
     SOURCE_REFUSES("enable that command or grant it to the agents' user, then resume the operation"),
@@ -16,7 +17,7 @@ public enum MoveProblem {
     INDEXES_MISSING("create them on the target's primary with FT.CREATE, then resume the operation"),
     MOVED_BY_HAND("finish the manual migration with redis-cli --cluster fix, then resume the operation"),
     KEYS_CHANGE_TOO_FAST("resume the operation when the write load is lower, or abort it"),
-    KEY_TOO_LARGE("raise that limit for the migration, then resume the operation");
+    KEY_TOO_LARGE("raise that limit with `slotkeeper settings set`, then resume the operation");
 
     private final String remedy;
 

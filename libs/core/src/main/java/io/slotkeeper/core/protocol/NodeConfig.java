@@ -53,6 +53,8 @@ public record NodeConfig(
             // A primary that drops its backlog generates a new replication id, so the lag of its replicas becomes
             // unknown.
             "repl-backlog-ttl", "0",
+            // Otherwise a primary whose last save or AOF write has failed crashes as soon as it becomes a replica.
+            "replica-ignore-disk-write-errors", "yes",
             // Redis 8 crashes when a background VADD ... CAS completes during CLIENT PAUSE WRITE.
             "vset-force-single-threaded-execution", "yes");
 

@@ -76,7 +76,7 @@ public sealed interface OperationResult extends Result
                             shard,
                             "Shard " + shard + " would receive " + incoming.get(shard) + " bytes but has room for only "
                                     + bytes
-                                    + ", so the operation would pause. Raise its maxmemory or free memory first.");
+                                    + ", so the operation would pause. Free memory first, or raise maxmemory with `slotkeeper settings set`.");
                 }
             });
             return memoryWarnings;

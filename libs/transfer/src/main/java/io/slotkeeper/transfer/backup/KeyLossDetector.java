@@ -59,9 +59,10 @@ public final class KeyLossDetector implements Closeable {
                         .union(current.shard().slots())
                         .union(moved);
             } else if (current.evicted() > previous.evicted()) {
-                throw new RestoreFailure("the data does not fit: "
-                        + current.shard().primary() + " has evicted " + (current.evicted() - previous.evicted())
-                        + " keys under its maxmemory-policy to make room for others. Raise its maxmemory");
+                throw new RestoreFailure(
+                        "the data does not fit: "
+                                + current.shard().primary() + " has evicted " + (current.evicted() - previous.evicted())
+                                + " keys under its maxmemory-policy to make room for others. Raise maxmemory with `slotkeeper settings set`");
             }
         }
         return lostSlots;

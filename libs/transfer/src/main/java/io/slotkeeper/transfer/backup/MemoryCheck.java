@@ -31,7 +31,8 @@ final class MemoryCheck {
                 throw new RestoreFailure(target.data().describe(shard) + " would receive at least "
                         + incoming.of(shard.slots())
                         + " bytes, but has only " + Math.max(0, limit - used) + " left of its maxmemory of " + limit
-                        + ". Raise maxmemory" + (target.data().isGroup() ? "" : ", or add shards"));
+                        + ". Raise maxmemory with `slotkeeper settings set`"
+                        + (target.data().isGroup() ? "" : ", or add shards"));
             }
         }
     }

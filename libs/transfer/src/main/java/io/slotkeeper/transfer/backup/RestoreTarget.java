@@ -226,7 +226,7 @@ public final class RestoreTarget {
     public RestoreFailure refusal(ShardNode node, ServerReply error) {
         return new RestoreFailure(
                 error.errorCode().equals("OOM")
-                        ? node + " is out of memory: raise its maxmemory"
+                        ? node + " is out of memory: raise maxmemory with `slotkeeper settings set`"
                                 + (data.isGroup() ? "" : ", or add a shard to the cluster")
                         : node + " refuses a key: " + error.text());
     }

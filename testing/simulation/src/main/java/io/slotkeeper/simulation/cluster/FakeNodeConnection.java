@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  */
 final class FakeNodeConnection implements ProcessTracker.Host {
     private static final long POLL_MICROS = 5000;
+    private static final long BUSY_AFTER_NANOS = 30_000_000_000L;
 
     /** A request to the server. {@code onReply} receives whether it was executed. */
     private record Request(int connection, Runnable effect, Consumer<Boolean> onReply) {}
@@ -69,6 +70,10 @@ final class FakeNodeConnection implements ProcessTracker.Host {
         }
         if (!node.stopped) {
             stoppedSinceNanos = now;
+        }
+        if (cluster.redis().isInScript(node)) {
+            tracker.onProbeEnded();
+            tracker.onAnswer(ProcessState.UP, true);
         }
         if (isSilent()) {
             return false;
@@ -173,9 +178,11 @@ final class FakeNodeConnection implements ProcessTracker.Host {
     }
 
     @Override
-    public ProcessState classifySilence(long silentNanos, long now) {
+    public ProcessState classifySilence(long silentNanos, boolean inScript, long now) {
         FakeNode node = agent.node();
-        if (agent.contactLoss() == ContactLoss.NO_REPLY || (node.hung && node.stopped)) {
+        if (agent.contactLoss() == ContactLoss.NO_REPLY
+                || (node.hung && node.stopped)
+                || (inScript && silentNanos >= BUSY_AFTER_NANOS)) {
             return ProcessState.HUNG;
         }
         return node.cpuWait.isWaiting() ? ProcessState.BUSY : ProcessState.SILENT;

@@ -11,11 +11,9 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -55,8 +53,8 @@ public final class FakeRedisCluster {
     private Listener listener = new Listener() {};
     private boolean holdsSync = true;
     private boolean bootGuard;
-    /** The run IDs of the processes that are blocked by a script. */
-    private final Set<String> scripts = new HashSet<>();
+    /** The run IDs of the processes that are blocked by a script, and whether that script has written. */
+    private final Map<String, Boolean> scripts = new HashMap<>();
 
     private boolean fencesLeak;
     private boolean startsDuringOtherFault;
@@ -266,12 +264,22 @@ public final class FakeRedisCluster {
     /** Starts an endless read-only script. */
     public void runEndlessScript(FakeNode node) {
         node.hung = true;
-        scripts.add(node.runId);
+        scripts.put(node.runId, false);
     }
 
-    /** Runs {@code SCRIPT KILL} on a replica, and returns whether a script was stopped. */
+    /** Starts an endless script that has written, so that it cannot be killed. */
+    public void runEndlessWriteScript(FakeNode node) {
+        node.hung = true;
+        scripts.put(node.runId, true);
+    }
+
+    public boolean isInScript(FakeNode node) {
+        return node.hung && !node.stopped && scripts.containsKey(node.runId);
+    }
+
+    /** Runs {@code SCRIPT KILL}, and returns whether a script was stopped. */
     public boolean stopScript(FakeNode node) {
-        boolean stopped = node.role == NodeRole.REPLICA && scripts.remove(node.runId);
+        boolean stopped = scripts.remove(node.runId, false);
         if (stopped) {
             resume(node);
         }
