@@ -6,6 +6,7 @@ import io.slotkeeper.agent.command.CommandExecutor;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.driver.DetectingDriver;
 import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.ShardAddresses;
 import io.slotkeeper.agent.driver.cluster.ClusterDriver;
 import io.slotkeeper.agent.driver.standalone.StandaloneDriver;
 import io.slotkeeper.agent.gate.ImportGate;
@@ -25,14 +26,17 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ReplicaAckRequester;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.BuildInfo;
+import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.agent.NodeState;
+import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ShardHosts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -51,6 +55,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private final Consumer<Dismissal> dismissed;
     private volatile AgentIdentity identity;
     private volatile NodeState lastState;
+    private final ShardAddresses addresses = new ShardAddresses(HostNames.SYSTEM);
+    private MessageTransport.Registration shardHosts = () -> {};
     private NodeDriver driver;
     private NodeWatch node;
     private ClientConnection client;
@@ -93,7 +99,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 settings,
                 this,
                 watch -> new ClusterDriver(vertx, options, settings, watch),
-                watch -> new StandaloneDriver(vertx, options, settings, watch));
+                watch -> new StandaloneDriver(vertx, options, settings, watch, addresses));
         node = driver.node();
         data = new ReplicationHistoryWatch(vertx, options, node, settings, report -> heartbeats.onData(report));
         acks = new ReplicaAckRequester(new SideConnection(vertx, options), settings);
@@ -134,6 +140,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 .compose(guarding -> options.group().isPresent() ? Future.<Void>succeededFuture() : gate.start())
                 .onSuccess(listening -> {
                     executor.start(transport, identity.commandAddress());
+                    shardHosts = transport.subscribe(
+                            AddressNames.hosts(options.name()), bytes -> addresses.onHosts(ShardHosts.decode(bytes)));
                     node.start();
                     heartbeats.start();
                     conditions.start();
@@ -154,6 +162,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private Future<Void> stopComponents() {
         certificateRenewal.ifPresent(CertificateRenewal::stop);
         passwordRenewal.ifPresent(PasswordRenewal::stop);
+        shardHosts.cancel();
         heartbeats.stop();
 
         load.stop();
@@ -210,6 +219,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     /** Every change of the node's state causes a heartbeat, and the periodic ones reveal an expired lease. */
     private void onHeartbeatSent() {
         metrics.recordHeartbeat();
+        addresses.refresh();
         roleHook.ifPresent(hook -> hook.onRole(servingRole()));
     }
 

@@ -193,6 +193,7 @@ final class HeartbeatSender {
                         .withReplication(options.priority().orElse(facts.priority()), facts.acknowledgingReplicas())
                         .withStream(facts.responsiveReplicas(), facts.applyErrors())
                         .withSyncRequested(facts.syncRequested()))
+                .map(facts -> driver.needsPrimaryAddress() ? facts.withPrimaryAddressNeeded() : facts)
                 .map(soleProcess::addTo)
                 .map(this::withKnownNodes)
                 .or(() -> condition);

@@ -98,6 +98,16 @@ public final class DetectingDriver implements NodeDriver, ServerMode {
     }
 
     @Override
+    public Optional<NodeId> idByIpAddress() {
+        return selected().idByIpAddress();
+    }
+
+    @Override
+    public boolean needsPrimaryAddress() {
+        return selected().needsPrimaryAddress();
+    }
+
+    @Override
     public Optional<GroupReport> groupReport() {
         return selected().groupReport();
     }

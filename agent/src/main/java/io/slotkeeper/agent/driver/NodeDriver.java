@@ -43,8 +43,18 @@ public interface NodeDriver {
     /** Returns the ID by which the node's replicas report it as their primary. Peer lease requests carry this ID. */
     NodeId idKnownToReplicas(ReportedNodeState nodeState);
 
+    /** Returns the ID that a replica reports while its agent knows this node only by IP address; empty if that is the usual ID. */
+    default Optional<NodeId> idByIpAddress() {
+        return Optional.empty();
+    }
+
     /** Returns the heartbeat section of a server without cluster mode; empty in cluster mode. */
     Optional<GroupReport> groupReport();
+
+    /** Returns whether the node is a replica that needs the current IP address of its primary; see {@link ShardAddresses}. */
+    default boolean needsPrimaryAddress() {
+        return false;
+    }
 
     /** Returns whether the setting has a meaning in this mode. The agent never changes any other setting. */
     boolean usesSetting(String name);

@@ -14,6 +14,7 @@ import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.PeerLeaseReply;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -111,7 +112,12 @@ final class GuardedServer implements GuardedNode {
 
     @Override
     public void requestPeerLease(LeasePeer peer, PeerLeaseRequest request, Consumer<PeerLeaseReply> onReply) {
+        // An agent that has restarted without a leader has not received the host names of its shard.
         peers.requestLease(peer, request)
+                .compose(reply -> driver.idByIpAddress()
+                        .filter(id -> !reply.granted())
+                        .map(id -> peers.requestLease(peer, request.withPrimary(id)))
+                        .orElseGet(() -> Future.succeededFuture(reply)))
                 .onSuccess(onReply::accept)
                 .onFailure(e -> LOG.debug("No peer lease from the agent of {}: {}", peer.node(), e.getMessage()));
     }

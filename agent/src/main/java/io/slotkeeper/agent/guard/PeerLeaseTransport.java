@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.guard;
 
 import io.slotkeeper.agent.AgentEndpoints;
+import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.bus.line.Framing;
 import io.slotkeeper.core.codec.MalformedEncodingException;
@@ -18,6 +19,7 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -121,18 +123,21 @@ final class PeerLeaseTransport {
         long timeout = request.timing().leaseMillis();
         // Requests for a short lease are so frequent that their sockets would pile up during a partition.
         ConnectOptions target = new ConnectOptions()
-                .setHost(peer.host())
-                .setPort(peer.port())
                 .setSsl(clientOptions.isSsl())
                 .setSslOptions(clientOptions.getSslOptions())
                 .setTimeout(request.timing().isShort() ? (int) timeout : CONNECT_TIMEOUT_MILLIS);
-        return client.connect(target).compose(socket -> {
-            Promise<PeerLeaseReply> reply = Promise.promise();
-            socket.closeHandler(closed -> reply.tryFail("the peer closed the connection"));
-            Framing.read(socket, MAX_MESSAGE_BYTES, bytes -> complete(reply, bytes));
-            Framing.write(socket, request.encode());
-            return reply.future().timeout(timeout, TimeUnit.MILLISECONDS).onComplete(result -> socket.close());
-        });
+        return HostNames.SYSTEM
+                .resolve(vertx, SocketAddress.inetSocketAddress(peer.port(), peer.host()))
+                .compose(remote -> client.connect(target.setRemoteAddress(remote)))
+                .compose(socket -> {
+                    Promise<PeerLeaseReply> reply = Promise.promise();
+                    socket.closeHandler(closed -> reply.tryFail("the peer closed the connection"));
+                    Framing.read(socket, MAX_MESSAGE_BYTES, bytes -> complete(reply, bytes));
+                    Framing.write(socket, request.encode());
+                    return reply.future()
+                            .timeout(timeout, TimeUnit.MILLISECONDS)
+                            .onComplete(result -> socket.close());
+                });
     }
 
     private static void complete(Promise<PeerLeaseReply> reply, byte[] bytes) {

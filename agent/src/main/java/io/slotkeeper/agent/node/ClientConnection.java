@@ -1,6 +1,8 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -9,6 +11,8 @@ import io.vertx.redis.client.ProtocolVersion;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.RedisOptions;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,6 +68,27 @@ public final class ClientConnection implements NodeCommands {
         return options.tls().isPresent() && !options.redis().isUnix();
     }
 
+    /** Returns the URI for the client, without credentials. It has the IP address, because the client would look a name up on the event loop. */
+    private Future<String> endpoint() {
+        RedisAddress address = options.redis();
+        return address.isUnix()
+                ? uri("unix", "", -1, address.path())
+                : HostNames.SYSTEM
+                        .addressOf(vertx, address.host())
+                        .compose(ip -> uri(isEncrypted() ? "rediss" : "redis", ip, address.port(), null));
+    }
+
+    private static Future<String> uri(String scheme, String host, int port, String path) {
+        try {
+            URI uri = host.isEmpty()
+                    ? new URI(scheme, "", path, null, null)
+                    : new URI(scheme, null, host, port, path, null, null);
+            return Future.succeededFuture(uri.toString());
+        } catch (URISyntaxException e) {
+            return Future.failedFuture(e);
+        }
+    }
+
     private Redis newClient(String endpoint) {
         NetClientOptions net = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout((int)
                 options.timing().connectTimeout().toMillis());
@@ -83,14 +108,12 @@ public final class ClientConnection implements NodeCommands {
         private boolean loginRefused;
 
         Session() {
-            Future<RedisConnection> opened = ClientEndpoint.of(vertx, options.redis(), isEncrypted())
-                    .compose(this::connect)
-                    .compose(connection -> {
-                        connection.endHandler(end -> abandon()).exceptionHandler(failure -> abandon());
-                        return logIn(connection)
-                                .compose(loggedIn -> ClientMessages.exchange(connection, NodeRequests.SET_NAME))
-                                .map(connection);
-                    });
+            Future<RedisConnection> opened = endpoint().compose(this::connect).compose(connection -> {
+                connection.endHandler(end -> abandon()).exceptionHandler(failure -> abandon());
+                return logIn(connection)
+                        .compose(loggedIn -> ClientMessages.exchange(connection, NodeRequests.SET_NAME))
+                        .map(connection);
+            });
             ready = TimeLimit.within(vertx, options.timing().answerTimeout().toMillis(), opened)
                     .onFailure(failure -> close());
         }

@@ -5,6 +5,7 @@ import io.slotkeeper.agent.AgentTiming;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.RedisTls;
 import io.slotkeeper.agent.RenamedCommands;
+import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.core.agent.ConnectFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -169,7 +170,9 @@ public final class NodeConnection implements NodeCommands {
                 attemptFailed(ConnectFailure.NO_ANSWER, new NodeLostException(true, "no reply to PING"));
             }
         });
-        client.connect(address.toSocketAddress())
+        HostNames.SYSTEM
+                .resolve(vertx, address.toSocketAddress())
+                .compose(client::connect)
                 .map(socket -> new Pipeline(socket, address, renamed))
                 .compose(fresh -> fresh.run(PING).map(reply -> new PingResult(fresh, reply)))
                 .onComplete(result -> {

@@ -2,6 +2,7 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.RedisTls;
+import io.slotkeeper.bus.HostNames;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.ConnectOptions;
@@ -22,6 +23,7 @@ public final class NodeSockets {
     /** The default connect timeout, which suits a network on which a failover takes a second. */
     private static final int CONNECT_TIMEOUT_MILLIS = 500;
 
+    private final Vertx vertx;
     private final NetClient client;
     private final boolean encrypted;
 
@@ -39,14 +41,16 @@ public final class NodeSockets {
         options.setSslHandshakeTimeout(HANDSHAKE_TIMEOUT_MILLIS).setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         this.client =
                 vertx.createNetClient(tls.map(files -> files.secure(options)).orElse(options));
+        this.vertx = vertx;
         this.encrypted = tls.isPresent();
     }
 
     /** Opens a connection. */
     public Future<NetSocket> connect(RedisAddress address) {
-        return client.connect(new ConnectOptions()
-                .setRemoteAddress(address.toSocketAddress())
-                .setSsl(encrypted && !address.isUnix()));
+        return HostNames.SYSTEM
+                .resolve(vertx, address.toSocketAddress())
+                .compose(remote -> client.connect(
+                        new ConnectOptions().setRemoteAddress(remote).setSsl(encrypted && !address.isUnix())));
     }
 
     /** Closes all connections and discards data that has not left this host yet. */

@@ -117,7 +117,9 @@ final class KeyMover {
      * lost.
      */
     Future<String> run() {
-        return Retry.until(this::step, Future::succeededFuture)
+        return migrateCommand
+                .resolveTarget(vertx)
+                .compose(resolved -> Retry.until(this::step, Future::succeededFuture))
                 .recover(failure -> Outcome.fromFailure(failure).map(Outcome::text))
                 .onComplete(ended -> target.close());
     }

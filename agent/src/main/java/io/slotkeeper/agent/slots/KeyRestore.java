@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 final class KeyRestore {
     private static final long TIMEOUT_MILLIS = 1000;
 
+    private final Vertx vertx;
     private final NodeCommands node;
     private final SlotSet slots;
     private final Endpoint owner;
@@ -41,6 +42,7 @@ final class KeyRestore {
     private Future<Integer> currentRun = Future.succeededFuture();
 
     KeyRestore(Vertx vertx, AgentOptions options, NodeCommands node, SlotCommand.RestoreKeys command) {
+        this.vertx = vertx;
         this.node = node;
         this.slots = command.slots();
         this.owner = command.owner();
@@ -149,16 +151,19 @@ final class KeyRestore {
         if (keys.isEmpty()) {
             return Future.succeededFuture();
         }
-        return node.run(migrate.copyRequest(keys, TIMEOUT_MILLIS)).compose(reply -> {
-            if (!reply.isError()) {
-                return Future.succeededFuture();
-            }
-            // A client has written one of the keys meanwhile. MIGRATE reports only the first error, so check the owner
-            // again.
-            return reply.error().contains("BUSYKEY")
-                    ? restore(keys)
-                    : Future.failedFuture(migrate.describeError(reply));
-        });
+        return migrate.resolveTarget(vertx)
+                .compose(resolved -> node.run(migrate.copyRequest(keys, TIMEOUT_MILLIS)))
+                .compose(reply -> {
+                    if (!reply.isError()) {
+                        return Future.succeededFuture();
+                    }
+                    // A client has written one of the keys meanwhile. MIGRATE reports only the first error, so check
+                    // the owner
+                    // again.
+                    return reply.error().contains("BUSYKEY")
+                            ? restore(keys)
+                            : Future.failedFuture(migrate.describeError(reply));
+                });
     }
 
     /** Closes the connections. A running call fails. */

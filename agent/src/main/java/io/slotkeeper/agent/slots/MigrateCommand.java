@@ -4,9 +4,12 @@ import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.gate.ImportGate;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.MoveProblem;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Optional;
@@ -21,10 +24,16 @@ final class MigrateCommand {
 
     private final Endpoint target;
     private final Optional<Credentials> credentials;
+    private String address = "";
 
     MigrateCommand(Endpoint target, Optional<Credentials> credentials) {
         this.target = target;
         this.credentials = credentials;
+    }
+
+    /** Must complete before a request is built. Given a name, the server would block on the lookup. */
+    Future<String> resolveTarget(Vertx vertx) {
+        return HostNames.SYSTEM.addressOf(vertx, target.host()).onSuccess(ip -> address = ip);
     }
 
     /**
@@ -42,7 +51,7 @@ final class MigrateCommand {
 
     private Request request(List<Buffer> keys, List<String> options, long timeoutMillis) {
         Request request = Request.of("MIGRATE")
-                .arg(target.host())
+                .arg(address)
                 .arg(target.port())
                 .arg("")
                 .arg(DATABASE)

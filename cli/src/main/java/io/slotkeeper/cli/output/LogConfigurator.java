@@ -3,8 +3,6 @@ package io.slotkeeper.cli.output;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -46,11 +44,12 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         if (hasUserConfiguration()) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
-        ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+        LogWriter console = new LogWriter(LogLine.encoder(logs), line -> {
+            System.err.write(line, 0, line.length);
+            System.err.flush();
+        });
         console.setContext(logs);
         console.setName("console");
-        console.setTarget("System.err");
-        console.setEncoder(LogLine.encoder(logs));
         console.start();
         logs.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(console);
         LEVELS.forEach((name, level) -> logs.getLogger(name).setLevel(level));

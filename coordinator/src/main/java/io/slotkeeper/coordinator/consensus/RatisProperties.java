@@ -2,8 +2,8 @@ package io.slotkeeper.coordinator.consensus;
 
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.bus.access.ClusterRole;
+import io.slotkeeper.coordinator.consensus.workaround.PeerNames;
 import io.slotkeeper.coordinator.consensus.workaround.PeerRequests;
-import io.slotkeeper.coordinator.consensus.workaround.UnderscoreNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ final class RatisProperties {
 
     static {
         GRPC.setLevel(Level.WARNING);
-        UnderscoreNames.register();
+        PeerNames.register();
     }
 
     private RatisProperties() {}

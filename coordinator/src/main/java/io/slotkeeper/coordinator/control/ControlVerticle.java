@@ -78,6 +78,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private DeferredOutput routineWork;
 
     private final CommandSender commands;
+    private final ShardHostPublisher hosts;
     private NodeProber prober;
     private LeadershipCheck leadership;
     private LeaderConnectivityMonitor connectivity;
@@ -95,6 +96,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
         this.metrics = metrics;
         this.load = load;
         this.sampler = new ClusterSampler(loop, ports, metrics, load);
+        this.hosts = new ShardHostPublisher(ports.transport());
         this.commands = new CommandSender(ports.transport(), this::step);
     }
 
@@ -119,6 +121,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private void onHeartbeat(Heartbeat heartbeat) {
         heartbeat.load().ifPresent(load::onReport);
         heartbeats.add(heartbeat);
+        hosts.onReport(heartbeat.report(), loop.state().map(), leading);
     }
 
     /** Connects the {@link HeartbeatQueue} to the control loop. */

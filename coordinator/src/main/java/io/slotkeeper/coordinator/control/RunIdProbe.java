@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.control;
 
+import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.core.map.Node;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -7,6 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -21,15 +23,21 @@ final class RunIdProbe {
     private static final int MAX_REPLY_BYTES = 8192;
     private static final Pattern RUN_ID = Pattern.compile("\nrun_id:([0-9a-f]{40})\r");
 
+    private final Vertx vertx;
     private final NetClient client;
 
     RunIdProbe(Vertx vertx) {
+        this.vertx = vertx;
         this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(TIMEOUT_MILLIS));
     }
 
     /** Returns the node's run ID, or an empty string if the node does not disclose it. The future never fails. */
     Future<String> of(Node node) {
-        return client.connect(node.port(), node.host()).compose(RunIdProbe::ask).otherwise("");
+        return HostNames.SYSTEM
+                .resolve(vertx, SocketAddress.inetSocketAddress(node.port(), node.host()))
+                .compose(client::connect)
+                .compose(RunIdProbe::ask)
+                .otherwise("");
     }
 
     private static Future<String> ask(NetSocket socket) {

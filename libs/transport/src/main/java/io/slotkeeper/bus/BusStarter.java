@@ -13,7 +13,9 @@ import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.micrometer.MicrometerMetricsFactory;
+import java.net.InetSocketAddress;
 import java.util.HashSet;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -41,6 +43,7 @@ final class BusStarter {
 
     private final BusOptions options;
     private final MemberWatch membership = new MemberWatch();
+    private volatile List<InetSocketAddress> seeds = List.of();
 
     BusStarter(BusOptions options) {
         this.options = options;
@@ -49,24 +52,22 @@ final class BusStarter {
     /** Starts the bus and completes the promise. Blocks until the bus is usable or has failed. */
     void run(Promise<ClusterBus> promise) {
         try {
+            // This also waits for the first lookups, so that the first connections need no retry.
             options.seeds().forEach(HostAddress::parse);
+            seeds = options.seeds().stream().map(HostAddress::split).toList();
             HostAddress.requireFree(options.host(), options.port());
-            SeedResolver seeds = SeedResolver.start(options.seeds());
-            promise.future().onFailure(e -> seeds.stop());
-            promise.complete(
-                    options.self().role() == BusMember.Role.COORDINATOR ? startCoordinator(seeds) : startAgent(seeds));
+            promise.complete(options.self().role() == BusMember.Role.COORDINATOR ? startCoordinator() : startAgent());
         } catch (RuntimeException | ExecutionException | InterruptedException e) {
             promise.fail(e);
         }
     }
 
-    private ClusterBus startAgent(SeedResolver seeds) {
+    private ClusterBus startAgent() {
         Vertx vertx = build(VertxConfiguration.ofAgent()).build();
         ConnectionManager connections = new ConnectionManager(vertx, options.identity());
-        connections.dial(() -> coordinatorAddresses(seeds));
+        connections.dial(this::coordinatorAddresses);
         LiteMember member = LiteMember.start(options, membership);
         return new HazelcastBus(vertx, connections, membership, () -> {
-            seeds.stop();
             // Limit the wait: a join cannot be interrupted, and may be waiting for a coordinator that does not respond.
             return TimeLimit.within(vertx, LEAVE_TIMEOUT_MILLIS, member.leave()).eventually(vertx::close);
         });
@@ -76,7 +77,7 @@ final class BusStarter {
      * Starts a coordinator's bus. The control connections share their event loop only with the control loop, so no
      * application, REST request or slot map update can delay a heartbeat.
      */
-    private ClusterBus startCoordinator(SeedResolver seeds) throws ExecutionException, InterruptedException {
+    private ClusterBus startCoordinator() throws ExecutionException, InterruptedException {
         Vertx controlVertx = Vertx.vertx(VertxConfiguration.ofControlConnections());
         try {
             ConnectionManager connections = new ConnectionManager(controlVertx, options.identity());
@@ -95,10 +96,9 @@ final class BusStarter {
                     .setAttribute(
                             AddressNames.MEMBER_CONNECT_ADDRESS, HostAddress.numeric(options.host()) + ":" + port);
             Joined joined = join(config);
-            connections.dial(() -> coordinatorAddresses(seeds));
+            connections.dial(this::coordinatorAddresses);
             SplitBrainMerger merger = SplitBrainMerger.start(connections, joined.member());
             return new HazelcastBus(joined.vertx(), connections, membership, () -> {
-                seeds.stop();
                 merger.stop();
                 return joined.leave().get().eventually(controlVertx::close);
             });
@@ -182,9 +182,15 @@ final class BusStarter {
     }
 
     /** Returns the control addresses of the coordinators that the seeds name or that membership has discovered. */
-    private Set<SocketAddress> coordinatorAddresses(SeedResolver seeds) {
+    private Set<SocketAddress> coordinatorAddresses() {
         Set<SocketAddress> all = new HashSet<>(membership.controlAddresses());
-        all.addAll(seeds.controlAddresses());
+        for (InetSocketAddress seed : seeds) {
+            // A name may stand for several coordinators, as that of a headless Kubernetes Service does.
+            int port = ConnectionManager.controlPortFor(seed.getPort());
+            HostNames.SYSTEM
+                    .known(seed.getHostString())
+                    .forEach(ip -> all.add(SocketAddress.inetSocketAddress(port, ip.getHostAddress())));
+        }
         return all;
     }
 

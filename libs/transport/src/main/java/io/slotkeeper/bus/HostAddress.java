@@ -1,27 +1,21 @@
 package io.slotkeeper.bus;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.UnknownHostException;
-import java.util.Arrays;
-import java.util.List;
-import java.util.regex.Pattern;
+import java.util.concurrent.CompletionException;
 
-/** Parses, resolves and probes host names and {@code host:port} pairs. Methods may block on DNS lookups. */
+/** Parses, resolves and probes host names and {@code host:port} pairs. Methods may block on the first lookup of a name. */
 final class HostAddress {
-    /** Matches an IPv4 or IPv6 address followed by a port. */
-    private static final Pattern NUMERIC = Pattern.compile("[0-9.]+:[0-9]+|.*:.*:[0-9]+");
-
     private HostAddress() {}
 
     /** Resolves a host name to the IP address that Hazelcast needs to select its interface. */
     static String numeric(String host) {
         try {
-            return InetAddress.getByName(host).getHostAddress();
-        } catch (UnknownHostException e) {
-            throw new BusException("cannot resolve host " + host + " to bind to; use an address of this machine", e);
+            return HostNames.SYSTEM.lookUp(host).join().get(0).getHostAddress();
+        } catch (CompletionException e) {
+            throw new BusException(
+                    "cannot resolve host " + host + " to bind to; use an address of this machine", e.getCause());
         }
     }
 
@@ -56,42 +50,34 @@ final class HostAddress {
     }
 
     /**
-     * Parses {@code host:port} and resolves the host.
+     * Parses {@code host:port} and resolves the host, if possible.
      *
      * @throws BusException if the string is malformed
      */
     static InetSocketAddress parse(String hostAndPort) {
+        InetSocketAddress address = split(hostAndPort);
+        return HostNames.SYSTEM
+                .lookUp(address.getHostString())
+                .handle((all, unknown) -> all == null ? address : new InetSocketAddress(all.get(0), address.getPort()))
+                .join();
+    }
+
+    /**
+     * Parses {@code host:port} without a lookup.
+     *
+     * @throws BusException if the string is malformed
+     */
+    static InetSocketAddress split(String hostAndPort) {
         int colon = hostAndPort.lastIndexOf(':');
         try {
             int port = Integer.parseInt(hostAndPort.substring(colon + 1));
             if (colon > 0 && port > 0 && port < 65_536) {
-                return new InetSocketAddress(hostAndPort.substring(0, colon), port);
+                return InetSocketAddress.createUnresolved(hostAndPort.substring(0, colon), port);
             }
         } catch (NumberFormatException e) {
             throw malformed(hostAndPort, e);
         }
         throw malformed(hostAndPort, null);
-    }
-
-    /**
-     * Returns all addresses of a resolved host name in the same IP family. The other family would only name the same
-     * hosts again.
-     */
-    static List<InetAddress> allOfSameFamily(InetSocketAddress resolved) {
-        InetAddress first = resolved.getAddress();
-        try {
-            return Arrays.stream(InetAddress.getAllByName(resolved.getHostString()))
-                    .filter(address -> address.getAddress().length == first.getAddress().length)
-                    .toList();
-        } catch (UnknownHostException e) {
-            // The name has just stopped resolving.
-            return List.of(first);
-        }
-    }
-
-    /** Returns whether the host in {@code host:port} is an IP address, so that it does not depend on DNS. */
-    static boolean isNumeric(String hostAndPort) {
-        return NUMERIC.matcher(hostAndPort).matches();
     }
 
     private static BusException malformed(String hostAndPort, Throwable cause) {

@@ -9,6 +9,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -31,21 +32,23 @@ public final class RedisPing {
     private static final int TLS_ALERT = 21;
     private static final int TLS_HANDSHAKE = 22;
 
+    private final Vertx vertx;
     private final NetClient client;
     private final int connectMillis;
 
     public RedisPing(Vertx vertx) {
-        this(vertx.createNetClient(), TIMEOUT_MILLIS);
+        this(vertx, vertx.createNetClient(), TIMEOUT_MILLIS);
     }
 
-    private RedisPing(NetClient client, int connectMillis) {
+    private RedisPing(Vertx vertx, NetClient client, int connectMillis) {
+        this.vertx = vertx;
         this.client = client;
         this.connectMillis = connectMillis;
     }
 
     /** Returns a probe with another connect timeout, if one is given. The timeout for the reply stays the same. */
     public RedisPing withConnectTimeout(Optional<Integer> millis) {
-        return millis.map(other -> new RedisPing(client, other)).orElse(this);
+        return millis.map(other -> new RedisPing(vertx, client, other)).orElse(this);
     }
 
     /** Returns what responds at the address of the expected node. The future fails if nothing responds in time. */
@@ -101,7 +104,10 @@ public final class RedisPing {
 
     private Future<Presence> exchange(
             Buffer request, String host, int port, Function<Buffer, Optional<Presence>> parser) {
-        return client.connect(new ConnectOptions().setHost(host).setPort(port).setTimeout(connectMillis))
+        return HostNames.SYSTEM
+                .resolve(vertx, SocketAddress.inetSocketAddress(port, host))
+                .compose(remote -> client.connect(
+                        new ConnectOptions().setRemoteAddress(remote).setTimeout(connectMillis)))
                 .compose(socket -> readReply(socket, request, parser));
     }
 

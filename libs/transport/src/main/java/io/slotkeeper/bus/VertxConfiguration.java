@@ -39,10 +39,12 @@ final class VertxConfiguration {
                 .setEventLoopPoolSize(Math.max(2, Runtime.getRuntime().availableProcessors()))
                 .setWorkerPoolSize(8)
                 .setInternalBlockingPoolSize(8);
+        // Other members would look a name up on their event loops.
+        String host = HostAddress.numeric(options.host());
         vertx.getEventBusOptions()
-                .setHost(options.host())
+                .setHost(host)
                 .setPort(options.eventBusPort())
-                .setClusterPublicHost(options.host())
+                .setClusterPublicHost(host)
                 .setConnectTimeout(1_000)
                 .setReconnectAttempts(0);
         return vertx;

@@ -67,7 +67,7 @@ public final class ClusterDriver implements NodeDriver {
         this.rejoinDelay = new RejoinDelayShortener(vertx, node, settings);
         this.peers = new PeerConnections(vertx, options);
         this.addressProbe = new NodeAddressProbe(vertx, options, peers);
-        this.meet = new MeetHandler(vertx, node, new HostResolver(vertx), rejoinDelay, addressProbe);
+        this.meet = new MeetHandler(vertx, node, rejoinDelay, addressProbe);
         this.follow = new FollowHandler(node);
         this.imports = new FencedImportCleaner(node);
     }

@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -28,19 +29,12 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
 
     private final Vertx vertx;
     private final NodeWatch node;
-    private final HostResolver resolver;
     private final RejoinDelayShortener rejoinDelay;
     private final NodeAddressProbe addressProbe;
 
-    MeetHandler(
-            Vertx vertx,
-            NodeWatch node,
-            HostResolver resolver,
-            RejoinDelayShortener rejoinDelay,
-            NodeAddressProbe addressProbe) {
+    MeetHandler(Vertx vertx, NodeWatch node, RejoinDelayShortener rejoinDelay, NodeAddressProbe addressProbe) {
         this.vertx = vertx;
         this.node = node;
-        this.resolver = resolver;
         this.rejoinDelay = rejoinDelay;
         this.addressProbe = addressProbe;
     }
@@ -48,7 +42,7 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
     @Override
     public Future<Outcome> handle(AgentCommand.Meet command, Validity validity) {
         return node.refresh()
-                .compose(read -> resolver.resolve(command.peers()))
+                .compose(read -> resolve(command.peers()))
                 .compose(peers -> meet(peers, validity))
                 .compose(outcome -> correctOwnAddress().otherwiseEmpty().map(outcome));
     }
@@ -65,7 +59,7 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
         if (myself.isEmpty()) {
             return Future.succeededFuture();
         }
-        return resolver.resolve(List.of(addressProbe.ownEndpoint(myself.get())))
+        return resolve(List.of(addressProbe.ownEndpoint(myself.get())))
                 .map(own -> own.stream()
                         .filter(address -> !address.host().equals(myself.get().host()))
                         .toList())
@@ -73,6 +67,27 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
                 .compose(own -> own.isEmpty()
                         ? Future.succeededFuture()
                         : node.run(meetRequests(own)).mapEmpty());
+    }
+
+    /**
+     * Returns the endpoints whose names resolve, with the IP addresses that {@code CLUSTER MEET} requires. Fails only if no name
+     * resolves, because one vanished host must not keep the node from meeting the others.
+     */
+    private Future<List<Endpoint>> resolve(List<Endpoint> endpoints) {
+        List<Future<Endpoint>> lookups = endpoints.stream()
+                .map(peer -> HostNames.SYSTEM
+                        .addressOf(vertx, peer.host())
+                        .map(ip -> new Endpoint(peer.id(), ip, peer.port(), peer.busPort())))
+                .toList();
+        return Future.join(lookups).transform(all -> {
+            List<Endpoint> resolved = lookups.stream()
+                    .filter(Future::succeeded)
+                    .map(Future::result)
+                    .toList();
+            return all.failed() && resolved.isEmpty()
+                    ? Future.failedFuture(all.cause())
+                    : Future.succeededFuture(resolved);
+        });
     }
 
     private Future<Outcome> meet(List<Endpoint> peers, Validity validity) {

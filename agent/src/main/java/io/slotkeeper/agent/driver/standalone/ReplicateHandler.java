@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.driver.standalone;
 
 import io.slotkeeper.agent.driver.ClientPause;
+import io.slotkeeper.agent.driver.ShardAddresses;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
@@ -8,13 +9,16 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.core.agent.CommandChecks;
+import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,29 +37,42 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicateHandler.class);
 
+    private final Vertx vertx;
+    private final ShardAddresses addresses;
     private final WatchedNode node;
     private final ClientPause pause;
 
-    ReplicateHandler(WatchedNode node, ClientPause pause) {
+    ReplicateHandler(Vertx vertx, WatchedNode node, ClientPause pause, ShardAddresses addresses) {
+        this.vertx = vertx;
+        this.addresses = addresses;
         this.node = node;
         this.pause = pause;
     }
 
     @Override
     public Future<Outcome> handle(AgentCommand.Replicate command, Validity validity) {
+        return HostNames.SYSTEM
+                .addressOf(vertx, command.primary().host())
+                .compose(
+                        ip -> checkAndReplicate(command, ip, validity),
+                        unknown -> Future.succeededFuture(Outcome.failed(unknown.getMessage())));
+    }
+
+    private Future<Outcome> checkAndReplicate(AgentCommand.Replicate command, String ip, Validity validity) {
         return node.refresh().compose(read -> {
             Optional<Outcome> refusal = validity.refusal().map(Outcome::refused).or(() -> CommandChecks.checkReplicate(
                             command, node.freshView())
                     .map(Outcome::failed));
             return refusal.isPresent()
                     ? Future.succeededFuture(refusal.get().markFresh())
-                    : replicate(command.primary(), validity);
+                    : replicate(command.primary(), ip, validity);
         });
     }
 
-    private Future<Outcome> replicate(Endpoint primary, Validity validity) {
+    private Future<Outcome> replicate(Endpoint primary, String ip, Validity validity) {
+        addresses.onFollow(new Address(ip, primary.port()), new Address(primary.host(), primary.port()));
         List<Request> requests = new ArrayList<>();
-        requests.add(NodeRequests.of("REPLICAOF", primary.host(), Integer.toString(primary.port())));
+        requests.add(NodeRequests.of("REPLICAOF", ip, Integer.toString(primary.port())));
         if (node.freshView().orElseThrow().role() == NodeRole.PRIMARY) {
             requests.addAll(DISCONNECT_CLIENTS);
         }

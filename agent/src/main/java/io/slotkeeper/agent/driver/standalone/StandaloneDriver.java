@@ -6,6 +6,7 @@ import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.driver.ProbeAddressHandler;
 import io.slotkeeper.agent.driver.Promotion;
+import io.slotkeeper.agent.driver.ShardAddresses;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
@@ -15,6 +16,7 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.Subscription;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
+import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.bus.RedisPing;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.map.NodeId;
@@ -39,10 +41,13 @@ public final class StandaloneDriver implements NodeDriver {
     private final SentinelHellos sentinels = new SentinelHellos();
     private final Subscription hellos;
     private final FencedClients fencedClients;
+    private final ShardAddresses addresses;
     private StandaloneProbe probe;
 
     /** Creates the driver without connecting. */
-    public StandaloneDriver(Vertx vertx, AgentOptions options, NodeSettings settings, NodeWatch node) {
+    public StandaloneDriver(
+            Vertx vertx, AgentOptions options, NodeSettings settings, NodeWatch node, ShardAddresses addresses) {
+        this.addresses = addresses;
         this.vertx = vertx;
         this.options = options;
         this.settings = settings;
@@ -52,7 +57,7 @@ public final class StandaloneDriver implements NodeDriver {
         this.hellos = new Subscription(
                 vertx, options, SentinelHellos.CHANNEL, message -> sentinels.onMessage(message, System.nanoTime()));
         this.fencedClients = new FencedClients(node, settings);
-        this.probe = new StandaloneProbe(NodeId.ofAgent(options.name()));
+        this.probe = new StandaloneProbe(NodeId.ofAgent(options.name()), addresses);
     }
 
     @Override
@@ -67,7 +72,7 @@ public final class StandaloneDriver implements NodeDriver {
 
     @Override
     public TopologyProbe newProbe() {
-        probe = new StandaloneProbe(NodeId.ofAgent(options.name()));
+        probe = new StandaloneProbe(NodeId.ofAgent(options.name()), addresses);
         return probe;
     }
 
@@ -75,6 +80,15 @@ public final class StandaloneDriver implements NodeDriver {
     @Override
     public NodeId idKnownToReplicas(ReportedNodeState nodeState) {
         return addressId;
+    }
+
+    @Override
+    public Optional<NodeId> idByIpAddress() {
+        return HostNames.SYSTEM.known(options.announced().host()).stream()
+                .findFirst()
+                .map(ip -> NodeId.ofAddress(
+                        ip.getHostAddress(), options.announced().port()))
+                .filter(id -> !id.equals(addressId));
     }
 
     @Override
@@ -86,6 +100,15 @@ public final class StandaloneDriver implements NodeDriver {
                 now - hellos.sinceNanos().orElse(now) >= SentinelHellos.WINDOW_NANOS,
                 replication().connectedReplicas(),
                 sentinels.choice(now)));
+    }
+
+    @Override
+    public boolean needsPrimaryAddress() {
+        return replication().number("master_sync_in_progress", 0) == 0
+                && probe.masterAddress()
+                        .filter(upstream ->
+                                addresses.isOutdated(upstream, replication().linkUp()))
+                        .isPresent();
     }
 
     @Override
@@ -122,7 +145,10 @@ public final class StandaloneDriver implements NodeDriver {
     @Override
     public void addHandlers(Registry registry, ClientPause pause, NodeCommands unfenced) {
         RedisPing ping = new RedisPing(vertx);
-        registry.on(CommandType.REPLICATE, AgentCommand.Replicate.class, new ReplicateHandler(node, pause));
+        registry.on(
+                CommandType.REPLICATE,
+                AgentCommand.Replicate.class,
+                new ReplicateHandler(vertx, node, pause, addresses));
         registry.on(
                 CommandType.RETIRE, AgentCommand.Retire.class, new DetachHandler(node, this::replication, this::fence));
         registry.on(

@@ -1,11 +1,13 @@
 package io.slotkeeper.agent.driver.standalone;
 
+import io.slotkeeper.agent.driver.ShardAddresses;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.TopologyProbe;
+import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
@@ -23,13 +25,15 @@ final class StandaloneProbe implements TopologyProbe {
     static final String READ_ONLY = "replica-read-only";
 
     private final NodeId id;
+    private final ShardAddresses addresses;
     private InfoReply replication = InfoReply.parse("");
     private Optional<Position> position = Optional.empty();
-    private String upstream = "";
-    private String upstreamAtFullProbe = "";
+    private Optional<Address> upstream = Optional.empty();
+    private Optional<Address> upstreamAtFullProbe = Optional.empty();
     private boolean allowsReplicaWrites;
 
-    StandaloneProbe(NodeId id) {
+    StandaloneProbe(NodeId id, ShardAddresses addresses) {
+        this.addresses = addresses;
         this.id = id;
     }
 
@@ -85,18 +89,25 @@ final class StandaloneProbe implements TopologyProbe {
     @Override
     public void readLight(List<NodeReply> replies, InfoReply replication) {
         this.replication = replication;
-        String current = replication.text("master_host") + " " + replication.text("master_port");
-        if (!current.equals(upstream)) {
+        Optional<Address> current = masterAddress().map(addresses::nameOf);
+        if (position.isEmpty() || !current.equals(upstream)) {
             upstream = current;
             position = Optional.of(readPosition());
         }
     }
 
+    /** Returns the address that a replica connects to; empty for a primary. */
+    Optional<Address> masterAddress() {
+        return replication.isPrimary()
+                ? Optional.empty()
+                : Optional.of(new Address(replication.text("master_host"), (int) replication.number("master_port", 0)));
+    }
+
     private Position readPosition() {
-        if (replication.isPrimary()) {
+        if (upstream.isEmpty()) {
             return new Position(id, Optional.empty(), 0, SlotSet.all(), 0, 0, TopologyAnomalies.NONE);
         }
-        NodeId primary = NodeId.ofAddress(replication.text("master_host"), (int) replication.number("master_port", 0));
+        NodeId primary = NodeId.ofAddress(upstream.get().host(), upstream.get().port());
         return new Position(id, Optional.of(primary), 0, SlotSet.empty(), 0, 0, TopologyAnomalies.NONE);
     }
 

@@ -103,6 +103,11 @@ public final class AddressNames {
         return AGENT + agent + ".frames";
     }
 
+    /** Returns the address at which an agent receives {@link ShardHosts}. There is no reply. */
+    public static String hosts(String agent) {
+        return AGENT + agent + ".hosts";
+    }
+
     /**
      * Returns the address at which one agent process receives commands. The body is {@link GuardedCommand#encode()}, and
      * the reply is {@link CommandReply#encode()}.

@@ -42,6 +42,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String APPLY_ERRORS = "apply-errors";
     private static final String CONTACT_LOSS = "contact-loss";
     private static final String SYNC_REQUESTED = "sync-requested";
+    private static final String ADDRESS_NEEDED = "primary-address-needed";
     private static final String SOLE_PROCESS = "sole-process:";
     private static final String SETTING = "setting:";
     private static final String OWN_SETTING = "own-setting:";
@@ -215,6 +216,17 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     public boolean isSyncRequested() {
         return Boolean.parseBoolean(facts.get(SYNC_REQUESTED));
+    }
+
+    /** Returns a copy for a replica that follows its primary's host name, or an IP address that the name no longer has. */
+    public NodeCondition withPrimaryAddressNeeded() {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(ADDRESS_NEEDED, "");
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    public boolean needsPrimaryAddress() {
+        return facts.containsKey(ADDRESS_NEEDED);
     }
 
     /** Returns a copy that states since when, on the agent's clock, no other process has run as the node. */

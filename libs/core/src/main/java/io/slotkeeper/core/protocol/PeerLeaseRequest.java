@@ -54,6 +54,11 @@ public record PeerLeaseRequest(
         this(round, node, primary, runId, timing, Optional.empty(), Optional.empty());
     }
 
+    /** Returns the same request with another ID of the primary. */
+    public PeerLeaseRequest withPrimary(NodeId id) {
+        return new PeerLeaseRequest(round, node, id, runId, timing, election, restart);
+    }
+
     public byte[] encode() {
         return WireFormat.encode(FORMAT, this);
     }

@@ -3,6 +3,7 @@ package io.slotkeeper.core.repair;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -26,7 +27,7 @@ final class ReplicateCondition {
 
     static boolean applies(RepairCase c) {
         ObservedNode primary = c.shard().primary();
-        if (c.isPrimaryOfMap() || c.reported().primary().equals(Optional.of(primary.id()))) {
+        if (c.isPrimaryOfMap() || (c.reported().primary().equals(Optional.of(primary.id())) && !needsAddress(c))) {
             return false;
         }
         if (isBarred(c)) {
@@ -44,6 +45,15 @@ final class ReplicateCondition {
         return !hasOwnKeys
                 && (c.shard().blocksFullSyncs() || !c.shard().data().isForeign(primary))
                 && c.attach().isPermitted();
+    }
+
+    /** A replica is given the IP address of a primary that has a host name, and again when that address changes. */
+    private static boolean needsAddress(RepairCase c) {
+        return c.observed()
+                        .condition()
+                        .filter(NodeCondition::needsPrimaryAddress)
+                        .isPresent()
+                && c.servingPrimary().isPresent();
     }
 
     private static boolean isBarred(RepairCase c) {

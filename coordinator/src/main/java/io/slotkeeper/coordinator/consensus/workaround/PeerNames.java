@@ -1,12 +1,11 @@
 package io.slotkeeper.coordinator.consensus.workaround;
 
+import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.net.UrlAuthority;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
 import org.apache.ratis.thirdparty.io.grpc.NameResolver;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
@@ -15,32 +14,32 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 
 /**
- * Lets Ratis connect to peers whose host names have an underscore, which gRPC's DNS resolver rejects. That resolver
- * still handles all other names.
+ * Makes gRPC resolve the host names of Ratis peers with {@link HostNames}. Its own resolver loses a peer while the name server is
+ * silent, and rejects names with an underscore.
  */
-public final class UnderscoreNames extends NameResolverProvider {
+public final class PeerNames extends NameResolverProvider {
     /** One above the priority of gRPC's DNS resolver. */
     private static final int PRIORITY = 6;
 
     private final NameResolverProvider dns;
 
-    private UnderscoreNames(NameResolverProvider dns) {
+    private PeerNames(NameResolverProvider dns) {
         this.dns = dns;
     }
 
     /** Takes effect for all channels that this process creates later. Call it once. */
     public static void register() {
         NameResolverRegistry registry = NameResolverRegistry.getDefaultRegistry();
-        registry.register(new UnderscoreNames(registry.getProviderForScheme("dns")));
+        registry.register(new PeerNames(registry.getProviderForScheme("dns")));
     }
 
     @Override
     public NameResolver newNameResolver(URI target, NameResolver.Args args) {
         // The target is dns:///HOST:PORT.
-        if (!target.toString().contains("_")) {
-            return dns.newNameResolver(target, args);
-        }
-        return new Resolver(UrlAuthority.of(URI.create("/" + target.getPath())).orElseThrow(), args);
+        return UrlAuthority.of(URI.create("/" + target.getRawPath()))
+                .filter(peer -> !HostNames.isAddress(peer.host()))
+                .<NameResolver>map(peer -> new Resolver(peer, args))
+                .orElseGet(() -> dns.newNameResolver(target, args));
     }
 
     @Override
@@ -58,7 +57,7 @@ public final class UnderscoreNames extends NameResolverProvider {
         return PRIORITY;
     }
 
-    /** Looks the name up whenever gRPC asks, which it does after each lost connection or failed lookup. */
+    /** Answers whenever gRPC asks, which it does after each lost connection or failed lookup. */
     private static final class Resolver extends NameResolver {
         private final UrlAuthority peer;
         private final Args args;
@@ -83,24 +82,32 @@ public final class UnderscoreNames extends NameResolverProvider {
 
         @Override
         public void refresh() {
-            args.getOffloadExecutor().execute(() -> {
-                ResolutionResult result = ResolutionResult.newBuilder()
-                        .setAddressesOrError(lookUp())
-                        .build();
-                args.getSynchronizationContext().execute(() -> listener.onResult2(result));
-            });
+            List<InetAddress> known = HostNames.SYSTEM.known(peer.host());
+            if (known.isEmpty()) {
+                var unused = HostNames.SYSTEM
+                        .lookUp(peer.host())
+                        .whenComplete((found, failure) -> report(failure == null ? groups(found) : unknown(failure)));
+            } else {
+                report(groups(known));
+            }
         }
 
-        private StatusOr<List<EquivalentAddressGroup>> lookUp() {
-            try {
-                return StatusOr.fromValue(Stream.of(InetAddress.getAllByName(peer.host()))
-                        .map(address -> new EquivalentAddressGroup(new InetSocketAddress(address, peer.port())))
-                        .toList());
-            } catch (UnknownHostException e) {
-                return StatusOr.fromStatus(Status.UNAVAILABLE
-                        .withDescription("Unable to resolve host " + peer.host())
-                        .withCause(e));
-            }
+        private void report(StatusOr<List<EquivalentAddressGroup>> addresses) {
+            ResolutionResult result =
+                    ResolutionResult.newBuilder().setAddressesOrError(addresses).build();
+            args.getSynchronizationContext().execute(() -> listener.onResult2(result));
+        }
+
+        private StatusOr<List<EquivalentAddressGroup>> groups(List<InetAddress> addresses) {
+            return StatusOr.fromValue(addresses.stream()
+                    .map(address -> new EquivalentAddressGroup(new InetSocketAddress(address, peer.port())))
+                    .toList());
+        }
+
+        private StatusOr<List<EquivalentAddressGroup>> unknown(Throwable failure) {
+            return StatusOr.fromStatus(Status.UNAVAILABLE
+                    .withDescription("Unable to resolve host " + peer.host())
+                    .withCause(failure));
         }
 
         @Override
