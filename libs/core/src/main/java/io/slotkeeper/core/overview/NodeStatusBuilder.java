@@ -14,7 +14,6 @@ import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -120,19 +119,13 @@ final class NodeStatusBuilder {
                 report.nodeState(),
                 -1,
                 false,
-                problem == NodeProblem.NONE ? whyUnregistered(report) : problem.text(),
+                problem == NodeProblem.NONE ? "not registered yet" : problem.text(),
                 context.heartbeats()
                         .latest(report.identity())
                         .flatMap(Heartbeat::group)
                         .filter(group -> problem != NodeProblem.CLUSTER_DISABLED),
                 NodeCondition.DEFAULT_PRIORITY,
                 false);
-    }
-
-    private static String whyUnregistered(AgentReport report) {
-        return report.nodeState().filter(ReportedNodeState::isStandalone).isPresent()
-                ? "not registered yet"
-                : "not registered yet";
     }
 
     private String note(ObservedNode observed, ProcessState process, NodeProblem problem) {
