@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-blackbox</artifactId>
   <name>Slotkeeper black-box suite</name>
-  <description>Tests only: pairs of faults against the packaged product, judged from outside.</description>
+  <description>Tests only: pairs of faults and the differential suite, which judge the packaged product from outside.</description>
 
   <properties>
     <layer.may-use>io.slotkeeper:*:*:pom</layer.may-use>

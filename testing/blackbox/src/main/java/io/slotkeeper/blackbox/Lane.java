@@ -2,7 +2,6 @@ package io.slotkeeper.blackbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.slotkeeper.blackbox.lab.Sandbox;
 import io.slotkeeper.blackbox.plan.Round;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,14 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Runs rounds one after another. It replaces its installation after a failed round, or to change the layout. */
 record Lane(Options options, Path launcher, Schedule schedule, Results results, PrintStream out) {
-    /** Far longer than all timeouts of a round together. */
-    private static final long ROUND_MINUTES = 15;
-
     void run() {
         for (Optional<Round> first = schedule.open(); first.isPresent(); first = schedule.open()) {
             try {
@@ -33,9 +28,9 @@ record Lane(Options options, Path launcher, Schedule schedule, Results results, 
     }
 
     private void runInstallation(Round first) throws IOException {
-        Process worker = new ProcessBuilder(Sandbox.around(workerCommand()))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        List<String> arguments = new ArrayList<>(List.of(launcher.toString()));
+        arguments.addAll(options.arguments());
+        Process worker = Workers.start(Worker.class, arguments);
         try (BufferedReader replies = worker.inputReader(UTF_8);
                 PrintStream requests = new PrintStream(worker.getOutputStream(), true, UTF_8)) {
             Optional<Round> round = Optional.of(first);
@@ -55,21 +50,9 @@ record Lane(Options options, Path launcher, Schedule schedule, Results results, 
     }
 
     private RoundResult await(Process worker, BufferedReader replies, Round round) throws IOException {
-        CompletableFuture<Void> deadline = CompletableFuture.runAsync(
-                worker.toHandle()::destroyForcibly, CompletableFuture.delayedExecutor(ROUND_MINUTES, TimeUnit.MINUTES));
-        String line = replies.readLine();
-        deadline.cancel(false);
-        return line == null ? RoundResult.error(options, round, "the worker crashed or hung") : RoundResult.parse(line);
-    }
-
-    private List<String> workerCommand() {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xmx256m"));
-        command.addAll(List.of(
-                "-cp", System.getProperty("java.class.path"), "-Dslotkeeper.blackbox.module=" + Options.module()));
-        command.addAll(List.of(Worker.class.getName(), launcher.toString()));
-        command.addAll(options.arguments());
-        return command;
+        Optional<String> line = Workers.readLine(worker, replies);
+        return line.isEmpty()
+                ? RoundResult.error(options, round, "the worker crashed or hung")
+                : RoundResult.parse(line.get());
     }
 }

@@ -8,9 +8,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 
 /** The black-box fault suite. docs/design/tests.md describes it, and {@link Options#USAGE} its command line. */
 public final class Main {
@@ -18,7 +16,11 @@ public final class Main {
 
     public static void main(String[] arguments) {
         try {
-            System.exit(run(Options.parse(List.of(arguments)), System.out) ? 0 : 1);
+            List<String> words = List.of(arguments);
+            boolean passed = words.indexOf("differential") == 0
+                    ? DifferentialSuite.run(words.subList(1, words.size()), System.out)
+                    : run(Options.parse(words), System.out);
+            System.exit(passed ? 0 : 1);
         } catch (IllegalArgumentException | IOException e) {
             System.err.println(e.getMessage());
             System.exit(2);
@@ -47,7 +49,8 @@ public final class Main {
         out.printf(
                 "Seed %d: %d of %d rounds to run. Failed rounds are saved in %s.%n",
                 options.seed(), pending.size(), options.rounds().size(), options.logs());
-        runAll(new Lane(options, prepare(options), new Schedule(pending), results, out), options.parallel());
+        Lane lane = new Lane(options, prepare(options), new Schedule(pending), results, out);
+        Workers.inParallel(options.parallel(), lane::run);
         out.println("\n" + results.summary(options));
         return results.finished(options).stream().allMatch(RoundResult::passed);
     }
@@ -64,12 +67,5 @@ public final class Main {
             throw new IOException("The server does not run: " + server.output());
         }
         return launcher;
-    }
-
-    private static void runAll(Lane lane, int parallel) {
-        Stream.generate(() -> CompletableFuture.runAsync(lane::run, job -> new Thread(job, "lane").start()))
-                .limit(parallel)
-                .toList()
-                .forEach(CompletableFuture::join);
     }
 }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 record Options(Map<String, String> values) {
     static final String USAGE = """
             Usage: testing/blackbox/run [OPTION...]
+                   testing/blackbox/run differential --help
 
               --launcher PATH     a slotkeeper launcher, or an archive to unpack (the archive in dist/target)
               --server PATH       the Redis or Valkey binary (redis-server)
@@ -57,13 +58,17 @@ record Options(Map<String, String> values) {
     private static final List<String> REPLAYED = List.of("launcher", "server", "safety", "mode", "agent-pids", "seed");
 
     static Options parse(List<String> arguments) {
+        return parse(arguments, FLAGS, SETTINGS);
+    }
+
+    static Options parse(List<String> arguments, Set<String> flags, Set<String> settings) {
         Map<String, String> values = new TreeMap<>();
         for (Iterator<String> words = arguments.iterator(); words.hasNext(); ) {
             String word = words.next();
             String name = word.startsWith("--") ? word.substring(2) : "";
-            if (FLAGS.contains(name)) {
+            if (flags.contains(name)) {
                 values.put(name, "");
-            } else if (SETTINGS.contains(name) && words.hasNext()) {
+            } else if (settings.contains(name) && words.hasNext()) {
                 values.put(name, words.next());
             } else {
                 throw new IllegalArgumentException(word + " is no option, or lacks its value; see --help");

@@ -12,6 +12,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** A RESP2 connection that opens on first use, and again after an error. Not thread-safe. */
 public final class Resp implements AutoCloseable {
@@ -19,10 +20,17 @@ public final class Resp implements AutoCloseable {
 
     private final InetSocketAddress address;
     private final int timeoutMillis;
+    private final String password;
     private Socket socket;
     private InputStream input;
 
     public Resp(String host, int port, int timeoutMillis) {
+        this(host, port, timeoutMillis, "");
+    }
+
+    /** An empty password sends no {@code AUTH}, and a timeout of 0 waits without a limit. */
+    public Resp(String host, int port, int timeoutMillis, String password) {
+        this.password = password;
         this.address = new InetSocketAddress(host, port);
         this.timeoutMillis = timeoutMillis;
     }
@@ -33,29 +41,47 @@ public final class Resp implements AutoCloseable {
 
     /** Returns a string, a long, a list or null. An error reply is an {@link IOException}. */
     public Object call(String... command) throws IOException {
-        Object reply;
+        return pipeline(List.of(List.of(command))).get(0);
+    }
+
+    /** Sends the commands in one packet, and returns their replies. Any error reply is an {@link IOException}. */
+    public List<Object> pipeline(List<List<String>> commands) throws IOException {
+        List<Object> replies;
         try {
-            send(command);
-            reply = read();
+            if (socket == null) {
+                connect();
+            }
+            socket.getOutputStream()
+                    .write(commands.stream()
+                            .map(Resp::encode)
+                            .collect(Collectors.joining())
+                            .getBytes(UTF_8));
+            replies = readArray(commands.size());
         } catch (IOException e) {
             close();
             throw e;
         }
-        if (reply instanceof IOException error) {
-            throw error;
+        for (Object reply : replies) {
+            if (reply instanceof IOException error) {
+                throw error;
+            }
         }
-        return reply;
+        return replies;
     }
 
-    private void send(String... command) throws IOException {
-        if (socket == null) {
-            socket = new Socket(Proxy.NO_PROXY);
-            socket.setSoTimeout(timeoutMillis);
-            socket.setTcpNoDelay(true);
-            socket.connect(address, timeoutMillis);
-            input = new BufferedInputStream(socket.getInputStream());
+    private void connect() throws IOException {
+        socket = new Socket(Proxy.NO_PROXY);
+        socket.setSoTimeout(timeoutMillis);
+        socket.setTcpNoDelay(true);
+        socket.connect(address, timeoutMillis);
+        input = new BufferedInputStream(socket.getInputStream());
+        if (!password.isEmpty()) {
+            call("AUTH", password);
         }
-        StringBuilder text = new StringBuilder("*" + command.length + "\r\n");
+    }
+
+    private static String encode(List<String> command) {
+        StringBuilder text = new StringBuilder("*" + command.size() + "\r\n");
         for (String word : command) {
             text.append('$')
                     .append(word.getBytes(UTF_8).length)
@@ -63,7 +89,7 @@ public final class Resp implements AutoCloseable {
                     .append(word)
                     .append("\r\n");
         }
-        socket.getOutputStream().write(text.toString().getBytes(UTF_8));
+        return text.toString();
     }
 
     private Object read() throws IOException {

@@ -16,6 +16,7 @@ public final class Workload implements AutoCloseable {
     private static final long PROBE_MILLIS = 50;
     private static final long SENTINEL_MILLIS = 200;
     private static final long POLL_MILLIS = 600;
+    private static final int TIMEOUT_MILLIS = 1_000;
 
     private final List<CompletableFuture<Void>> clients = new ArrayList<>();
     private final MapFollower maps;
@@ -44,9 +45,9 @@ public final class Workload implements AutoCloseable {
                 // Each coordinator is the first choice of one client, so a fault of any of them meets a client.
                 List<Host> order = new ArrayList<>(coordinators);
                 Collections.rotate(order, -coordinators.indexOf(coordinator));
-                repeat(
-                        SENTINEL_MILLIS,
-                        new SentinelWriter(recorder, "r" + round + "-sentinel-" + coordinator.name(), order));
+                String name = "r" + round + "-sentinel-" + coordinator.name();
+                Discovery sentinels = new Discovery.Sentinels(order, installation.servers());
+                repeat(SENTINEL_MILLIS, new DiscoveringWriter(recorder, name, sentinels, TIMEOUT_MILLIS, ""));
             }
             Wait.millis(POLL_MILLIS / coordinators.size());
         }

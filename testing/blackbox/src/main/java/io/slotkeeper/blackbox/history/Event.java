@@ -14,7 +14,9 @@ public sealed interface Event {
     /** How a client finds the primary. */
     enum Client {
         SLOT_MAP,
-        SENTINEL
+        SENTINEL,
+        CLUSTER_SLOTS,
+        ROLE_CHECK
     }
 
     enum Outcome {

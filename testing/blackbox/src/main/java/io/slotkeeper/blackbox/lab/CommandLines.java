@@ -7,16 +7,11 @@ import java.util.stream.Collectors;
 
 /** How the docs tell an operator to start each process. */
 record CommandLines(Product product, Layout layout, List<Host> coordinators) {
-    private static final String BOOT_GUARD =
-            "--min-replicas-to-write 255 --repl-diskless-sync yes --repl-diskless-sync-delay 999999999";
-    private static final String CLUSTER_MODE = "--cluster-enabled yes --cluster-replica-no-failover yes"
-            + " --cluster-allow-replica-migration no --cluster-require-full-coverage no";
-
     List<String> server(Host host) {
         List<String> command = new ArrayList<>(List.of(product.server()));
-        add(command, "--dir %s --protected-mode no --appendonly yes %s".formatted(host.data(), BOOT_GUARD));
+        add(command, "--dir %s --protected-mode no --appendonly yes %s".formatted(host.data(), Product.BOOT_GUARD));
         if (layout.cluster()) {
-            add(command, CLUSTER_MODE);
+            add(command, Product.CLUSTER_MODE);
         }
         return command;
     }

@@ -49,6 +49,16 @@ final class Disk {
         powerLost = true;
     }
 
+    /** Takes every free block. Both commands end with ENOSPC, and keep what they have allocated. */
+    void fill() {
+        Shell.attempt(new ProcessBuilder("sh", "-c", "fallocate -l 1G filler; cat /dev/zero >>filler")
+                .directory(directory.toFile()));
+    }
+
+    void free() {
+        Shell.run("rm", directory.resolve("filler").toString());
+    }
+
     void erase() {
         blank = true;
     }

@@ -2,15 +2,16 @@ package io.slotkeeper.blackbox.lab;
 
 import io.slotkeeper.blackbox.plan.Part;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /** A machine that runs either a coordinator, or a server and its agent. Only one thread injects and heals faults. */
 public final class Host {
     private final String name;
     private final Network network;
     private final Disk disk;
-    private final Map<Part, Service> services = new TreeMap<>();
+    private final Map<Part, Service> services = new ConcurrentSkipListMap<>();
     private boolean powered = true;
     private volatile boolean diskReplaced;
 
@@ -28,6 +29,11 @@ public final class Host {
         return network.address();
     }
 
+    /** Resolves only while a {@link NameServer} runs. */
+    public String dnsName() {
+        return name + ".test";
+    }
+
     public Network network() {
         return network;
     }
@@ -36,11 +42,15 @@ public final class Host {
         return services.get(part);
     }
 
-    Map<Part, Service> services() {
-        return services;
+    public Map<Part, Service> services() {
+        return Collections.unmodifiableMap(services);
     }
 
-    Path data() {
+    void install(Part part, Service service) {
+        services.put(part, service);
+    }
+
+    public Path data() {
         return disk.data();
     }
 
@@ -53,6 +63,14 @@ public final class Host {
         service(owner).kill();
         disk.erase();
         diskReplaced = true;
+    }
+
+    public void fillDisk() {
+        disk.fill();
+    }
+
+    public void freeDisk() {
+        disk.free();
     }
 
     public void cutPower() {

@@ -9,13 +9,16 @@ public final class Network {
     private static final String BRIDGE = "lan";
     private static final String SUBNET = "10.0.0.";
 
+    /** The address of the clients, which are outside of all hosts. */
+    static final String CLIENT_ADDRESS = SUBNET + "254";
+
     private final String host;
     private final String address;
 
     static void createBridge() {
         // Without an address of its own, a bridge borrows that of a port, and changes it when that host is unplugged.
         Shell.run("ip", "link", "add", BRIDGE, "up", "address", "02:00:00:00:00:01", "type", "bridge");
-        Shell.run("ip", "address", "add", SUBNET + "254/24", "dev", BRIDGE);
+        Shell.run("ip", "address", "add", CLIENT_ADDRESS + "/24", "dev", BRIDGE);
     }
 
     Network(String host, int number) {

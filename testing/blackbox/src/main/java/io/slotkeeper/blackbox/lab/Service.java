@@ -43,6 +43,14 @@ public final class Service {
         signal("TERM");
     }
 
+    public synchronized boolean isRunning() {
+        return process != null && process.isAlive();
+    }
+
+    public synchronized void killChildren() {
+        process.children().forEach(ProcessHandle::destroyForcibly);
+    }
+
     public synchronized void freeze() {
         frozen = true;
         signal("STOP");
@@ -62,7 +70,7 @@ public final class Service {
     }
 
     /** Ends all faults of the process. */
-    synchronized void release() {
+    public synchronized void release() {
         if (frozen) {
             signal("CONT");
         }
@@ -73,7 +81,7 @@ public final class Service {
 
     /** Starts the process if it should run and does not, and returns whether it did. */
     synchronized boolean supervise() {
-        if (held || (process != null && process.isAlive())) {
+        if (held || isRunning()) {
             return false;
         }
         try {

@@ -8,6 +8,7 @@ import io.slotkeeper.blackbox.history.Event.Write;
 import io.slotkeeper.blackbox.history.History;
 import io.slotkeeper.blackbox.lab.Host;
 import io.slotkeeper.blackbox.lab.Installation;
+import io.slotkeeper.blackbox.lab.Lab;
 import io.slotkeeper.blackbox.lab.Shell;
 import io.slotkeeper.blackbox.plan.Part;
 import java.io.IOException;
@@ -23,25 +24,34 @@ public final class Evidence {
     private Evidence() {}
 
     public static void save(Path directory, Installation installation, History history) throws IOException {
-        Files.createDirectories(directory);
         installation.coordinators().forEach(host -> host.service(Part.COORDINATOR)
                 .dumpThreads());
-        Files.write(
-                directory.resolve("history.txt"),
-                history.events().stream().map(Event::toString).toList());
-        Files.write(directory.resolve("timeline.txt"), timeline(history));
-        for (Host coordinator : installation.coordinators()) {
+        Files.createDirectories(directory);
+        Files.writeString(
+                directory.resolve("status.txt"), installation.cli("status").output() + "\n");
+        saveStatus(directory, installation.coordinators());
+        saveLogs(directory, history);
+    }
+
+    /** Saves the status and the history that the coordinators report. */
+    public static void saveStatus(Path directory, List<Host> coordinators) throws IOException {
+        for (Host coordinator : coordinators) {
             Files.writeString(
                     directory.resolve(coordinator.name() + "-status.json"),
                     Rest.get(coordinator, "/v1/status").text());
         }
         Files.writeString(
-                directory.resolve("status.txt"), installation.cli("status").output() + "\n");
-        Files.writeString(
                 directory.resolve("product-history.json"),
-                Rest.getFromAny(installation.coordinators(), "/v1/history?limit=1000")
-                        .toPrettyString());
-        Shell.run("cp", "-rT", Installation.LOGS.toString(), directory.toString());
+                Rest.getFromAny(coordinators, "/v1/history?limit=1000").toPrettyString());
+    }
+
+    /** Saves what the clients saw, and the logs of all processes. */
+    public static void saveLogs(Path directory, History history) throws IOException {
+        Files.write(
+                directory.resolve("history.txt"),
+                history.events().stream().map(Event::toString).toList());
+        Files.write(directory.resolve("timeline.txt"), timeline(history));
+        Shell.run("cp", "-rT", Lab.LOGS.toString(), directory.toString());
     }
 
     /** The history without the requests that had the same result as the client's previous one. */
