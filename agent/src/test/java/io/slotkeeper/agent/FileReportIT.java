@@ -48,7 +48,7 @@ class FileReportIT {
             DataReport second = harness.awaitData(0, data -> !data.runId().equals(first.runId()));
             assertThat(second.files().orderlyPredecessors())
                     .containsExactly(first.files().process());
-            assertThat(second.files().aofEnd()).contains(new AofEnd(2, 1));
+            assertThat(second.files().aofEnd()).contains(new AofEnd(3, 0));
 
             harness.restart(0);
             DataReport third = harness.awaitData(0, data -> !data.runId().equals(second.runId()));

@@ -27,6 +27,8 @@ public final class AofReader {
     private static final Pattern INCREMENTAL_FILE =
             Pattern.compile("^file (\\S+) seq \\d+ type i\\b", Pattern.MULTILINE);
 
+    private static final Pattern BASE_FILE = Pattern.compile("^file (\\S+) seq \\d+ type b\\b", Pattern.MULTILINE);
+
     /** Each node frames the same writes in its own way. */
     private static final Set<String> FRAMING = Set.of("SELECT", "MULTI", "EXEC");
 
@@ -41,27 +43,42 @@ public final class AofReader {
      *
      * @param manifest the file that lists the AOF's parts, which are in the same directory
      * @param marker the last argument of the marker's command
+     * @param bytes the size of all parts that the server has reported. What it has appended since is ignored
      * @throws IOException if a file cannot be read, or does not consist of complete commands
      */
-    static Optional<AofEnd> endAfter(Path manifest, String marker) throws IOException {
+    static Optional<AofEnd> endAfter(Path manifest, String marker, long bytes) throws IOException {
         List<Path> parts = incrementalFiles(manifest);
         for (int i = parts.size() - 1; i >= 0; i--) {
             OptionalLong at = findLast(parts.get(i), marker + "\r\n", Long.MAX_VALUE);
             if (at.isPresent()) {
-                AofEnd end = count(parts.get(i), at.getAsLong() + marker.length() + 2, AofEnd.AT_MARKER);
-                for (Path later : parts.subList(i + 1, parts.size())) {
-                    end = count(later, 0, end);
+                long from = at.getAsLong() + marker.length() + 2;
+                long left = bytes - from - sizeOf(listed(manifest, BASE_FILE)) - sizeOf(parts.subList(0, i));
+                Counter counter = new Counter();
+                for (Path part : parts.subList(i, parts.size())) {
+                    left -= counter.read(part, from, left);
+                    from = 0;
                 }
-                return Optional.of(end);
+                return Optional.of(new AofEnd(counter.writes, counter.uncertain));
             }
         }
         return Optional.empty();
     }
 
+    private static long sizeOf(List<Path> files) throws IOException {
+        long bytes = 0;
+        for (Path file : files) {
+            bytes += Files.size(file);
+        }
+        return bytes;
+    }
+
     /** Returns the parts of an AOF that consist of commands, oldest first. */
     public static List<Path> incrementalFiles(Path manifest) throws IOException {
-        return INCREMENTAL_FILE
-                .matcher(Files.readString(manifest, StandardCharsets.ISO_8859_1))
+        return listed(manifest, INCREMENTAL_FILE);
+    }
+
+    private static List<Path> listed(Path manifest, Pattern type) throws IOException {
+        return type.matcher(Files.readString(manifest, StandardCharsets.ISO_8859_1))
                 .results()
                 .map(listed -> manifest.resolveSibling(listed.group(1)))
                 .toList();
@@ -85,16 +102,39 @@ public final class AofReader {
         }
     }
 
-    private static AofEnd count(Path file, long from, AofEnd before) throws IOException {
-        try (FileChannel channel = FileChannel.open(file)) {
-            InputStream in = new BufferedInputStream(Channels.newInputStream(channel.position(from)), CHUNK_BYTES);
-            CommandStream commands = new CommandStream(in, MAX_NAME_BYTES, 1);
-            AofEnd end = before;
-            for (var command = commands.next(); command.isPresent(); command = commands.next()) {
-                String name = command.get().name();
-                end = FRAMING.contains(name) ? end : end.followedBy(DELETIONS.contains(name));
+    /** A new process writes {@code SELECT} first, so only the deletions between that and the end can be its own. */
+    private static final class Counter {
+
+        long writes;
+        long uncertain;
+        private boolean selected;
+
+        /** Counts the commands that start within the limit, and returns their bytes. */
+        long read(Path file, long from, long limit) throws IOException {
+            try (FileChannel channel = FileChannel.open(file)) {
+                InputStream in = new BufferedInputStream(Channels.newInputStream(channel.position(from)), CHUNK_BYTES);
+                CommandStream commands = new CommandStream(in, MAX_NAME_BYTES, 1);
+                while (commands.position() < limit) {
+                    Optional<CommandStream.Command> command = commands.next();
+                    if (command.isEmpty()) {
+                        break;
+                    }
+                    count(command.get().name());
+                }
+                return commands.position();
             }
-            return end;
+        }
+
+        private void count(String name) {
+            if (FRAMING.contains(name)) {
+                selected |= name.equals("SELECT");
+            } else if (selected && DELETIONS.contains(name)) {
+                uncertain++;
+            } else {
+                writes += uncertain + 1;
+                uncertain = 0;
+                selected = false;
+            }
         }
     }
 }

@@ -45,12 +45,14 @@ final class FileWatch {
     /**
      * Returns the report about a process. Never fails.
      *
+     * @param ownDeletions the keys that the process has expired or evicted, read before {@code persistence}
      * @param settings the reply to {@link #SETTINGS}
      * @param atRest the history in the node's data, if the node receives no writes
      */
     Future<FileReport> read(
             InfoReply server,
             InfoReply persistence,
+            long ownDeletions,
             Map<String, String> settings,
             Optional<ReplicationHistory> atRest) {
         Optional<ServerProcess> known =
@@ -75,7 +77,7 @@ final class FileWatch {
                         exits.result().current(),
                         syncsEveryWrite,
                         exits.result().predecessors(),
-                        end.result()));
+                        end.result().map(counted -> counted.withoutOwnDeletions(ownDeletions))));
     }
 
     /** After a full sync, or when it is turned on, the AOF lacks the data until a rewrite has succeeded. */
@@ -96,10 +98,11 @@ final class FileWatch {
                 process.directory(),
                 settings.getOrDefault("appenddirname", ""),
                 settings.get("appendfilename") + ".manifest");
+        long bytes = persistence.number("aof_current_size", Long.MAX_VALUE);
         return aofEnd.of(
-                new AofState(process.runId(), persistence.number("aof_current_size", -1), history),
+                new AofState(process.runId(), bytes, history),
                 process,
-                files -> AofReader.endAfter(files.resolve(manifest.toString()), HistoryMarker.code(history)));
+                files -> AofReader.endAfter(files.resolve(manifest.toString()), HistoryMarker.code(history), bytes));
     }
 
     /** The result of an inspection, which is repeated only when its key changes. */

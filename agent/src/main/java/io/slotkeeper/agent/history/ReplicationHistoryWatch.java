@@ -42,6 +42,7 @@ public final class ReplicationHistoryWatch {
     private static final List<Request> QUERIES = List.of(
             NodeRequests.INFO_SERVER,
             NodeRequests.INFO_REPLICATION,
+            NodeRequests.of("INFO", "stats"),
             NodeRequests.of("INFO", "persistence"),
             NodeRequests.of("FUNCTION", "LIST", "LIBRARYNAME", HistoryMarker.LIBRARY, "WITHCODE"),
             FileWatch.SETTINGS);
@@ -60,6 +61,9 @@ public final class ReplicationHistoryWatch {
     private long lastCheckNanos = System.nanoTime() - CHECK_INTERVAL_NANOS;
     /** The node's {@code rdb_changes_since_last_save} right after the last marker was written. */
     private long changesAtLastMarker = -1;
+
+    private long aofRewrites;
+    private int connectedReplicas;
 
     /**
      * Creates the watch without sending anything.
@@ -111,7 +115,7 @@ public final class ReplicationHistoryWatch {
 
     private Future<Void> check(ReportedNodeState nodeState) {
         return query().compose(replies -> {
-            if (replies.subList(0, 3).stream().anyMatch(NodeReply::isError)) {
+            if (replies.subList(0, 4).stream().anyMatch(NodeReply::isError)) {
                 return Future.succeededFuture();
             }
             InfoReply server = InfoReply.parse(replies.get(0).text());
@@ -120,14 +124,18 @@ public final class ReplicationHistoryWatch {
                 // The two connections lead to different processes, so one of them is about to break.
                 return Future.succeededFuture();
             }
-            InfoReply persistence = InfoReply.parse(replies.get(2).text());
-            Optional<ReplicationHistory> history = parseHistory(replies.get(3));
+            InfoReply stats = InfoReply.parse(replies.get(2).text());
+            InfoReply persistence = InfoReply.parse(replies.get(3).text());
+            Optional<ReplicationHistory> history = parseHistory(replies.get(4));
             DataReport read = report(server, replication, history);
             diagnoseLink(replication, server.number("uptime_in_seconds", 0));
             return files.read(
                             server,
                             persistence,
-                            replies.get(4).fields(),
+                            dataTracker.hasSynced()
+                                    ? 0
+                                    : stats.number("expired_keys", 0) + stats.number("evicted_keys", 0),
+                            replies.get(5).fields(),
                             history.filter(any -> DataTracker.isAtRest(nodeState, read)))
                     .compose(known -> onRead(nodeState, read.withFiles(known), replication, persistence));
         });
@@ -139,6 +147,15 @@ public final class ReplicationHistoryWatch {
         // A save resets the count of changes.
         dataTracker.onChangeCount(changes + (persistence.number("rdb_last_save_time", 0) << 30));
         publish(report, replication);
+        // A rewrite moves the marker into the base of an AOF, where nothing shows what follows it. A full sync causes a
+        // rewrite.
+        long rewrites = persistence.number("aof_rewrites", 0);
+        int replicas = replication.responsiveReplicas();
+        if (rewrites != aofRewrites || replicas > connectedReplicas) {
+            changesAtLastMarker = -1;
+        }
+        aofRewrites = rewrites;
+        connectedReplicas = replicas;
         boolean due = report.history().isPresent()
                 && (changes != changesAtLastMarker || dataTracker.isUnmarked())
                 && dataTracker.mayWriteMarker(nodeState)

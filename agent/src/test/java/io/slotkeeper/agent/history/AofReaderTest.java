@@ -19,6 +19,8 @@ class AofReaderTest {
     private static final String MARKER = "return 'aaaaaaaaaaaa:7:1'";
     private static final String LOAD = command("FUNCTION", "LOAD", "REPLACE", MARKER);
 
+    private static final String BASE = "REDIS0010";
+
     @TempDir
     Path directory;
 
@@ -51,13 +53,34 @@ class AofReaderTest {
         assertThatIOException().isThrownBy(() -> end(LOAD + "*3\r\n$3\r\nSET\r\n$1\r\n"));
     }
 
+    @Test
+    void onlyDeletionsAfterASelectMayBeThoseOfARestartedProcess() throws IOException {
+        String deletion = command("DEL", "a");
+
+        assertThat(end(LOAD + deletion.repeat(5) + command("SELECT", "0") + deletion.repeat(100)))
+                .contains(new AofEnd(5, 100));
+    }
+
+    @Test
+    void ignoresWhatTheServerHasAppendedSinceItsReport() throws IOException {
+        String reported = LOAD + command("SET", "a", "1");
+
+        assertThat(endAt(BASE.length() + reported.length(), reported + command("DEL", "a")))
+                .contains(new AofEnd(1, 0));
+    }
+
     private Optional<AofEnd> end(String... parts) throws IOException {
+        return endAt(Long.MAX_VALUE, parts);
+    }
+
+    private Optional<AofEnd> endAt(long bytes, String... parts) throws IOException {
+        Files.writeString(directory.resolve("a.1.base.rdb"), BASE);
         StringBuilder manifest = new StringBuilder("file a.1.base.rdb seq 1 type b\n");
         for (int i = 0; i < parts.length; i++) {
             Files.writeString(directory.resolve("a." + i + ".incr.aof"), parts[i]);
             manifest.append("file a." + i + ".incr.aof seq " + i + " type i startoffset 0\n");
         }
-        return AofReader.endAfter(Files.writeString(directory.resolve("a.manifest"), manifest), MARKER);
+        return AofReader.endAfter(Files.writeString(directory.resolve("a.manifest"), manifest), MARKER, bytes);
     }
 
     private static String command(String... words) {

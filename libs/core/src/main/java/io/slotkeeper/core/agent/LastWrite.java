@@ -2,13 +2,14 @@ package io.slotkeeper.core.agent;
 
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.safety.ReplicationHistory;
+import io.slotkeeper.core.safety.StreamOffset;
 
 /**
  * Tracks an upper bound for the replication offset of a node's last write. The offset of an idle shard also grows,
  * because the primary sends PINGs. A PING can be recognised because it is shorter than any write, and PINGs are seconds
  * apart.
  */
-final class LastWrite {
+public final class LastWrite {
     private String currentReplicationId = "";
     private long latestOffset;
     private long lastWriteOffset;
@@ -17,7 +18,7 @@ final class LastWrite {
      * Records an offset that the node has reported. Ignores older offsets, because replies on two connections can
      * arrive out of order.
      */
-    void onOffset(String replicationId, long offset) {
+    public void onOffset(String replicationId, long offset) {
         boolean sameHistory = currentReplicationId.equals(replicationId);
         if (sameHistory && offset <= latestOffset) {
             return;
@@ -29,8 +30,13 @@ final class LastWrite {
         latestOffset = offset;
     }
 
+    /** Returns the offset after which there has been no write. */
+    public StreamOffset end() {
+        return new StreamOffset(currentReplicationId, lastWriteOffset);
+    }
+
     /** Returns whether the last write is known to be the marker of the given replication history. */
-    boolean isMarkerOf(ReplicationHistory history) {
+    public boolean isMarkerOf(ReplicationHistory history) {
         return history.last()
                 .filter(point -> currentReplicationId.startsWith(point.idPrefix()))
                 .map(point -> lastWriteOffset - point.offset() - HistoryMarker.bytes(history))

@@ -10,9 +10,7 @@ public enum Exclusion {
     NOT_A_REPLICA("it is not a replica at the moment"),
     FOLLOWS_ANOTHER("it replicates from another primary"),
     NOT_SYNCED("it has not completed a sync since it started; a manual `failover` can promote it as a last resort"),
-    CUT_OFF(
-            "its replication link had been down for several seconds when the primary failed, and the primary may come back with the"
-                    + " missing writes; it is promoted after five seconds, or at once by a manual `failover`"),
+    STALE("it lacks writes that the primary has had for several seconds, and the primary may come back with them"),
     LAGGING("its replication lag is too large"),
     DRAINED("it is drained for a restart; `drain --undo` makes it eligible again"),
     FORMER_HOLDS_MORE(

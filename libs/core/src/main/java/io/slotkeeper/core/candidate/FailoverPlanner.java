@@ -140,7 +140,7 @@ public record FailoverPlanner(FailoverSettings settings) {
         boolean onlyLag = ranking.view().replicas().stream()
                 .map(ranking::exclusion)
                 .flatMap(Optional::stream)
-                .anyMatch(Exclusion.LAGGING::equals);
+                .anyMatch(exclusion -> exclusion == Exclusion.LAGGING || exclusion == Exclusion.STALE);
         return onlyLag ? SkipReason.REPLICAS_LAG : SkipReason.NO_ELIGIBLE_REPLICA;
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
  * <pre>
  * if the candidate                        the failover waits for a replica that
  * is not known to have all writes         has not yet sent a heartbeat to a new leader
- * has only data that it loaded from disk  has not reported its data, however long that takes
+ * has only data that it loaded from disk  has not reported its data, and may have more
  * </pre>
  */
 public final class PendingReplicas {
@@ -38,6 +38,6 @@ public final class PendingReplicas {
             // history.
             return other.dataAwaited();
         }
-        return !other.isReplacedAtAddress();
+        return !other.isReplacedAtAddress() && !view.data().isAheadOfAbsent(candidate, other);
     }
 }

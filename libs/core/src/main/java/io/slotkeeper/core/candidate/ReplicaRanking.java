@@ -2,6 +2,7 @@ package io.slotkeeper.core.candidate;
 
 import io.slotkeeper.core.diagnosis.ConfirmedWrites;
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.Positions;
 import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.diagnosis.VersionSkew;
@@ -32,7 +33,7 @@ import java.util.Optional;
  * @param primariesByZone the number of other shards' primaries in each zone
  * @param excluded replicas that must not be promoted although they are otherwise healthy
  * @param lastResort whether to include replicas that have not synced with the primary since they started. Their data
- *     from disk may be old, so synced replicas are preferred
+ *     from disk may be old, so synced replicas are preferred. Stale replicas are included too
  * @param preferredZone the zone in which primaries should run; empty for none
  */
 public record ReplicaRanking(
@@ -49,7 +50,8 @@ public record ReplicaRanking(
     public List<ObservedNode> eligible() {
         Comparator<ObservedNode> preference = PrimaryPreference.order(preferredZone);
         boolean lossless = view.primary().isUp() && !lastResort && !view.hasPrimaryRestarted();
-        Comparator<ObservedNode> best = Comparator.comparing((ObservedNode replica) -> lastResort && holdsKeys(replica))
+        Comparator<ObservedNode> best = Comparator.comparing(
+                        (ObservedNode replica) -> lastResort && !Positions.isBlank(view, replica))
                 .thenComparingLong(replica -> lastResort ? view.data().countIncluded(replica) : 0)
                 .thenComparing(ReplicaRanking::isSynced)
                 .thenComparing(replica -> lossless && replica.obstacle().isEmpty())
@@ -76,10 +78,6 @@ public record ReplicaRanking(
         return VersionSkew.olderThan(view, candidate).stream().allMatch(view.primary()::equals);
     }
 
-    private static boolean holdsKeys(ObservedNode replica) {
-        return replica.reportedState().filter(nodeState -> nodeState.keys() > 0).isPresent();
-    }
-
     private static boolean isSynced(ObservedNode replica) {
         return replica.reportedState().filter(ReportedNodeState::synced).isPresent();
     }
@@ -88,9 +86,10 @@ public record ReplicaRanking(
      * Returns whether the replica offers nothing over a primary that is up without its data: the replica is empty, or
      * has already synced from the restarted process.
      */
-    private boolean isNoBetter(ObservedNode replica, ReportedNodeState state) {
+    private boolean isNoBetter(ObservedNode replica) {
         return view.primary().isUp()
-                && (state.keys() == 0 || (view.lagBytes(replica) >= 0 && ShardConditions.primaryLacksData(view)));
+                && (Positions.isBlank(view, replica)
+                        || (view.lagBytes(replica) >= 0 && ShardConditions.primaryLacksData(view)));
     }
 
     /**
@@ -104,21 +103,12 @@ public record ReplicaRanking(
     private boolean isEmptied(ObservedNode replica, ReportedNodeState state) {
         long lag = view.lagBytes(replica);
         return state.keys() == 0
+                && Positions.isBlank(view, replica)
                 && (lag < 0 || (state.offset() <= 1 && lag > MIN_BACKLOG_BYTES))
                 && view.primary()
                         .reportedState()
                         .map(primary -> primary.keys() > 0)
                         .orElse(state.offset() == 1);
-    }
-
-    /**
-     * Returns whether the replica has missed real writes. An idle primary sends only PINGs, which also advance the
-     * offset.
-     */
-    private boolean lacksWrites(ObservedNode replica) {
-        long maxPings = replica.cutOffMillis() / 1000 + 2;
-        long lag = view.lagBytes(replica);
-        return lag < 0 || lag > maxPings * ReportedNodeState.PING_BYTES;
     }
 
     /** Returns why the replica cannot be promoted; empty if it is eligible. */
@@ -136,11 +126,11 @@ public record ReplicaRanking(
         if (!state.primary().equals(Optional.of(view.primary().id()))) {
             return Optional.of(Exclusion.FOLLOWS_ANOTHER);
         }
-        if (lastResort ? isNoBetter(replica, state) : !state.synced() || isEmptied(replica, state)) {
+        if (lastResort ? isNoBetter(replica) : !state.synced() || isEmptied(replica, state)) {
             return Optional.of(Exclusion.NOT_SYNCED);
         }
         Exclusion exclusion = excluded.get(replica.id());
-        if (exclusion != null && (exclusion != Exclusion.CUT_OFF || (!lastResort && lacksWrites(replica)))) {
+        if (exclusion != null && !(lastResort && exclusion == Exclusion.STALE)) {
             return Optional.of(exclusion);
         }
         return view.lagBytes(replica) > maxLagBytes ? Optional.of(Exclusion.LAGGING) : Optional.empty();

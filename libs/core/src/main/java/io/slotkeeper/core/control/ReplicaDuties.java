@@ -5,6 +5,7 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.membership.ReplicaAdmission;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
+import io.slotkeeper.core.replication.DataBoundsKeeper;
 import io.slotkeeper.core.replication.DataSets;
 import io.slotkeeper.core.replication.InSyncSets;
 import io.slotkeeper.core.replication.Standbys;
@@ -14,6 +15,7 @@ final class ReplicaDuties {
     private final LoopContext context;
     private final InSyncSets inSyncSets;
     private final StrictWrites strictWrites;
+    private final DataBoundsKeeper dataBounds;
     private final Standbys standbys;
     private final ReplicaAdmission admission;
 
@@ -21,6 +23,7 @@ final class ReplicaDuties {
         this.context = context;
         this.inSyncSets = new InSyncSets(context);
         this.strictWrites = new StrictWrites(context);
+        this.dataBounds = new DataBoundsKeeper(context);
         this.standbys = new Standbys(context);
         this.admission = new ReplicaAdmission(context);
     }
@@ -34,6 +37,7 @@ final class ReplicaDuties {
         inSyncSets.reconcile(shard);
         if (context.isManaging(shard)) {
             new DataSets(context).reconcile(shard);
+            dataBounds.reconcile(shard);
             strictWrites.reconcile(shard);
             standbys.reconcile(shard);
             admission.reconcile(shard);

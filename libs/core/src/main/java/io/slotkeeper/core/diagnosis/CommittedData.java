@@ -2,22 +2,27 @@ package io.slotkeeper.core.diagnosis;
 
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.safety.DataSet;
-import java.util.Collection;
-import java.util.List;
+import io.slotkeeper.core.safety.StreamOffset;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * What the Raft log says about a shard's data.
+ * What is known about a shard's data, apart from the reports of its nodes.
  *
  * @param dataSet the shard's data set; empty until the leader has recorded one
- * @param allDataSets the data sets of all shards
+ * @param bounds the bounds in the Raft log, with the newest required writes that this leader knows
+ * @param isHeldByAnyShard whether the running primary of some shard has all writes up to an offset
  * @param election the fencing token of the primary's shard epoch
  * @param newestElection the fencing token of the shard's last election, which may have been aborted
  */
 public record CommittedData(
-        Optional<DataSet> dataSet, Collection<DataSet> allDataSets, long election, long newestElection) {
+        Optional<DataSet> dataSet,
+        DataBounds bounds,
+        Predicate<StreamOffset> isHeldByAnyShard,
+        long election,
+        long newestElection) {
 
-    static final CommittedData NONE = new CommittedData(Optional.empty(), List.of(), 0, 0);
+    static final CommittedData NONE = new CommittedData(Optional.empty(), DataBounds.NONE, offset -> false, 0, 0);
 
     /** Returns whether this is the process that the Raft log last recorded as the shard's primary. */
     public boolean isRecordedProcess(ReportedNodeState state) {

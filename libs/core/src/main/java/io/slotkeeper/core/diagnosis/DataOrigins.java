@@ -17,7 +17,8 @@ import java.util.Optional;
  * is in a stream that the Raft log records                          OWN
  * is the primary, and was promoted since the log was updated        OWN; the gate has checked its data
  * replicates from a primary of the shard                            that primary's
- * has replicated a stream that no primary of the shard has written  OTHER_SHARD or FOREIGN
+ * has replicated a stream that no primary of the shard has written  FOREIGN; OTHER_SHARD while another
+ *                                                                   primary has all of it
  * is the recorded process, or has passed through a recorded stream  OWN
  * cannot have a marker, or may have started empty                   UNKNOWN
  * any other                                                         FOREIGN
@@ -76,13 +77,14 @@ final class DataOrigins {
 
     private static Origin byHistory(ShardView view, DataSet known, ObservedNode node, ReportedNodeState state) {
         Position position = Positions.of(view, node);
-        Optional<String> replicated =
-                replicatedStream(view, node, state, position).filter(stream -> !known.hasStream(stream));
+        Optional<StreamOffset> replicated =
+                replicatedEnd(view, node, state, position).filter(end -> !known.hasStream(end.stream()));
         if (replicated.isPresent()) {
-            if (view.committed().allDataSets().stream().anyMatch(other -> other.hasStream(replicated.get()))) {
+            if (view.committed().isHeldByAnyShard().test(replicated.get())) {
                 return state.role() == NodeRole.REPLICA ? Origin.OTHER_SHARD : Origin.FOREIGN;
             }
-            if (!position.history().includes(new StreamOffset(replicated.get(), 0))) {
+            if (!position.history().includes(new StreamOffset(replicated.get().stream(), 0))
+                    || !known.isRelatedTo(position)) {
                 return Origin.FOREIGN;
             }
         }
@@ -98,18 +100,18 @@ final class DataOrigins {
                 : Origin.FOREIGN;
     }
 
-    /** Returns the last stream from which this process has received writes, if it is or was a replica. */
-    private static Optional<String> replicatedStream(
+    /** Returns the end of the writes that this process has received last, if it is or was a replica. */
+    private static Optional<StreamOffset> replicatedEnd(
             ShardView view, ObservedNode node, ReportedNodeState state, Position position) {
         if (state.synced()) {
-            return Optional.of(position.ends().get(position.ends().size() - 1).stream());
+            return Optional.of(position.ends().get(position.ends().size() - 1));
         }
         boolean elected =
                 !isPrimary(view, state) && position.history().includes(new StreamOffset(state.replicationId(), 0));
         return state.role() == NodeRole.PRIMARY
                         && state.resumePoint().replicationId().isEmpty()
                         && !elected
-                ? Positions.fork(state, node.data()).map(StreamOffset::stream)
+                ? Positions.fork(state, node.data())
                 : Optional.empty();
     }
 }

@@ -48,17 +48,21 @@ final class FindingMessages {
     /** Names the cause if it is known, and otherwise the most common causes. */
     static String replicaCutOff(ShardView view) {
         return view.replicas().stream()
-                .filter(ObservedNode::isCutOff)
-                .map(replica -> "Replica " + replica.name() + " has received no replication data for "
-                        + replica.cutOffMillis() / 1000 + " s and lacks all writes since then: "
-                        + olderVersion(view, replica)
-                                .or(() -> replica.data()
-                                        .map(DataReport::linkDownReason)
-                                        .filter(reason -> !reason.isEmpty()))
-                                .orElse("its link to " + view.primary().name()
-                                        + " is down. Check the replica's log; the usual causes are masterauth, a certificate, or"
-                                        + " the primary's client-output-buffer-limit")
-                        + ".")
+                .filter(replica -> replica.isCutOff() || ShardConditions.lagsFarBehind(view, replica))
+                .map(replica -> !replica.isCutOff()
+                        ? "Replica " + replica.name() + " lacks writes that are more than "
+                                + DataBounds.MAX_LAG_MILLIS / 1000
+                                + " s old, so it would not be promoted automatically. Its link is slow or drops packets."
+                        : "Replica " + replica.name() + " has received no replication data for "
+                                + replica.cutOffMillis() / 1000 + " s and lacks all writes since then: "
+                                + olderVersion(view, replica)
+                                        .or(() -> replica.data()
+                                                .map(DataReport::linkDownReason)
+                                                .filter(reason -> !reason.isEmpty()))
+                                        .orElse("its link to " + view.primary().name()
+                                                + " is down. Check the replica's log; the usual causes are masterauth, a certificate, or"
+                                                + " the primary's client-output-buffer-limit")
+                                + ".")
                 .collect(Collectors.joining(" "));
     }
 

@@ -54,8 +54,6 @@ public record ObservedNode(
         boolean addressTaken,
         boolean agentMoved,
         CrossCheck crossCheck) {
-    /** A broken replication link normally reconnects within a second. */
-    private static final long CUT_OFF_AFTER_MILLIS = 3000;
 
     public ObservedNode {
         Objects.requireNonNull(node);
@@ -251,7 +249,7 @@ public record ObservedNode(
 
     /** Returns whether this replica has received no replication data for longer than a normal reconnect takes. */
     public boolean isCutOff() {
-        return cutOffMillis >= CUT_OFF_AFTER_MILLIS;
+        return cutOffMillis >= DataBounds.MAX_LAG_MILLIS;
     }
 
     /** Returns whether the node is up and reports that role. */

@@ -28,6 +28,8 @@ public final class Positions {
                 state,
                 data,
                 data.flatMap(DataReport::history).orElse(ReplicationHistory.NONE),
+                false,
+                state.keys() == 0,
                 false);
     }
 
@@ -42,7 +44,34 @@ public final class Positions {
                 node.reportedState().orElseThrow(),
                 node.data(),
                 history,
-                node.id().equals(view.primary().id()));
+                node.id().equals(view.primary().id()),
+                isBlank(view, node),
+                view.committed().bounds().diverged().contains(node.id()));
+    }
+
+    /**
+     * Returns whether the node has neither keys nor a position. A node whose keys the clients have deleted still has the shard's
+     * history marker, and can be newer than a node with keys. The marker proves nothing on a node that may have deleted its keys by
+     * itself, as a former primary does.
+     */
+    public static boolean isBlank(ShardView view, ObservedNode node) {
+        ReportedNodeState state = node.reportedState().orElseThrow();
+        if (state.keys() > 0
+                || (node.isDataExpected()
+                        && view.committed().dataSet().filter(DataSet::marked).isPresent())) {
+            return false;
+        }
+        boolean marked = node.data()
+                .flatMap(DataReport::history)
+                .flatMap(ReplicationHistory::last)
+                .flatMap(marker -> view.committed().dataSet().filter(known -> known.hasStream(marker.idPrefix())))
+                .isPresent();
+        boolean changedOnlyByClients = state.synced()
+                ? state.offset() > NO_OFFSET
+                : isUntouched(node.data())
+                        || (node.id().equals(view.primary().id())
+                                && !state.slots().isEmpty());
+        return !(marked && changedOnlyByClients);
     }
 
     /** Returns the position by offsets alone, for as long as a marker is unread or may be outdated. */
@@ -55,7 +84,9 @@ public final class Positions {
             ReportedNodeState state,
             Optional<DataReport> data,
             ReplicationHistory history,
-            boolean published) {
+            boolean published,
+            boolean blank,
+            boolean diverged) {
         StreamOffset head = new StreamOffset(state.replicationId(), state.offset());
         Optional<StreamOffset> fork = fork(state, data);
         boolean written = hasWritesInOwnStream(state, data, fork, published);
@@ -64,8 +95,9 @@ public final class Positions {
         List<StreamOffset> ends = written || fork.isEmpty() ? List.of(head) : List.of(head, fork.get());
         boolean recorded = history.includes(new StreamOffset(head.stream(), 0))
                 || dataSet.map(known -> known.hasStream(head.stream())).orElse(state.synced());
-        Position.Tail tail = written && !recorded ? Position.Tail.UNRECORDED : tail(state, data);
-        return new Position(state.keys() == 0, history, reached, ends, tail, aofEnd(tail, data));
+        boolean unrecorded = (written && !recorded) || (diverged && !published && !(state.synced() && recorded));
+        Position.Tail tail = unrecorded ? Position.Tail.UNRECORDED : tail(state, data);
+        return new Position(blank, history, reached, ends, tail, aofEnd(tail, data));
     }
 
     /** Unrecorded writes lengthen an AOF too, but are not the shard's. */
@@ -73,7 +105,8 @@ public final class Positions {
         return switch (tail) {
             case NONE -> Optional.of(AofEnd.AT_MARKER);
             case UNRECORDED -> Optional.empty();
-            case UNKNOWN, RECORDED -> data.flatMap(report -> report.files().aofEnd());
+            case UNKNOWN -> data.flatMap(report -> report.files().aofEnd());
+            case RECORDED -> data.flatMap(report -> report.files().aofEnd()).map(AofEnd::asReplicated);
         };
     }
 

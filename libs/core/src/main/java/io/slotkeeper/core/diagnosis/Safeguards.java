@@ -53,7 +53,7 @@ public record Safeguards(
         }
 
         /** The marker moves on twice a second, which is not worth a checkpoint. */
-        boolean isLike(Persistence other) {
+        public boolean isLike(Persistence other) {
             return other != null && process.equals(other.process) && syncsEveryWrite == other.syncsEveryWrite;
         }
     }

@@ -119,9 +119,16 @@ public final class ShardConditions {
                 && !view.data().hasMoreThanPrimary(replica);
     }
 
-    /** Returns whether a replica has received no replication data for a while, although its primary is up. */
+    /** Returns whether a replica has received no replication data for a while or is stale, although its primary is up. */
     static boolean replicaCutOff(ShardView view) {
-        return view.primary().isUp() && view.anyReplica(ObservedNode::isCutOff);
+        return view.primary().isUp() && view.anyReplica(replica -> replica.isCutOff() || lagsFarBehind(view, replica));
+    }
+
+    /** A link that drops packets appears to be up for a minute. */
+    static boolean lagsFarBehind(ShardView view, ObservedNode replica) {
+        return replica.isUp()
+                && replica.follows(view.primary().id())
+                && view.data().isStale(replica);
     }
 
     /**
@@ -130,7 +137,7 @@ public final class ShardConditions {
      */
     private static boolean holdsLostData(ShardView view, ObservedNode replica) {
         ReportedNodeState primary = view.primary().reportedState().orElseThrow();
-        return primary.keys() == 0
+        return Positions.isBlank(view, view.primary())
                 && replica.isUpAs(NodeRole.REPLICA)
                 && !view.data().isForeign(replica)
                 && replica.reportedState()
@@ -191,7 +198,7 @@ public final class ShardConditions {
                 && !view.primary().runId().isEmpty()
                 && view.anyReplica(replica -> replica.isUpAs(NodeRole.REPLICA)
                         && replica.reportedState()
-                                .filter(v -> v.synced() && v.keys() > 0)
+                                .filter(v -> v.synced() && !Positions.isBlank(view, replica))
                                 .isPresent());
     }
 

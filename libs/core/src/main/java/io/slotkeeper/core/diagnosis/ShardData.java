@@ -46,8 +46,10 @@ public record ShardData(ShardView view) {
         boolean marked = history(one).isPresent()
                 && history(other).isPresent()
                 && (mine.history().last().isPresent() || theirs.history().last().isPresent());
-        if (marked || !relation.isConflict() || (relation == Relation.DIVERGED && !authoritative)) {
-            return Optional.of(relation);
+        boolean provablyDiverged =
+                relation == Relation.DIVERGED && (!authoritative || theirs.tail() == Position.Tail.UNRECORDED);
+        if (marked || !relation.isConflict() || provablyDiverged) {
+            return Optional.of(refine(relation, one, other));
         }
         return Optional.of(
                 authoritative
@@ -55,8 +57,75 @@ public record ShardData(ShardView view) {
                         : KeyCountRules.ofRestarted(server(one), server(other)));
     }
 
+    /** Applies what the positions of two nodes do not show. */
+    private Relation refine(Relation relation, ObservedNode one, ObservedNode other) {
+        ReportedNodeState theirs = other.reportedState().orElseThrow();
+        if (theirs.keys() == 0 && one.reportedState().orElseThrow().keys() == 0) {
+            return Relation.SAME;
+        }
+        if (relation == Relation.BEHIND && theirs.keys() == 0 && !theirs.synced()) {
+            // A file does not show who has deleted its keys, so it is kept, but replaces nothing.
+            return Relation.UNKNOWN;
+        }
+        return relation == Relation.UNKNOWN && one.equals(view.primary()) && isPrimaryComplete()
+                ? Relation.AHEAD
+                : relation;
+    }
+
+    /** Returns whether the primary has restarted with every write of its last process, which exited in order or synced them all. */
+    private boolean isPrimaryComplete() {
+        DataBounds bounds = view.committed().bounds();
+        return bounds.epoch() == view.shard().epoch()
+                && view.primary().isUpAs(NodeRole.PRIMARY)
+                && bounds.primaryFiles()
+                        .flatMap(files -> view.primary().data().filter(files::isCompleteIn))
+                        .isPresent();
+    }
+
+    /** Returns whether a node provably has all that an absent replica can have received, so that waiting for it cannot help. */
+    public boolean isAheadOfAbsent(ObservedNode node, ObservedNode replica) {
+        StreamOffset ceiling = view.committed().bounds().ceilings().get(replica.id());
+        return (replica.agentLost() || replica.isDown())
+                && ((ceiling != null
+                                && history(node)
+                                        .filter(marker -> marker.includes(ceiling))
+                                        .isPresent())
+                        || (node.equals(view.primary()) && isPrimaryComplete()));
+    }
+
+    /** Returns whether the replica lacks writes that the primary had for {@link DataBounds#MAX_LAG_MILLIS} or more. */
+    public boolean isStale(ObservedNode replica) {
+        return view.committed()
+                        .bounds()
+                        .required()
+                        .filter(end -> lacks(replica, end))
+                        .isPresent()
+                || wasCutOffBeforeExit(replica);
+    }
+
+    /** Returns whether the replica's last reported offset precedes the given one. The primary's stream follows all others. */
+    public boolean lacks(ObservedNode replica, StreamOffset end) {
+        return replica.reportedState()
+                .map(state -> new StreamOffset(state.replicationId(), state.offset()))
+                .filter(head -> head.stream().equals(end.stream()) || view.lagBytes(replica) < 0)
+                .flatMap(head -> view.committed().dataSet().filter(known -> known.isBefore(head, end)))
+                .isPresent();
+    }
+
+    /** The two agents show this even if no leader was watching. An idle primary sends only PINGs, which also advance the offset. */
+    private boolean wasCutOffBeforeExit(ObservedNode replica) {
+        long seconds = replica.data().map(DataReport::linkDownSeconds).orElse(-1L);
+        return view.primary().isDown()
+                && view.primary()
+                        .report()
+                        .filter(report -> report.downMicros() > 0
+                                && seconds * 1000 - report.downMicros() / 1000 > DataBounds.MAX_LAG_MILLIS)
+                        .isPresent()
+                && view.lagBytes(replica) > (seconds + 2) * ReportedNodeState.PING_BYTES;
+    }
+
     /** Returns whether the primary's data counts as the shard's: it was elected or verified, and is not foreign. */
-    private boolean isPrimaryAuthoritative() {
+    public boolean isPrimaryAuthoritative() {
         return view.primary()
                         .reportedState()
                         .filter(state -> state.role() == NodeRole.PRIMARY)
@@ -128,11 +197,27 @@ public record ShardData(ShardView view) {
 
     /**
      * Decides whether the node may be told to replicate from the primary. That deletes nothing by itself, so the decision is
-     * deferred if the primary blocks full syncs. A primary that is down blocks them when it starts.
+     * deferred if the primary blocks full syncs. A primary that does not answer may be the same process when it returns, and serve a
+     * full sync at once. It gets only nodes that such a process may overwrite, while a new process blocks full syncs.
      */
     public Verdict<Facts.Overwrite> attach(ObservedNode node) {
-        return Gate.decide(
-                overwrite(node, view.blocksFullSyncs() || view.primary().isPresumedDead()));
+        boolean deferred = view.blocksFullSyncs()
+                ? !isSetAside(node)
+                : view.primary().isPresumedDead()
+                        && !hasUnrecordedWrites(node)
+                        && relationOfPrimary(node).map(Relation::includesOther).orElse(true);
+        return Gate.decide(overwrite(node, deferred));
+    }
+
+    private boolean hasUnrecordedWrites(ObservedNode node) {
+        return node.reportedState().isPresent() && Positions.of(view, node).tail() == Position.Tail.UNRECORDED;
+    }
+
+    /** Such a node stays detached until the operator decides. The primary has all its other writes, and need not wait for that. */
+    private boolean isSetAside(ObservedNode node) {
+        return !view.isAttached(node)
+                && view.committed().bounds().diverged().contains(node.id())
+                && relationOfPrimary(node).equals(Optional.of(Relation.DIVERGED));
     }
 
     /** Decides whether the primary may serve full syncs. */
@@ -151,17 +236,19 @@ public record ShardData(ShardView view) {
         return couldSync(replica) ? wipe(replica).waitReason() : Optional.empty();
     }
 
-    /** A foreign node is never attached. Only gossip could still make it a replica, if it claims slots in a cluster. */
+    /** A node that is foreign or set aside is never attached. Only gossip could still make it a replica, if it claims slots in a cluster. */
     private boolean couldSync(ObservedNode node) {
         return !node.isReplacedAtAddress()
-                && (originOf(node) != Origin.FOREIGN
+                && ((originOf(node) != Origin.FOREIGN && !isSetAside(node))
                         || view.isAttached(node)
                         || (!view.shard().isStandalone() && ShardConditions.claims(view, node)));
     }
 
     private Facts.Overwrite overwrite(ObservedNode node, boolean deferred) {
-        boolean empty =
-                node.isUpWithState() && node.reportedState().orElseThrow().keys() == 0;
+        // Only a primary that may have started with old data can lack the deletions that have emptied a node.
+        boolean empty = node.isUpWithState()
+                && node.reportedState().orElseThrow().keys() == 0
+                && (Positions.isBlank(view, node) || (view.primary().isUp() && isPrimaryAuthoritative()));
         // A shard gives up its data together with its last slot.
         boolean givenUp = view.shard().slots().isEmpty() && node.isUpAs(NodeRole.REPLICA);
         return new Facts.Overwrite(empty, originOf(node), relationOfPrimary(node), deferred, givenUp);
@@ -169,15 +256,15 @@ public record ShardData(ShardView view) {
 
     /**
      * What an absent node has beyond an elected primary is the tail of a reported failover, unless its last report says
-     * otherwise. No such record covers a restarted or empty primary, which therefore waits for the node.
+     * otherwise. No such record covers a restarted or blank primary, which therefore waits for a node that may have more.
      */
     private Optional<Relation> relationOfPrimary(ObservedNode node) {
         Optional<ReportedNodeState> primary = view.primary().reportedState();
         if (primary.isEmpty()) {
             return Optional.empty();
         }
-        if (!node.isUpWithState() && (!isPrimaryAuthoritative() || primary.get().keys() == 0)) {
-            return Optional.empty();
+        if (!node.isUpWithState() && (!isPrimaryAuthoritative() || Positions.isBlank(view, view.primary()))) {
+            return Optional.of(Relation.AHEAD).filter(ahead -> isAheadOfAbsent(view.primary(), node));
         }
         if (node.reportedState().isPresent()) {
             return compare(view.primary(), node);

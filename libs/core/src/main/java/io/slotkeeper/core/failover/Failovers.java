@@ -216,8 +216,11 @@ public final class Failovers {
     }
 
     private Map<NodeId, Exclusion> excluded(Shard shard) {
-        Map<NodeId, Exclusion> excluded = new HashMap<>(context.cutOffReplicas(shard));
+        Map<NodeId, Exclusion> excluded = new HashMap<>();
         ShardView view = context.view(shard);
+        view.replicas().stream()
+                .filter(view.data()::isStale)
+                .forEach(replica -> excluded.put(replica.id(), Exclusion.STALE));
         view.replicas().stream()
                 .filter(replica -> ShardConditions.mustWaitForFormerPrimary(view, replica))
                 .forEach(replica -> excluded.put(replica.id(), Exclusion.FORMER_HOLDS_MORE));

@@ -206,7 +206,7 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
             case NOT_A_REPLICA,
                     FOLLOWS_ANOTHER,
                     NOT_SYNCED,
-                    CUT_OFF,
+                    STALE,
                     LAGGING,
                     FORMER_HOLDS_MORE,
                     JOINING,

@@ -11,6 +11,7 @@ import io.slotkeeper.core.diagnosis.Checkpoint;
 import io.slotkeeper.core.diagnosis.ConfirmedWrites;
 import io.slotkeeper.core.diagnosis.Finding;
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.Positions;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.loop.EventDeduplicator;
@@ -247,9 +248,9 @@ final class RoleChanges {
      */
     private ObservedNode chooseByData(ShardView view) {
         return view.replicas().stream()
-                .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && keysOf(replica) > 0)
+                .filter(replica -> replica.isUpAs(NodeRole.REPLICA) && !Positions.isBlank(view, replica))
                 .filter(replica -> !view.data().isForeign(replica))
-                .filter(replica -> keysOf(view.primary()) == 0
+                .filter(replica -> Positions.isBlank(view, view.primary())
                         || view.data().isForeign(view.primary())
                         || (view.isPrimaryUnverified() && view.data().hasMoreThanPrimary(replica)))
                 .max(Comparator.comparing(
@@ -257,10 +258,6 @@ final class RoleChanges {
                         .thenComparingLong(view.data()::countIncluded)
                         .thenComparingLong(ObservedNode::offset))
                 .orElse(view.primary());
-    }
-
-    private static long keysOf(ObservedNode node) {
-        return node.reportedState().map(ReportedNodeState::keys).orElse(0L);
     }
 
     /**

@@ -17,8 +17,6 @@ import java.util.Optional;
  * <p>This is in-memory state of one leadership.
  */
 final class BrokenLinks {
-    /** A crashed primary is usually restarted within this time, and then has all writes that the replica missed. */
-    private static final long PRIMARY_MAY_RETURN_MILLIS = 5000;
 
     private final Map<NodeId, Outage> outages = new HashMap<>();
 
@@ -71,11 +69,5 @@ final class BrokenLinks {
     long outageMillis(NodeId replica) {
         Outage known = outages.get(replica);
         return known == null ? 0 : (known.untilNanos - known.sinceNanos) / 1_000_000;
-    }
-
-    /** Returns whether a failed primary may still come back with the writes that the replica missed. */
-    boolean isWorthWaiting(NodeId replica, Moment now) {
-        Outage known = outages.get(replica);
-        return known != null && now.millisSince(known.untilNanos) < PRIMARY_MAY_RETURN_MILLIS;
     }
 }

@@ -1,11 +1,12 @@
 package io.slotkeeper.core.observation;
 
-import io.slotkeeper.core.candidate.Exclusion;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.detect.FailureDetector;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.diagnosis.CommittedData;
+import io.slotkeeper.core.diagnosis.DataBounds;
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.Positions;
 import io.slotkeeper.core.diagnosis.ProcessContinuity;
 import io.slotkeeper.core.diagnosis.ServingCheck;
 import io.slotkeeper.core.diagnosis.ShardView;
@@ -19,12 +20,14 @@ import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.LostWrites;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ObservedWrites;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import io.slotkeeper.core.raftlog.ManagementState;
+import io.slotkeeper.core.safety.StreamOffset;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,7 +35,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Everything that this coordinator currently knows about the cluster: the replicated state, the heartbeats of all
@@ -68,6 +70,9 @@ public abstract class ClusterModel {
     private final Map<String, NodeId> foreignNodes = new HashMap<>();
     /** The reasons that {@link #failoverBlocker} returns, by shard ID. */
     private final Map<String, String> failoverBlockers = new HashMap<>();
+
+    /** The end of the writes that no replica may lack, by shard ID. */
+    private final Map<String, Optional<StreamOffset>> requiredWrites = new HashMap<>();
 
     private final boolean leader;
     private final long leaderSinceNanos;
@@ -345,9 +350,35 @@ public abstract class ClusterModel {
                 shard.slots().isEmpty() ? Optional.empty() : state.checkpoint(shard.id()),
                 new CommittedData(
                         Optional.ofNullable(state.dataSets().get(shard.id())),
-                        state.dataSets().values(),
+                        boundsOf(shard),
+                        this::isHeldByAnyShard,
                         FencingToken.of(state.generation(), shard.epoch()),
                         FencingToken.of(state.generation(), state.nextElectionEpoch(shard) - 1)));
+    }
+
+    private DataBounds boundsOf(Shard shard) {
+        DataBounds committed = state.dataBounds().getOrDefault(shard.id(), DataBounds.NONE);
+        return requiredWrites
+                .getOrDefault(shard.id(), Optional.empty())
+                .map(committed::withRequired)
+                .orElse(committed);
+    }
+
+    /** Sets the newest {@link DataBounds#required} writes of a shard, which are committed only if a replica lacks them. */
+    public void requireWrites(Shard shard, Optional<StreamOffset> end) {
+        if (!end.equals(requiredWrites.put(shard.id(), end))) {
+            views.remove(shard.id());
+        }
+    }
+
+    private boolean isHeldByAnyShard(StreamOffset end) {
+        return state.dataSets().entrySet().stream()
+                .filter(entry -> entry.getValue().hasStream(end.stream()))
+                .flatMap(entry -> state.map().shard(entry.getKey()).stream())
+                .map(this::view)
+                .anyMatch(view -> view.primary().isUpAs(NodeRole.PRIMARY)
+                        && !view.isPrimaryUnverified()
+                        && Positions.of(view, view.primary()).hasReached(end));
     }
 
     /**
@@ -368,18 +399,6 @@ public abstract class ClusterModel {
         }
         SlotSet expected = shard.slots().minus(elsewhere.minus(moving));
         return !expected.isEmpty() && node.slots().containsAll(expected);
-    }
-
-    /**
-     * Returns the replicas that have missed their primary's writes for several seconds, as long as that primary may
-     * still come back.
-     */
-    public Map<NodeId, Exclusion> cutOffReplicas(Shard shard) {
-        return view(shard).replicas().stream()
-                .filter(ObservedNode::isCutOff)
-                .map(ObservedNode::id)
-                .filter(id -> brokenLinks.isWorthWaiting(id, now))
-                .collect(Collectors.toMap(id -> id, id -> Exclusion.CUT_OFF));
     }
 
     /** Returns what the current state says about promoting each node. */

@@ -41,7 +41,7 @@ public record FileReport(
         if (!orderlyPredecessors.isEmpty()) {
             fields.put("orderly", String.join(" ", orderlyPredecessors));
         }
-        aofEnd.ifPresent(end -> fields.put("aofEnd", end.writes() + " " + end.deletions()));
+        aofEnd.ifPresent(end -> fields.put("aofEnd", end.writes() + " " + end.uncertain()));
     }
 
     static FileReport readFrom(Map<String, String> fields) {

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
 import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.DataBounds;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.InSyncSet;
 import io.slotkeeper.core.map.Node;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -148,7 +150,8 @@ public record ClusterState(
                 .toList();
         Maintenance next = maintenance
                 .withManagement(maintenance.management().withMode(mode))
-                .withOperations(operations().ended());
+                .withOperations(operations().ended())
+                .withReplicaRoles(maintenance.replicaRoles().withDataBounds(new TreeMap<>()));
         for (Shard shard : settled) {
             next = next.withUnclaimedSlots(shard.id(), SlotSet.empty());
         }
@@ -254,8 +257,24 @@ public record ClusterState(
         return kept.keySet()
                         .removeIf(
                                 id -> map.shard(id).filter(this::canHaveDataSet).isEmpty())
-                ? withDataSets(kept)
+                ? withDataSets(kept).withDataBounds(boundsOf(kept.keySet()))
                 : this;
+    }
+
+    private SortedMap<String, DataBounds> boundsOf(Set<String> shards) {
+        SortedMap<String, DataBounds> kept = new TreeMap<>(dataBounds());
+        kept.keySet().retainAll(shards);
+        return kept;
+    }
+
+    /** Returns the bounds of each shard's data, by shard ID. */
+    public SortedMap<String, DataBounds> dataBounds() {
+        return maintenance.replicaRoles().dataBounds();
+    }
+
+    ClusterState withDataBounds(SortedMap<String, DataBounds> next) {
+        return withMaintenance(
+                maintenance.withReplicaRoles(maintenance.replicaRoles().withDataBounds(next)));
     }
 
     ClusterState withDataSets(SortedMap<String, DataSet> next) {

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.raftlog;
 
 import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.DataBounds;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -15,13 +16,16 @@ import java.util.TreeMap;
  *
  * @param checkpoints the checkpoint of each shard that has an {@link InSyncSet}
  * @param standbys the nodes with priority 0. They are not peers of their primary's lease
+ * @param dataBounds the bounds of each shard that has a data set
  */
-public record ReplicaRoles(SortedMap<String, Checkpoint> checkpoints, List<NodeId> standbys) {
-    static final ReplicaRoles NONE = new ReplicaRoles(new TreeMap<>(), List.of());
+public record ReplicaRoles(
+        SortedMap<String, Checkpoint> checkpoints, List<NodeId> standbys, SortedMap<String, DataBounds> dataBounds) {
+    static final ReplicaRoles NONE = new ReplicaRoles(new TreeMap<>(), List.of(), new TreeMap<>());
 
     public ReplicaRoles {
         checkpoints = Collections.unmodifiableSortedMap(new TreeMap<>(checkpoints));
         standbys = standbys.stream().distinct().sorted().toList();
+        dataBounds = Collections.unmodifiableSortedMap(dataBounds);
     }
 
     /** Returns the replicas that are not standbys. Only they grant peer leases and join the in-sync set. */
@@ -34,11 +38,11 @@ public record ReplicaRoles(SortedMap<String, Checkpoint> checkpoints, List<NodeI
     }
 
     ReplicaRoles withCheckpoint(String shard, Checkpoint checkpoint) {
-        return new ReplicaRoles(SortedMaps.with(checkpoints, shard, checkpoint), standbys);
+        return new ReplicaRoles(SortedMaps.with(checkpoints, shard, checkpoint), standbys, dataBounds);
     }
 
     ReplicaRoles withoutCheckpoint(String shard) {
-        return new ReplicaRoles(SortedMaps.without(checkpoints, shard), standbys);
+        return new ReplicaRoles(SortedMaps.without(checkpoints, shard), standbys, dataBounds);
     }
 
     ReplicaRoles withStandby(NodeId node, boolean standby) {
@@ -47,6 +51,10 @@ public record ReplicaRoles(SortedMap<String, Checkpoint> checkpoints, List<NodeI
         if (standby) {
             next.add(node);
         }
-        return new ReplicaRoles(checkpoints, next);
+        return new ReplicaRoles(checkpoints, next, dataBounds);
+    }
+
+    ReplicaRoles withDataBounds(SortedMap<String, DataBounds> next) {
+        return new ReplicaRoles(checkpoints, standbys, next);
     }
 }

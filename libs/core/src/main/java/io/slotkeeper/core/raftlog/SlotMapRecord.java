@@ -53,6 +53,7 @@ public sealed interface SlotMapRecord
                 FeatureLevelRaised,
                 NodeRetired,
                 DataSetChanged,
+                DataBoundsChanged,
                 ReplicasAdmitted,
                 NodeDropped,
                 ForeignChangeHandled,

@@ -6,6 +6,7 @@ import io.slotkeeper.core.codec.FieldCodec;
 import io.slotkeeper.core.codec.LaterReleaseException;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.DataBounds;
 import io.slotkeeper.core.diagnosis.Safeguards;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.InSyncSet;
@@ -63,6 +64,9 @@ public final class StateCodec {
     /** Format 10, followed by the {@link AllOwnSettings}. Written only if a node has any. */
     private static final int WITH_OWN_SETTINGS = 11;
 
+    /** Format 11, followed by the {@link AllDataBounds}. Written only if a shard has any. */
+    private static final int WITH_DATA_BOUNDS = 12;
+
     private StateCodec() {}
 
     public static byte[] encode(ClusterState state) {
@@ -107,11 +111,17 @@ public final class StateCodec {
             FieldCodec.write(
                     out, new AllOwnSettings(state.maintenance().management().ownSettings()));
         }
+        if (format >= WITH_DATA_BOUNDS) {
+            FieldCodec.write(out, new AllDataBounds(state.dataBounds()));
+        }
         return out.toByteArray();
     }
 
     /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
+        if (!state.dataBounds().isEmpty()) {
+            return WITH_DATA_BOUNDS;
+        }
         if (!state.maintenance().management().ownSettings().isEmpty()) {
             return WITH_OWN_SETTINGS;
         }
@@ -150,7 +160,7 @@ public final class StateCodec {
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
         int format = in.getByte();
-        if (format < FORMAT || format > WITH_OWN_SETTINGS) {
+        if (format < FORMAT || format > WITH_DATA_BOUNDS) {
             throw new LaterReleaseException("snapshot format " + format);
         }
         return in.getWhole(i -> {
@@ -179,8 +189,12 @@ public final class StateCodec {
             if (format >= WITH_BACKUPS) {
                 state = state.withMaintenance(state.maintenance().withGoodBackups(new TreeMap<>(i.getNumbers())));
             }
-            return format >= WITH_OWN_SETTINGS
-                    ? FieldCodec.read(i, AllOwnSettings.class).addTo(state)
+            if (format >= WITH_OWN_SETTINGS) {
+                state = FieldCodec.read(i, AllOwnSettings.class).addTo(state);
+            }
+            return format >= WITH_DATA_BOUNDS
+                    ? state.withDataBounds(
+                            FieldCodec.read(i, AllDataBounds.class).byShard())
                     : state;
         });
     }
@@ -233,6 +247,8 @@ public final class StateCodec {
 
     private record DataSets(SortedMap<String, DataSet> byShard) {}
 
+    private record AllDataBounds(SortedMap<String, DataBounds> byShard) {}
+
     private record AllOwnSettings(SortedMap<NodeId, OwnSettings> byNode) {
         ClusterState addTo(ClusterState state) {
             Maintenance maintenance = state.maintenance();
@@ -257,7 +273,8 @@ public final class StateCodec {
             SortedMap<String, Checkpoint> read = new TreeMap<>();
             checkpoints.forEach((shard, stored) -> read.put(shard, stored.with(Safeguards.NONE)));
             return state.withInSyncSets(inSyncSets)
-                    .withMaintenance(state.maintenance().withReplicaRoles(new ReplicaRoles(read, standbys)));
+                    .withMaintenance(
+                            state.maintenance().withReplicaRoles(new ReplicaRoles(read, standbys, new TreeMap<>())));
         }
     }
 
@@ -276,8 +293,8 @@ public final class StateCodec {
             ReplicaRoles roles = state.maintenance().replicaRoles();
             SortedMap<String, Checkpoint> completed = new TreeMap<>(roles.checkpoints());
             completed.replaceAll((shard, checkpoint) -> checkpoint.with(byShard.getOrDefault(shard, Safeguards.NONE)));
-            return state.withMaintenance(
-                    state.maintenance().withReplicaRoles(new ReplicaRoles(completed, roles.standbys())));
+            return state.withMaintenance(state.maintenance()
+                    .withReplicaRoles(new ReplicaRoles(completed, roles.standbys(), roles.dataBounds())));
         }
     }
 

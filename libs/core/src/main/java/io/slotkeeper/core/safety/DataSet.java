@@ -53,6 +53,15 @@ public record DataSet(List<String> streams, long epoch, String primaryRunId, boo
         return streams.contains(StreamOffset.streamOf(replicationId));
     }
 
+    /** Returns whether data that ends at one offset lacks writes up to another. False if that is unknown. */
+    public boolean isBefore(StreamOffset end, StreamOffset other) {
+        int index = streams.indexOf(end.stream());
+        return index >= 0
+                && (end.stream().equals(other.stream())
+                        ? end.offset() < other.offset()
+                        : index < streams.indexOf(other.stream()));
+    }
+
     /** Returns whether data has passed through any stream of this data set. */
     public boolean isRelatedTo(Position data) {
         return data.streams().anyMatch(streams::contains);

@@ -4,7 +4,7 @@ package io.slotkeeper.core.safety;
 public enum Origin {
     /** It is the shard's data, of whatever age. */
     OWN,
-    /** The node has replicated it from another shard, which still has it. */
+    /** The node has replicated it from another shard, whose running primary has all of it. */
     OTHER_SHARD,
     /** It comes from a server or a file outside the shard. */
     FOREIGN,

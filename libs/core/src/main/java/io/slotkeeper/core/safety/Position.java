@@ -15,18 +15,17 @@ import java.util.stream.Stream;
  * has unrecorded writes                                        no
  * has no marker                                                unknown
  * has a marker that this data lacks                            no
- * lacks a later marker of this data                            yes
- * ends with its marker                                     yes
- *   has an AOF whose end is known, as this data has          if that AOF is not longer
+ * lacks a later marker of this data, or ends with its marker   yes
+ * has an AOF whose end is known, as this data has              see {@link AofEnd}
  * ends later in the stream in which this data ends             no
- * has writes after its marker                                  unknown
- * was loaded from a file whose end is unknown                  yes; see the limits in docs/design/data.md
+ * any other                                                    unknown
  * </pre>
  *
  * <p>An election overrules these rows: data that a later primary has written is ahead of the unreplicated tail of its
- * predecessor, because the history reports that loss. No election gives up unrecorded writes.
+ * predecessor, because the history reports that loss. No election gives up unrecorded writes. A replica that has kept running may
+ * likewise replace a file of unknown end with the same marker: that is the failover which a slower restart would have caused.
  *
- * @param empty whether the node has no keys
+ * @param empty whether the node has no keys, and nothing shows that clients have deleted them
  * @param history the history marker; {@link ReplicationHistory#NONE} if the data has none
  * @param reached the offsets up to which the data contains each stream, beyond what the marker shows
  * @param ends each offset that is known to follow the last write
@@ -73,8 +72,8 @@ public record Position(
         if (supersedes(other) || other.supersedes(this)) {
             return supersedes(other) ? Relation.AHEAD : Relation.BEHIND;
         }
-        Contained theirs = presumablyContains(other);
-        Contained mine = other.presumablyContains(this);
+        Contained theirs = mayReplace(other);
+        Contained mine = other.mayReplace(this);
         if (theirs == Contained.YES) {
             return mine == Contained.YES ? Relation.SAME : Relation.AHEAD;
         }
@@ -114,13 +113,12 @@ public record Position(
         return !other.empty && other.tail != Tail.UNRECORDED && !samePrimary && history.supersedes(other.history);
     }
 
-    private Contained presumablyContains(Position other) {
+    private Contained mayReplace(Position other) {
         Contained known = contains(other);
-        return known == Contained.UNKNOWN
-                        && other.tail == Tail.UNKNOWN
-                        && other.history.last().isPresent()
-                ? Contained.YES
-                : known;
+        boolean failover = (tail == Tail.NONE || tail == Tail.RECORDED)
+                && other.tail == Tail.UNKNOWN
+                && other.history.last().isPresent();
+        return known == Contained.UNKNOWN && failover ? Contained.YES : known;
     }
 
     private Contained contains(Position other) {
@@ -144,12 +142,13 @@ public record Position(
             return Contained.YES;
         }
         if (aofEnd.isPresent() && other.aofEnd.isPresent() && history.last().equals(other.history.last())) {
-            return aofEnd.get().compareTo(other.aofEnd.get()) >= 0 ? Contained.YES : Contained.NO;
+            return aofEnd.get().contains(other.aofEnd.get());
         }
         return endsBefore(other) ? Contained.NO : Contained.UNKNOWN;
     }
 
-    private boolean hasReached(StreamOffset offset) {
+    /** Returns whether this data provably has all writes up to the offset. */
+    public boolean hasReached(StreamOffset offset) {
         return history.includes(offset) || reached.stream().anyMatch(mine -> mine.includes(offset));
     }
 

@@ -153,6 +153,15 @@ class GoldenFilesTest {
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(
+                        "state-data-bounds",
+                        Samples.after(
+                                Samples.formed(),
+                                new FeatureLevelRaised(4),
+                                GoldenSamples.dataSetChanged(),
+                                GoldenSamples.dataBoundsChanged()),
+                        v -> StateCodec.encode((ClusterState) v),
+                        StateCodec::decode),
+                new Golden(
                         "state-backups",
                         Samples.after(Samples.formed(), new FeatureLevelRaised(3), GoldenSamples.backupReported()),
                         v -> StateCodec.encode((ClusterState) v),

@@ -5,6 +5,7 @@ import static io.slotkeeper.core.fixture.Samples.id;
 import static io.slotkeeper.core.fixture.Samples.node;
 
 import io.slotkeeper.core.diagnosis.Checkpoint;
+import io.slotkeeper.core.diagnosis.DataBounds;
 import io.slotkeeper.core.diagnosis.ReplicaProcess;
 import io.slotkeeper.core.diagnosis.Safeguards;
 import io.slotkeeper.core.fixture.Samples;
@@ -117,6 +118,7 @@ final class GoldenSamples {
                 new StandbyChanged(id(3), true, AT),
                 new FeatureLevelRaised(3),
                 dataSetChanged(),
+                dataBoundsChanged(),
                 backupReported(),
                 settingsReplaced(),
                 new NodeRetired(id(9)),
@@ -252,6 +254,18 @@ final class GoldenSamples {
 
     static BackupReported backupReported() {
         return new BackupReported("", 1_800_000_000_000L, "", "", 1_800_000_060_000L);
+    }
+
+    static DataBoundsChanged dataBoundsChanged() {
+        StreamOffset marker = new StreamOffset("bbbbbbbbbbbb", 4000);
+        return new DataBoundsChanged(
+                "s1",
+                new DataBounds(
+                        1,
+                        Optional.of(new Safeguards.Persistence("4711", false, marker)),
+                        Optional.of(new StreamOffset("bbbbbbbbbbbb", 3000)),
+                        new TreeMap<>(Map.of(id(2), marker)),
+                        List.of(id(3))));
     }
 
     static DataSetChanged dataSetChanged() {

@@ -110,7 +110,7 @@ class InSyncSetsTest {
         groups.accept(operation(OperationKind.REMOVE_REPLICA, "", "a3"));
         groups.settle();
         stall("a2");
-        groups.settle();
+        groups.advance(2000);
         groups.server("a1").running = false;
         groups.settle();
 

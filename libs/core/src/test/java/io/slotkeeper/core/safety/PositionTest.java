@@ -19,7 +19,8 @@ class PositionTest {
         "a complete AOF,                       A:5:1|X:0|UNKNOWN,         A:5:1|A:9|NONE,       SAME",
         "an AOF that may be truncated,         A:5:1|X:0|UNKNOWN,         A:5:1|A:9|RECORDED,   BEHIND",
         "an AOF with a later marker,           A:8:1|X:0|UNKNOWN,         A:5:1|A:7|RECORDED,   AHEAD",
-        "two AOFs with the same marker,        A:5:1|X:0|UNKNOWN,         A:5:1|Y:0|UNKNOWN,    SAME",
+        "two AOFs of unknown end,              A:5:1|X:0|UNKNOWN,         A:5:1|Y:0|UNKNOWN,    UNKNOWN",
+        "an AOF of unknown end and a counted one, A:5:1|X:0|UNKNOWN|3, A:5:1|Y:0|UNKNOWN, UNKNOWN",
         "an old RDB of a primary that survived an election, A:5:1 outlived=2|A:7|UNKNOWN, A:5:1|A:9|RECORDED, BEHIND",
         "an AOF of a primary that survived an election, A:5:1 outlived=2|X:0|UNKNOWN, A:5:1|A:9|RECORDED, BEHIND",
         "a longer AOF with the same marker, A:5:1|X:0|UNKNOWN|3, A:5:1|Y:0|UNKNOWN|2, AHEAD",
@@ -80,10 +81,12 @@ class PositionTest {
                 .isEqualTo(Position.Contained.UNKNOWN);
     }
 
-    @Test
-    void expiredKeysDoNotMakeAnAofLonger() {
-        AofEnd expired = AofEnd.AT_MARKER.followedBy(false).followedBy(true).followedBy(true);
-
-        assertThat(expired).isLessThan(AofEnd.AT_MARKER.followedBy(false).followedBy(false));
+    @ParameterizedTest
+    @CsvSource({"3, 9, 3, 0, YES", "0, 100, 5, 0, UNKNOWN", "0, 4, 5, 0, NO", "5, 0, 0, 100, UNKNOWN", "5, 0, 2, 3, YES"
+    })
+    void deletionsOfUnknownOriginProveNothing(
+            long writes, long uncertain, long otherWrites, long otherUncertain, Position.Contained expected) {
+        assertThat(new AofEnd(writes, uncertain).contains(new AofEnd(otherWrites, otherUncertain)))
+                .isEqualTo(expected);
     }
 }

@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.diagnosis.DataBounds;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
@@ -335,7 +336,8 @@ class NewerClaimScenarioTest {
         cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.of(id), 1000));
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == unseen, 1000))
                 .isTrue();
-        cluster.run(5000);
+        // The other replicas cannot reach it, and would be stale after a longer time.
+        cluster.run(DataBounds.MAX_LAG_MILLIS - 500);
         cluster.isolateFromCoordinators(unseen);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != unseen, 8000))
                 .isTrue();
