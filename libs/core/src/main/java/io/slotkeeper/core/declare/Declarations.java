@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
  *                                agent has restarted
  * a node was changed manually    record a warning and revert the node; or, by policy, apply the
  *                                change to all nodes
+ * a limit was raised manually    apply it to all nodes, because a revert would bring back the
+ *                                outage or the evictions that the operator has ended
  * a cluster is adopted           manage what is identical on all its nodes
  * </pre>
  *
@@ -87,13 +89,22 @@ public final class Declarations {
         if (condition.isEmpty() || condition.get().declaredRevision().isEmpty() || agents.wasJustHandled(node)) {
             return;
         }
-        SortedMap<String, String> changed = condition.get().manualChanges();
-        boolean current = condition.get().declaredRevision().getAsLong()
-                == agents.declared(agents.groupOf(node)).revision();
+        Declared managed = agents.declared(agents.groupOf(node));
+        SortedMap<String, String> changed = new TreeMap<>(condition.get().manualChanges());
+        boolean current = condition.get().declaredRevision().getAsLong() == managed.revision();
+        if (!current) {
+            // These changes have been adopted since the node's last update.
+            changed.entrySet().removeAll(managed.values().entrySet());
+        }
         if (current && changed.isEmpty()) {
             return;
         }
-        if (current && context.options().policies().foreignChange() == ForeignChangePolicy.ADOPT && mayAdopt(changed)) {
+        SortedMap<String, String> raised = SettingRules.raisedLimits(changed, managed);
+        if (!raised.isEmpty()) {
+            adopt(node, raised);
+        } else if (current
+                && context.options().policies().foreignChange() == ForeignChangePolicy.ADOPT
+                && mayAdopt(changed)) {
             agents.markHandled(node);
             adoptIfSafe(node, changed);
         } else {
@@ -106,10 +117,7 @@ public final class Declarations {
      * other nodes.
      */
     private void adoptIfSafe(Node node, SortedMap<String, String> changed) {
-        SortedMap<String, String> entries = new TreeMap<>();
-        Optional<String> group = agents.groupOf(node);
-        changed.forEach((name, value) ->
-                entries.put(group.map(own -> Declared.inGroup(own, name)).orElse(name), value));
+        SortedMap<String, String> entries = entriesOf(node, changed);
         List<Node> queried = entries.keySet().stream()
                 .filter(MemoryRules::isMemorySetting)
                 .flatMap(name -> agents.up(name).stream())
@@ -129,10 +137,23 @@ public final class Declarations {
             if (risk.isPresent()) {
                 revert(node, changed, " The change is not adopted: " + risk.get() + ".");
             } else {
-                recordManualChange(node, changed, "Slotkeeper adopts the change and applies it to all nodes.");
-                adopted.putAll(entries);
+                adopt(node, changed);
             }
         });
+    }
+
+    private void adopt(Node node, SortedMap<String, String> changed) {
+        recordManualChange(node, changed, "Slotkeeper adopts the change and applies it to all nodes.");
+        adopted.putAll(entriesOf(node, changed));
+    }
+
+    /** A change to a member of a group applies only to that group. */
+    private SortedMap<String, String> entriesOf(Node node, SortedMap<String, String> changed) {
+        SortedMap<String, String> entries = new TreeMap<>();
+        Optional<String> group = agents.groupOf(node);
+        changed.forEach((name, value) ->
+                entries.put(group.map(own -> Declared.inGroup(own, name)).orElse(name), value));
+        return entries;
     }
 
     private void revert(Node node, SortedMap<String, String> changed, String reason) {

@@ -1,11 +1,14 @@
 package io.slotkeeper.core.declare;
 
+import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** Lists the settings that the operator cannot have Slotkeeper manage, with the reason for each. */
+/** Lists the settings that Slotkeeper cannot manage, with the reason for each, and the limits that it never lowers by itself. */
 final class SettingRules {
     private static final String FENCE = "agents use it to fence a primary when another node takes over";
     private static final String GUARD =
@@ -53,7 +56,26 @@ final class SettingRules {
             "slowlog-log-slower-than", "commandlog-execution-slower-than",
             "slowlog-max-len", "commandlog-slow-execution-max-len");
 
+    private static final List<String> LIMITS = List.of(Declared.SETTING + "maxmemory", Declared.SETTING + "maxclients");
+
     private SettingRules() {}
+
+    /** Returns the manual changes that raise a limit above its managed value. */
+    static SortedMap<String, String> raisedLimits(SortedMap<String, String> changed, Declared managed) {
+        SortedMap<String, String> raised = new TreeMap<>(changed);
+        raised.keySet().retainAll(LIMITS);
+        raised.entrySet()
+                .removeIf(each ->
+                        !isHigher(each.getValue(), managed.value(each.getKey()).orElse("")));
+        return raised;
+    }
+
+    /** A limit of 0 means no limit. */
+    private static boolean isHigher(String value, String managed) {
+        long before = MemoryRules.bytes(managed).orElse(0);
+        long after = MemoryRules.bytes(value).orElse(before);
+        return before > 0 && (after == 0 || after > before);
+    }
 
     /**
      * Returns why the value conflicts with that of another name for the same setting. A running node would have the

@@ -7,6 +7,7 @@ package io.slotkeeper.core.options;
 public enum ForeignChangePolicy {
     /**
      * Undoes the change. An operation moves the slots back with their keys, and the node gets the managed value again.
+     * A raised {@code maxmemory} or {@code maxclients} is adopted under both policies.
      */
     REVERT,
     /** Accepts the change. The slots stay where they are, and all nodes get the changed value. */

@@ -28,6 +28,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Managed users, settings and functions reach all nodes. A declaration that the nodes reject is not stored. */
 class DeclarationScenarioTest {
@@ -103,6 +105,55 @@ class DeclarationScenarioTest {
         assertThat(cluster.log().state().history())
                 .extracting(HistoryEntry::code)
                 .contains("DECLARED", "CHANGED_BY_HAND");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "maxmemory,  10mb, 104857600, 104857600",
+        "maxmemory,  10mb, 0,         0",
+        "maxclients, 5000, 6000,      6000",
+        "maxmemory,  10mb, 10000000,  10mb",
+        "maxmemory,  0,    104857600, 0",
+        "timeout,    10,   20,        10"
+    })
+    void onlyARaisedLimitIsKeptByDefault(String setting, String managed, String manual, String expected) {
+        String name = Declared.SETTING + setting;
+        agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
+        submit(new MaintenanceRequest.Declare(name, Optional.of(managed), false, true, false));
+        agents().forEach(agent -> reportRevision(agent, 1, Map.of()));
+        cluster.run(5000);
+        int earlier = cluster.sent(AgentCommand.Declare.class).size();
+
+        reportRevision(cluster.primaryOf("s1"), 1, Map.of(name, manual));
+        cluster.run(2000);
+
+        assertThat(declared().value(name)).contains(expected);
+        assertThat(sentValues(name).skip(earlier)).containsOnly(expected);
+        assertThat(cluster.log().state().history())
+                .filteredOn(entry -> entry.code().equals("CHANGED_BY_HAND"))
+                .hasSize(1);
+    }
+
+    @Test
+    void theHighestOfTwoRaisedLimitsWinsAndOtherChangesAreReverted() {
+        agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
+        submit(CLIENTS);
+        submit(new MaintenanceRequest.Declare("setting:timeout", Optional.of("10"), false));
+        agents().forEach(agent -> reportRevision(agent, 2, Map.of()));
+        cluster.run(5000);
+
+        reportRevision(cluster.primaryOf("s1"), 2, Map.of("setting:maxclients", "9000", "setting:timeout", "20"));
+        reportRevision(cluster.replicasOf("s1").get(0), 2, Map.of("setting:maxclients", "6000"));
+        cluster.run(6000);
+
+        assertThat(declared().value("setting:maxclients")).contains("9000");
+        assertThat(declared().value("setting:timeout")).contains("10");
+    }
+
+    private Stream<String> sentValues(String name) {
+        return cluster.sent(AgentCommand.Declare.class).stream()
+                .map(sent -> (AgentCommand.Declare) sent.command().command())
+                .map(declare -> declare.declared().value(name).orElseThrow());
     }
 
     @Test
