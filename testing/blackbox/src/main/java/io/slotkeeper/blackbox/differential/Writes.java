@@ -4,6 +4,7 @@ import io.slotkeeper.blackbox.history.Event.Outcome;
 import io.slotkeeper.blackbox.history.Event.Write;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Pure functions of the writes of one run, which are ordered by the time at which they were sent. */
 final class Writes {
@@ -36,7 +37,8 @@ final class Writes {
 
     /**
      * Whether the lost writes are the unreplicated tail of one failover from a replica in sync. One server acknowledged
-     * them all, within a short time. Another server took over after them, and acknowledged nothing before the last one.
+     * them all, soon after its last write that survived. Another server took over after them, and acknowledged nothing
+     * before the last one.
      */
     static boolean isTail(List<Write> lost, List<Write> all) {
         if (lost.isEmpty()) {
@@ -45,15 +47,22 @@ final class Writes {
         String server = lost.get(0).detail();
         long first = lost.get(0).at();
         long last = lost.stream().mapToLong(Write::end).max().orElseThrow();
+        Set<Write> gone = Set.copyOf(lost);
+        List<Write> kept = all.stream()
+                .filter(write -> isAcknowledged(write) && write.detail().equals(server) && !gone.contains(write))
+                .toList();
+        long inSync = kept.stream()
+                .mapToLong(Write::at)
+                .filter(at -> at <= first)
+                .max()
+                .orElse(first);
         Optional<Long> takeover = all.stream()
                 .filter(write -> isAcknowledged(write) && !write.detail().equals(server) && write.end() >= first)
                 .map(Write::end)
                 .min(Long::compare);
         return lost.stream().allMatch(write -> write.detail().equals(server))
-                && last - first <= TAIL_MILLIS
+                && last - inSync <= TAIL_MILLIS
                 && takeover.filter(at -> at >= last).isPresent()
-                && all.stream()
-                        .filter(write -> isAcknowledged(write) && write.detail().equals(server))
-                        .noneMatch(write -> write.at() > last && write.end() < takeover.get());
+                && kept.stream().noneMatch(write -> write.at() > last && write.end() < takeover.get());
     }
 }

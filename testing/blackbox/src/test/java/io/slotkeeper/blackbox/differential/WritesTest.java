@@ -46,6 +46,12 @@ class WritesTest {
     }
 
     @Test
+    void writesAfterALongPauseAreNoTailEvenIfNoClientHasFoundTheSuccessor() {
+        assertThat(isTail(lost, acknowledged(4_000, "old"), acknowledged(11_500, "new")))
+                .isFalse();
+    }
+
+    @Test
     void writesThatARestartLosesAreNoTail() {
         assertThat(isTail(lost, acknowledged(12_000, "old"))).isFalse();
         assertThat(isTail(lost, acknowledged(12_000, "old"), acknowledged(20_000, "new")))
