@@ -86,7 +86,7 @@ byte roundOffset;
 
 /* Without A9, a file can have a newer marker than its data. */
 #define MAY_SYNC_TO(r) MAY_OVERWRITE(!replica[r].down && replica[r].data == 0, 0, !replica[r].down, \
-    data >= replica[r].data || !HOLDS(A9))
+    data >= replica[r].data || !HOLDS(A9), 0, 0)
 
 inline note(r) {
     replica[r].restartedInRound = replica[r].down;
@@ -128,7 +128,7 @@ inline replicaStep(r) {
             roundOffset = data;
             replica[r].barredInRound = 1 }
     :: d_step { replica[r].barred -> replica[r].barred = 0; dropRound() }
-    :: d_step { replica[r].bar && !replica[r].barred && !replica[r].barredInRound -> replica[r].bar = 0 }
+    :: d_step { replica[r].bar && MAY_UNBAR(replica[r].barred || replica[r].barredInRound) -> replica[r].bar = 0 }
     :: d_step { primary == SERVING && !replica[r].down && replica[r].data < data && (!replica[r].bar || !HOLDS(A18)) ->
             replica[r].data++;
             replica[r].acknowledged = replica[r].data }
@@ -143,7 +143,7 @@ inline replicaStep(r) {
             replica[r].absent = 0;
             replica[r].absentInRound = 0 }
     :: d_step { confirmedMode && primary != SERVING && !replica[r].down &&
-                MAY_PROMOTE(EXITED, 0, 1, 1, 0, (HAS_CONFIRMED(r) || (ON_REPLICAS && IS_LONGEST(replica[r].data))), 0) ->
+                MAY_PROMOTE(EXITED, 0, 1, 1, 0, (HAS_CONFIRMED(r) || (ON_REPLICAS && IS_LONGEST(replica[r].data))), 0, 0) ->
             assert(replica[r].data >= confirmed) }
     :: d_step { (primary == VERIFIED || (primary == RESTARTED && !HOLDS(A8))) && !replica[r].down ->
             assert(replica[r].data <= data);
@@ -179,7 +179,7 @@ inline step() {
         lose(data, PRIMARY_COMPLETE);
         primary = RESTARTED
     :: d_step { confirmedMode && (variant == PRIMARY_COMPLETE || ON_REPLICAS) && IS_LONGEST(data) -> assert(data >= confirmed) }
-    :: d_step { primary == RESTARTED && MAY_FULL_SYNC(0, !confirmedMode, MAY_SYNC_TO(0) && MAY_SYNC_TO(1)) ->
+    :: d_step { primary == RESTARTED && MAY_FULL_SYNC(0, !confirmedMode, MAY_SYNC_TO(0) && MAY_SYNC_TO(1), 0) ->
             primary = VERIFIED }
     :: replicaStep(0)
     :: replicaStep(1)

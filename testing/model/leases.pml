@@ -1,6 +1,6 @@
 /*
- * Leases, peer leases, fences and promotions of one shard: three nodes, two successive leaders, two elections and one crash.
- * The invariant: at most one node accepts writes.
+ * Leases, peer leases, fences, write pauses and promotions of one shard: three nodes, two successive leaders, two elections and one
+ * crash. An election is a failover, a forced failover or a switchover. The invariant: at most one node accepts writes.
  *
  * Time passes in ticks, and every timer counts down. A lease lasts one tick, and so does fence-within. A message may be
  * delayed or lost at any time, so partitions need no state. -DWITHOUT=A1 turns off that assumption of docs/safety.md.
@@ -16,6 +16,8 @@
 #define A6  6
 #define A7  7
 #define A16 16
+#define A20 20
+#define A21 21
 #define G1  A5 /* A restarted server starts closed. Clusters and groups differ only in the mechanism. */
 #define G2  22
 #define G3  23
@@ -35,6 +37,8 @@ typedef Node {
     bit primary;
     bit fenced;
     bit fencedByLeader; /* No lease lifts this fence. */
+    bit paused;
+    bit fencedByPause;  /* The fence has replaced a write pause that has expired. */
     bit knowsPeers;
     byte lease;
     byte follows;
@@ -49,6 +53,7 @@ Node node[3];
 byte primary;
 byte candidate = NONE;
 byte epoch;
+bit forced;
 bit secondLeader;
 bit standby; /* Node 2 is no peer of any lease. */
 
@@ -56,6 +61,7 @@ bit standby; /* Node 2 is no peer of any lease. */
 byte leaseWait = FENCED_AFTER;
 byte candidateWait;
 byte oldPrimary = MAY_WRITE;
+bit candidateMayWrite; /* A Promote may have been sent, and no reply rules it out. */
 
 /* The primary according to the first leader, after it was deposed */
 byte deposedView = NONE;
@@ -70,7 +76,7 @@ bit crashed;
 bit drifted;
 
 #define WRITES(n) (!node[n].down \
-    && (node[n].primary -> (!node[n].fenced || !HOLDS(A7)) : !HOLDS(G3)))
+    && (node[n].primary -> ((!node[n].fenced || !HOLDS(A7)) && (!node[n].paused || !HOLDS(A20))) : !HOLDS(G3)))
 #define IS_PEER(n) (n != 2 || !standby)
 #define GRANTS(p, n) (p == n || !IS_PEER(p) \
     || (!node[p].primary && node[p].follows == n && node[p].refusesPeers == 0))
@@ -78,6 +84,10 @@ bit drifted;
 #define COUNT_DOWN(timer) timer = (timer > 0 -> timer - 1 : 0)
 
 inline age(n) {
+    node[n].fencedByPause = node[n].fencedByPause || (node[n].paused && !node[n].fencedByLeader);
+    node[n].fencedByLeader = node[n].fencedByLeader || node[n].paused;
+    node[n].fenced = node[n].fenced || node[n].paused;
+    node[n].paused = 0;
     COUNT_DOWN(node[n].promised);
     COUNT_DOWN(node[n].refusesPeers);
     node[n].promisedTo = (node[n].promised == 0 -> NONE : node[n].promisedTo)
@@ -101,7 +111,12 @@ inline dropPromote() {
 
 inline extendLease(n) {
     node[n].lease = LEASE;
-    node[n].fenced = node[n].fencedByLeader
+    node[n].fenced = !MAY_REOPEN(!node[n].fencedByLeader, 1)
+}
+
+inline forgetPause(n) {
+    node[n].paused = 0;
+    node[n].fencedByPause = 0
 }
 
 inline promise(p, n) {
@@ -114,6 +129,8 @@ inline promise(p, n) {
 inline endElection() {
     candidate = NONE;
     candidateWait = 0;
+    candidateMayWrite = 0;
+    forced = 0;
     oldPrimary = MAY_WRITE
 }
 
@@ -141,6 +158,7 @@ inline agentStep(n) {
     :: d_step { !crashed ->
             crashed = 1;
             node[n].down = 1;
+            forgetPause(n);
             node[n].lease = 0;
             grantTo = (grantTo == n -> NONE : grantTo) }
     :: d_step { node[n].down -> /* As in a group, every server starts as a primary. */
@@ -162,6 +180,7 @@ inline leaderStep(n) {
     :: d_step { candidate == NONE && n != primary && !node[n].down && (node[n].primary || node[n].follows != primary) ->
             grantTo = (grantTo == n -> NONE : grantTo); /* HeldLease ignores a grant from before a demotion. */
             node[n].primary = 0;
+            forgetPause(n);
             node[n].follows = primary;
             node[n].lease = 0;
             node[n].fenced = 0;
@@ -169,7 +188,13 @@ inline leaderStep(n) {
     :: d_step { candidate == NONE && node[n].fencedByLeader && node[n].lease > 0 &&
                 MAY_UNFENCE(node[n].primary, n == primary, 1, 0) ->
             node[n].fencedByLeader = 0;
+            node[n].fencedByPause = 0;
             node[n].fenced = 0 }
+    /* The end of a switchover that has failed. The fence of an expired pause becomes the agent's own. */
+    :: d_step { n == primary && (node[n].paused || node[n].fencedByPause) && MAY_RESUME(candidate == NONE, candidateMayWrite) ->
+            node[n].fencedByLeader = node[n].fencedByLeader && !node[n].fencedByPause;
+            forgetPause(n);
+            oldPrimary = MAY_WRITE }
     fi
 }
 
@@ -179,10 +204,15 @@ inline electionStep() {
     :: d_step { !node[primary].down ->
             node[primary].fenced = 1;
             node[primary].fencedByLeader = 1;
+            node[primary].fencedByPause = 0;
             oldPrimary = FENCED }
+    :: d_step { !node[primary].down -> node[primary].paused = 1; oldPrimary = PAUSED }
+    /* With --force, the operator vouches for a primary that the leader cannot reach. */
+    :: d_step { node[primary].down || !HOLDS(A21) -> forced = 1 }
     :: d_step { leaseWait == 0 -> oldPrimary = LEASE_EXPIRED }
     /* The leader may not know of another primary, so the model never lets that fact stop it. */
-    :: d_step { MAY_PROMOTE(oldPrimary, 0, 1, IS_PEER(candidate) || !HOLDS(A6), 0, 1, 0) ->
+    :: d_step { MAY_PROMOTE(oldPrimary, 0, 1, IS_PEER(candidate) || !HOLDS(A6), 0, 1, 0, forced) ->
+            candidateMayWrite = 1;
             promoteTo = candidate;
             promoteEpoch = epoch;
             promoteFenced = (oldPrimary == LEASE_EXPIRED -> NONE : primary);
@@ -193,6 +223,7 @@ inline electionStep() {
             endElection() }
     /* An abort needs a report with the next epoch, or the expiry of every lease that a Promote may have granted. */
     :: d_step { !node[candidate].primary -> node[candidate].epoch = epoch + 1; endElection() }
+    :: d_step { !node[candidate].primary -> node[candidate].epoch = epoch + 1; candidateMayWrite = 0 }
     :: d_step { candidateWait == 0 -> endElection() }
     fi
 }
@@ -206,6 +237,7 @@ inline step() {
             secondLeader = 1;
             deposedView = (HOLDS(A2) -> NONE : primary);
             leaseWait = FENCED_AFTER;
+            candidateMayWrite = (candidate != NONE);
             candidateWait = (candidate == NONE -> 0 : COMMAND_TTL + FENCED_AFTER);
             oldPrimary = MAY_WRITE }
     :: d_step { deposedView != NONE -> grantTo = deposedView }

@@ -91,7 +91,7 @@ inline replicaStep(r) {
         replica[r].down = 0;
         replica[r].restarted = !replica[r].absent;
         replica[r].absent = 0
-    :: d_step { failed && !replica[r].down && MAY_PROMOTE(EXITED, 0, 1, 1, 0, HAS_CONFIRMED(r), 0) ->
+    :: d_step { failed && !replica[r].down && MAY_PROMOTE(EXITED, 0, 1, 1, 0, HAS_CONFIRMED(r), 0, 0) ->
             assert(replica[r].inherited >= confirmedInherited && replica[r].own >= confirmedOwn) }
     fi
 }

@@ -62,7 +62,7 @@ public final class CommandExecutor {
     private final CommandDispatcher dispatcher;
     private final NodeGuard nodeGuard;
     private final Consumer<GuardedCommand> commandListener;
-    private final CommandGuard guard = new CommandGuard();
+    private final CommandGuard guard;
     private Future<?> lastSerialized = Future.succeededFuture();
     private Optional<MessageTransport.Registration> registration = Optional.empty();
     private final Set<NodeRole> warmedUpRoles = EnumSet.noneOf(NodeRole.class);
@@ -87,6 +87,7 @@ public final class CommandExecutor {
         this.options = options;
         this.driver = driver;
         this.node = driver.node();
+        this.guard = new CommandGuard(() -> driver.node().state().nodeState());
         this.reporter = dependencies.reporter();
         this.metrics = dependencies.metrics();
         this.nodeGuard = dependencies.nodeGuard();

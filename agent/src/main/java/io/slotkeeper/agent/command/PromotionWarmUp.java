@@ -66,9 +66,10 @@ final class PromotionWarmUp {
                 LeaseTiming.defaults(),
                 List.of(),
                 List.of(new FormerPrimary(new NodeId("0".repeat(40)), 0)));
-        GuardedCommand command =
-                GuardedCommand.decode(new GuardedCommand(0, new Guard(0, "", 0, notAfterNanos), promote).encode());
-        return handler.handle((AgentCommand.Promote) command.command(), new Validity(new CommandGuard(), command));
+        GuardedCommand command = GuardedCommand.decode(
+                new GuardedCommand(0, new Guard(0, "", 0, notAfterNanos), "warm-up", promote).encode());
+        return handler.handle(
+                (AgentCommand.Promote) command.command(), new Validity(new CommandGuard(Optional::empty), command));
     }
 
     /** A view of the node that passes probes through and replaces all other commands with {@code PING}. */

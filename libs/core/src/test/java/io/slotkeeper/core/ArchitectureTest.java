@@ -18,7 +18,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.PermittedCommands;
+import io.slotkeeper.core.protocol.PermittedCommand;
+import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.safety.Facts;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Collection;
@@ -186,24 +188,37 @@ class ArchitectureTest {
 
     @Test
     void dangerousCommandsAreBuiltOnlyWithAPermit() {
-        Set<String> commands = Stream.of(
+        assertThat(constructorsOf(
                         AgentCommand.Promote.class,
+                        AgentCommand.ResumeWrites.class,
                         AgentCommand.Unfence.class,
                         AgentCommand.AllowSync.class,
+                        AgentCommand.LiftBar.class,
+                        AgentCommand.Release.class,
                         AgentCommand.Replicate.class,
                         AgentCommand.Follow.class,
                         AgentCommand.Yield.class,
-                        AgentCommand.Retire.class)
-                .map(Class::getName)
-                .collect(Collectors.toSet());
+                        AgentCommand.Retire.class,
+                        SlotCommand.PurgeSlots.class,
+                        PermittedCommand.class))
+                .containsOnly("PermittedCommands");
+    }
 
-        assertThat(CORE.stream()
-                        .flatMap(type -> type.getAccessesFromSelf().stream())
-                        .filter(access -> access.getName().equals("<init>")
-                                && commands.contains(access.getTargetOwner().getName()))
-                        .map(access -> access.getOriginOwner().getName())
-                        .filter(caller -> !commands.contains(caller)))
-                .containsOnly(PermittedCommands.class.getName());
+    @Test
+    void factsAreDerivedOnlyFromEvidence() {
+        assertThat(constructorsOf(Facts.class.getPermittedSubclasses())).containsOnly("Evidence", "LocalEvidence");
+    }
+
+    /** Returns the simple names of the other classes that construct any of these. */
+    private static Stream<String> constructorsOf(Class<?>... types) {
+        Set<String> names = Stream.of(types).map(Class::getName).collect(Collectors.toSet());
+        return CORE.stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(access -> access.getName().equals("<init>")
+                        && names.contains(access.getTargetOwner().getName()))
+                .map(access -> access.getOriginOwner())
+                .filter(caller -> !names.contains(caller.getName()))
+                .map(caller -> caller.getSimpleName());
     }
 
     @Test

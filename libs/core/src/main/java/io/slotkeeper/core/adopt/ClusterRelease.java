@@ -2,15 +2,17 @@ package io.slotkeeper.core.adopt;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.OwnSettings;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -79,8 +81,16 @@ public final class ClusterRelease {
         return shards().map(shard -> shard.primary().isDown()
                                 && runningPrimaries.contains(shard.primary().id())
                         ? Optional.of(shard.primary().name() + " has failed")
-                        : ReleaseCheck.restartedPrimary(shard))
+                        : ReleaseCheck.restartedPrimary(shard).or(() -> refusedNode(shard)))
                 .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Optional<String> refusedNode(ShardView shard) {
+        return shard.replicas().stream()
+                .filter(node ->
+                        needsCommand(node) && !shard.evidence().release(node).isPermitted())
+                .map(node -> node.name() + " and " + shard.primary().name() + " both act as the primary")
                 .findFirst();
     }
 
@@ -110,13 +120,15 @@ public final class ClusterRelease {
     }
 
     private void release(Shard shard, Node node) {
-        if (pending.add(node.id())) {
+        Optional<Permit<Facts.Release>> permit =
+                context.view(shard).evidence().release(context.observed(node)).permit();
+        if (permit.isPresent() && pending.add(node.id())) {
             context.send(
                     node,
                     shard.id(),
                     context.state().nextElectionEpoch(shard),
-                    new AgentCommand.Release(
-                            former(node), Optional.of(context.management().ownSettings(node.id()))),
+                    PermittedCommands.release(
+                            permit.get(), former(node), context.management().ownSettings(node.id())),
                     // A release allows full syncs, so it applies only to the process that was checked.
                     context.allowSyncDeadline(node),
                     TIMEOUT_MILLIS,

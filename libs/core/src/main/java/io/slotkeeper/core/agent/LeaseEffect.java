@@ -5,6 +5,8 @@ import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,7 +51,7 @@ public sealed interface LeaseEffect {
     record Unpause() implements LeaseEffect {}
 
     /** Lifts the fence, so that the node accepts writes again. */
-    record Unfence() implements LeaseEffect {}
+    record Unfence(Permit<Facts.Reopen> permit) implements LeaseEffect {}
 
     /** Requests a {@link LeaseEvent.Tick} at the given time on the agent's clock. Replaces any earlier request. */
     record WakeAt(long nanos) implements LeaseEffect {}

@@ -291,9 +291,9 @@ public final class LeaseKeeper {
             enforcesLease = true;
             restarts.onLeaderApproval();
             hasNoReplicas = false;
-            if (!primary && !fencedByLeader && !pause.isActive() && lease.isValid(now)) {
+            if (!primary && !pause.isActive()) {
                 // This is a former primary that has just come back. Lift its fence before the takeover, not after it.
-                unfence();
+                unfence(now);
             }
         }
     }
@@ -324,7 +324,7 @@ public final class LeaseKeeper {
         }
         if (lease.isValid(now)) {
             lateExpiry.onValid();
-            unfence();
+            unfence(now);
             wakeAt(lease.nextCheckNanos(now));
             return;
         }
@@ -377,10 +377,14 @@ public final class LeaseKeeper {
         wakeExactlyAt(now + lease.timing().fenceWithinNanos() / 2);
     }
 
-    private void unfence() {
+    private void unfence(long now) {
         if (!fencing.isNone()) {
-            fencing.end();
-            effects.add(new LeaseEffect.Unfence());
+            LocalEvidence.unfence(node, runId, fencedByLeader, lease, pause, now)
+                    .permit()
+                    .ifPresent(permit -> {
+                        fencing.end();
+                        effects.add(new LeaseEffect.Unfence(permit));
+                    });
         }
     }
 }

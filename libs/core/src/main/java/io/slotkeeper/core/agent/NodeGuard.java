@@ -14,6 +14,8 @@ import io.slotkeeper.core.protocol.PeerLeaseReply;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import java.util.List;
 import java.util.Optional;
 
@@ -257,8 +259,8 @@ public final class NodeGuard implements PromotionGuard {
         } else if (effect instanceof LeaseEffect.Refence) {
             // The next probe shows the result.
             node.fence(confirmed -> {});
-        } else if (effect instanceof LeaseEffect.Unfence) {
-            unfence();
+        } else if (effect instanceof LeaseEffect.Unfence unfence) {
+            unfence(unfence.permit());
         } else if (effect instanceof LeaseEffect.Unpause) {
             pauses.endGrace();
         } else if (effect instanceof LeaseEffect.MeasureCpuWait measure) {
@@ -288,28 +290,31 @@ public final class NodeGuard implements PromotionGuard {
     }
 
     /** Without a fresh view, the connection may lead to a new process, whose boot fence must stay. */
-    private void unfence() {
-        Optional<String> runId = currentRunId();
-        if (node.isViewFresh()) {
-            node.liftFence(() -> unfenceLater(runId));
+    private void unfence(Permit<Facts.Reopen> permit) {
+        if (node.isViewFresh() && isForCurrentProcess(permit)) {
+            node.liftFence(() -> unfenceLater(permit));
         } else {
-            unfenceLater(runId);
+            unfenceLater(permit);
         }
+    }
+
+    private boolean isForCurrentProcess(Permit<Facts.Reopen> permit) {
+        return currentRunId().equals(Optional.of(permit.subject().process()));
     }
 
     /**
      * Retries lifting the fence, because nothing else would lift it without a leader. Applies only to the same process,
      * and only while it may serve.
      */
-    private void unfenceLater(Optional<String> runId) {
+    private void unfenceLater(Permit<Facts.Reopen> permit) {
         after(UNFENCE_RETRY_MILLIS, () -> {
-            if (keeper.isFenced() || !keeper.enforcesLease() || !runId.equals(currentRunId())) {
+            if (keeper.isFenced() || !keeper.enforcesLease() || !isForCurrentProcess(permit)) {
                 return;
             }
             if (node.state().process() == ProcessState.UP && node.isViewFresh() && keeper.mayServe(clock.nanos())) {
-                unfence();
+                unfence(permit);
             } else {
-                unfenceLater(runId);
+                unfenceLater(permit);
             }
         });
     }

@@ -52,9 +52,7 @@ public final class SyncGuardPolicy {
         if (!node.fenced()) {
             serving = Optional.of(node);
         }
-        return node.syncGuard().awaitsLeader() || node.syncGuard() == SyncGuard.BARRED
-                ? node.syncGuard()
-                : ofPrimary(view);
+        return ofPrimary(view);
     }
 
     /** A primary can be a replica between two probes. Only a promotion gives it a new stream that continues another. */
@@ -67,17 +65,14 @@ public final class SyncGuardPolicy {
 
     private SyncGuard ofPrimary(View view) {
         ReportedNodeState node = view.node;
-        if (!node.isStandalone()) {
-            return node.fenced() ? SyncGuard.FENCED : SyncGuard.OPEN;
+        if (LocalEvidence.fullSync(view).isPermitted()) {
+            return !node.isStandalone() || view.syncRequested ? SyncGuard.OPEN : SyncGuard.ON_DEMAND;
         }
-        if (node.fenced()) {
-            // The primary of a new group keeps its boot fence until its replicas have synced, and has no successor.
-            return serving.isPresent() ? SyncGuard.FENCED : node.syncGuard();
-        }
-        if (!view.leased) {
-            return node.syncGuard();
-        }
-        return view.syncRequested ? SyncGuard.OPEN : SyncGuard.ON_DEMAND;
+        // The primary of a new group keeps its boot fence until its replicas have synced, and has no successor.
+        boolean mayHaveSuccessor = node.fenced() && (!node.isStandalone() || serving.isPresent());
+        return mayHaveSuccessor && !node.syncGuard().awaitsLeader() && node.syncGuard() != SyncGuard.BARRED
+                ? SyncGuard.FENCED
+                : node.syncGuard();
     }
 
     /** A replica that is in sync holds its primary's data, so there is nothing to verify before a backup. */

@@ -1,9 +1,9 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.raftlog.LeaderNoOp;
 import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.raftlog.SlotMapRecord;

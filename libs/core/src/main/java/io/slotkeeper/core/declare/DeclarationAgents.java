@@ -1,12 +1,12 @@
 package io.slotkeeper.core.declare;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeCondition;
 import java.util.HashMap;

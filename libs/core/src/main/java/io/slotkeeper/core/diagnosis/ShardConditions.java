@@ -106,13 +106,13 @@ public final class ShardConditions {
         return shard.blocksFullSyncs()
                 && !shard.shard().slots().isEmpty()
                 && shard.primary().isUpAs(NodeRole.PRIMARY)
-                && shard.data().fullSyncObstacle(replica).isPresent();
+                && shard.evidence().fullSyncObstacle(replica).isPresent();
     }
 
     /** Returns whether it is impossible to determine which of the two nodes has the authoritative data. */
     static boolean isUndecided(ShardView view, ObservedNode replica) {
         return replica.isUpAs(NodeRole.REPLICA)
-                && view.data()
+                && view.evidence()
                         .fullSyncObstacle(replica)
                         .filter(WaitReason::protectsData)
                         .isPresent()
@@ -238,8 +238,8 @@ public final class ShardConditions {
             return false;
         }
         return (keepsKeysWhenAttached(view, node)
-                        ? view.data().attach(node)
-                        : view.data().wipe(node))
+                        ? view.evidence().attach(node)
+                        : view.evidence().wipe(node))
                 .waitReason()
                 .filter(WaitReason::protectsData)
                 .isPresent();

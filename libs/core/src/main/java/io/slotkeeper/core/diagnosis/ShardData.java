@@ -1,24 +1,18 @@
 package io.slotkeeper.core.diagnosis;
 
-import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.safety.Facts;
-import io.slotkeeper.core.safety.Gate;
 import io.slotkeeper.core.safety.KeyCountRules;
 import io.slotkeeper.core.safety.Origin;
 import io.slotkeeper.core.safety.Position;
 import io.slotkeeper.core.safety.Relation;
 import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.core.safety.StreamOffset;
-import io.slotkeeper.core.safety.Verdict;
-import io.slotkeeper.core.safety.WaitReason;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Compares the data of a shard's nodes, and asks the {@link Gate} what may be overwritten. Pure. */
+/** Compares the data of a shard's nodes. Pure. */
 public record ShardData(ShardView view) {
 
     public Origin originOf(ObservedNode node) {
@@ -190,75 +184,80 @@ public record ShardData(ShardView view) {
                 .count();
     }
 
-    /** Decides whether the node's keys may be deleted now. */
-    public Verdict<Facts.Overwrite> wipe(ObservedNode node) {
-        return Gate.decide(overwrite(node, false));
-    }
-
-    /**
-     * Decides whether the node may be told to replicate from the primary. That deletes nothing by itself, so the decision is
-     * deferred if the primary blocks full syncs. A primary that does not answer may be the same process when it returns, and serve a
-     * full sync at once. It gets only nodes that such a process may overwrite, while a new process blocks full syncs.
-     */
-    public Verdict<Facts.Overwrite> attach(ObservedNode node) {
-        boolean deferred = view.blocksFullSyncs()
-                ? !isSetAside(node)
-                : view.primary().isPresumedDead()
-                        && !hasUnrecordedWrites(node)
-                        && relationOfPrimary(node).map(Relation::includesOther).orElse(true);
-        return Gate.decide(overwrite(node, deferred));
-    }
-
-    private boolean hasUnrecordedWrites(ObservedNode node) {
+    boolean hasUnrecordedWrites(ObservedNode node) {
         return node.reportedState().isPresent() && Positions.of(view, node).tail() == Position.Tail.UNRECORDED;
     }
 
+    /** Includes a node that may be set aside soon, so that no command to attach it is in flight by then. */
+    boolean staysDetached(ObservedNode node) {
+        return isRecordedAsDiverged(node)
+                ? relationOfPrimary(node).map(Relation.DIVERGED::equals).orElse(true)
+                : isPrimaryAuthoritative()
+                        && hasUnrecordedWrites(node)
+                        && relationOfPrimary(node).equals(Optional.of(Relation.DIVERGED));
+    }
+
+    /** Returns whether the node is detached, and the Raft log says that it may have writes which no primary has. */
+    public boolean isRecordedAsDiverged(ObservedNode node) {
+        return !view.isAttached(node) && view.committed().bounds().diverged().contains(node.id());
+    }
+
     /** Such a node stays detached until the operator decides. The primary has all its other writes, and need not wait for that. */
-    private boolean isSetAside(ObservedNode node) {
-        return !view.isAttached(node)
-                && view.committed().bounds().diverged().contains(node.id())
-                && relationOfPrimary(node).equals(Optional.of(Relation.DIVERGED));
+    boolean isSetAside(ObservedNode node) {
+        return isRecordedAsDiverged(node) && relationOfPrimary(node).equals(Optional.of(Relation.DIVERGED));
     }
 
-    /** Decides whether the primary may serve full syncs. */
-    public Verdict<Facts.FullSync> fullSync() {
-        boolean hasData = view.shard().state() != ShardState.FORMING
-                && !view.shard().slots().isEmpty();
-        List<Facts.Overwrite> replicas = view.replicas().stream()
-                .filter(replica -> hasData && couldSync(replica))
-                .map(replica -> overwrite(replica, false))
-                .toList();
-        return Gate.decide(new Facts.FullSync(originOf(view.primary()), !view.hasPrimaryRestarted(), replicas, false));
-    }
-
-    /** Returns why the primary must not give this node a full sync, if so. */
-    public Optional<WaitReason> fullSyncObstacle(ObservedNode replica) {
-        return couldSync(replica) ? wipe(replica).waitReason() : Optional.empty();
-    }
-
-    /** A node that is foreign or set aside is never attached. Only gossip could still make it a replica, if it claims slots in a cluster. */
-    private boolean couldSync(ObservedNode node) {
-        return !node.isReplacedAtAddress()
-                && ((originOf(node) != Origin.FOREIGN && !isSetAside(node))
-                        || view.isAttached(node)
-                        || (!view.shard().isStandalone() && ShardConditions.claims(view, node)));
-    }
-
-    private Facts.Overwrite overwrite(ObservedNode node, boolean deferred) {
-        // Only a primary that may have started with old data can lack the deletions that have emptied a node.
-        boolean empty = node.isUpWithState()
+    /** Only a primary that may have started with old data can lack the deletions that have emptied a node. */
+    boolean hasNothingToLose(ObservedNode node) {
+        return node.isUpWithState()
                 && node.reportedState().orElseThrow().keys() == 0
                 && (Positions.isBlank(view, node) || (view.primary().isUp() && isPrimaryAuthoritative()));
-        // A shard gives up its data together with its last slot.
-        boolean givenUp = view.shard().slots().isEmpty() && node.isUpAs(NodeRole.REPLICA);
-        return new Facts.Overwrite(empty, originOf(node), relationOfPrimary(node), deferred, givenUp);
+    }
+
+    /**
+     * Returns whether the demoted primary has better data than its successor; empty while a report is awaited. A cluster node
+     * that is neither fenced nor unverified was promoted by the operator. In a group, a {@code replicaof} line can do the same.
+     */
+    Optional<Boolean> isOutdatedSuccessor(ObservedNode successor) {
+        ReportedNodeState state = successor.reportedState().orElseThrow();
+        if (isForeign(successor) || isForeign(view.primary())) {
+            return Optional.of(isForeign(successor));
+        }
+        if (!state.isUnverified() && !state.fenced() && !state.isStandalone()) {
+            return Optional.of(false);
+        }
+        boolean deposed = newestElection(successor) < newestElection(view.primary());
+        if (!state.isUnverified()) {
+            return successor.dataAwaited() || view.primary().dataAwaited() ? Optional.empty() : Optional.of(deposed);
+        }
+        ReportedNodeState demoted = view.primary().reportedState().orElseThrow();
+        // If both have restarted, the demoted primary may have served since, which no marker shows.
+        boolean mayHaveServed = view.isPrimaryUnverified()
+                && state.fenced()
+                && demoted.keys() > 0
+                && !demoted.replicationId().equals(state.replicationId());
+        return compare(successor, view.primary())
+                .map(relation -> relation == Relation.BEHIND
+                        || (relation.isConflict() && (deposed || hasOnlyOwnData(successor)))
+                        || (relation == Relation.SAME && mayHaveServed));
+    }
+
+    private static long newestElection(ObservedNode node) {
+        return node.data()
+                .flatMap(DataReport::history)
+                .map(ReplicationHistory::newestElection)
+                .orElse(0L);
+    }
+
+    private boolean hasOnlyOwnData(ObservedNode successor) {
+        return originOf(view.primary()) == Origin.OWN && originOf(successor) != Origin.OWN;
     }
 
     /**
      * What an absent node has beyond an elected primary is the tail of a reported failover, unless its last report says
      * otherwise. No such record covers a restarted or blank primary, which therefore waits for a node that may have more.
      */
-    private Optional<Relation> relationOfPrimary(ObservedNode node) {
+    Optional<Relation> relationOfPrimary(ObservedNode node) {
         Optional<ReportedNodeState> primary = view.primary().reportedState();
         if (primary.isEmpty()) {
             return Optional.empty();

@@ -53,6 +53,10 @@ public record ShardView(
         return new ShardData(this);
     }
 
+    public Evidence evidence() {
+        return new Evidence(this);
+    }
+
     /** Returns whether the primary, as last reported, blocks full syncs until the leader allows them. */
     public boolean blocksFullSyncs() {
         return primary.reportedState()

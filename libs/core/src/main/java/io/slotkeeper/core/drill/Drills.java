@@ -1,7 +1,6 @@
 package io.slotkeeper.core.drill;
 
 import io.slotkeeper.core.failover.Promotions;
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
@@ -12,6 +11,7 @@ import io.slotkeeper.core.observation.NodeNames;
 import io.slotkeeper.core.observation.NotManaging;
 import io.slotkeeper.core.overview.OverviewBuilder;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.DrillFault;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.DecisionRecorded;

@@ -5,6 +5,7 @@ import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.Election;
@@ -50,10 +51,10 @@ public interface ShardDriver {
      * Builds the command that ends a switchover on the paused old primary. The command completes when that node
      * replicates from its successor and has resumed its clients.
      */
-    AgentCommand demote(Permit<Facts.Overwrite> permit, Node successor);
+    PermittedCommand demote(Permit<Facts.Overwrite> permit, Node successor);
 
     /** Builds the command with which a detached node gives up its data. Repairs attach it to the primary, if that is still needed. */
-    AgentCommand giveUpData(Permit<Facts.Overwrite> permit, ObservedNode node, Node primary);
+    PermittedCommand giveUpData(Permit<Facts.Overwrite> permit, ObservedNode node, Node primary);
 
     // --- fence ---------------------------------------------------------------------------------------------------
 
@@ -64,9 +65,6 @@ public interface ShardDriver {
     AgentCommand isolate(Node candidate);
 
     // --- probe ---------------------------------------------------------------------------------------------------
-
-    /** Returns whether a primary accepts writes for any of the shard's keys. */
-    boolean acceptsWrites(Shard shard, ReportedNodeState primary);
 
     /** Returns whether a primary still claims all of the shard's keys, whether or not it is fenced. */
     boolean ownsShard(Shard shard, ReportedNodeState primary);

@@ -38,8 +38,9 @@ final class CandidateProof {
         this.beganNanos = context.now().nanos();
     }
 
-    boolean holds() {
-        return proven || doubt().isEmpty();
+    /** Returns why the candidate may lack confirmed writes, if so. */
+    Optional<String> doubt() {
+        return proven ? Optional.empty() : currentDoubt();
     }
 
     /** Records that a Promote relies on the proof. The caller pins the process, so later reports cannot refute it. */
@@ -61,10 +62,10 @@ final class CandidateProof {
 
     /** Returns why the proof has failed, once all reports are in. */
     Optional<String> failure() {
-        return requested && !reports.isPending() ? doubt() : Optional.empty();
+        return requested && !reports.isPending() ? currentDoubt() : Optional.empty();
     }
 
-    private Optional<String> doubt() {
+    private Optional<String> currentDoubt() {
         ShardView view = context.view(shard);
         ObservedNode candidate = view.replica(election.candidate()).orElse(view.primary());
 

@@ -13,8 +13,6 @@ import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
-import io.slotkeeper.core.safety.Facts;
-import io.slotkeeper.core.safety.Gate;
 import io.slotkeeper.core.safety.WaitReason;
 import java.util.List;
 import java.util.function.Consumer;
@@ -43,7 +41,7 @@ final class DataConflictResolver {
         String lossText =
                 "The replicas do a full sync from " + primary.label() + ", so writes that only they hold are lost."
                         + DataMessages.bothSides(
-                                view, replica -> !view.data().wipe(replica).isPermitted());
+                                view, replica -> !view.evidence().wipe(replica).isPermitted());
         long version = context.state().map().version();
         if (request.dryRun()) {
             answer.accept(new PromotionResult.Planned(version, primary, lossText));
@@ -55,7 +53,7 @@ final class DataConflictResolver {
         List<ObservedNode> detached = view.replicas().stream()
                 .filter(replica -> replica.isUpWithState()
                         && !view.isAttached(replica)
-                        && view.data()
+                        && view.evidence()
                                 .wipe(replica)
                                 .waitReason()
                                 .filter(WaitReason::protectsData)
@@ -66,13 +64,12 @@ final class DataConflictResolver {
                 primary,
                 shard.id(),
                 epoch,
-                PermittedCommands.allowSync(
-                        Gate.decide(Facts.FullSync.REQUESTED).permit().orElseThrow()),
+                PermittedCommands.allowSync(view.evidence().fullSyncOnRequest()),
                 context.allowSyncDeadline(primary),
                 request.timeoutMillis(),
                 outcome -> {
                     if (outcome.done()) {
-                        detached.forEach(node -> overwrite(shard, node, epoch));
+                        detached.forEach(node -> overwrite(view, node, epoch));
                         context.recordEvent(
                                 Level.INFO,
                                 shard.id(),
@@ -87,12 +84,13 @@ final class DataConflictResolver {
                 });
     }
 
-    private void overwrite(Shard shard, ObservedNode node, long epoch) {
+    private void overwrite(ShardView view, ObservedNode node, long epoch) {
+        Shard shard = view.shard();
         context.send(
                 node.node(),
                 shard.id(),
                 epoch,
-                drivers.of(shard).giveUpData(Gate.overwriteOnRequest(), node, shard.primary()),
+                drivers.of(shard).giveUpData(view.evidence().wipeOnRequest(node), node, shard.primary()),
                 context.onAgentClock(node.node(), context.now().nanosAfter(YIELD_TIMEOUT_MILLIS)),
                 YIELD_TIMEOUT_MILLIS,
                 outcome -> {});

@@ -1,13 +1,17 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.candidate.Exclusion;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.WriteStop;
 import io.slotkeeper.core.lease.Leases;
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Gate;
@@ -28,7 +32,7 @@ import java.util.function.Consumer;
  *            another node accepts writes                   send Fence to that node             Fencing
  *            the leadership or a report is awaited                                             Waiting
  *            the candidate may lack confirmed writes       see {@link CandidateProof}          Waiting, Checking
- *            the candidate's data is foreign               give up                             Checking
+ *            the candidate's data is foreign or stale      give up                             Checking
  *            a permit                                      send Promote                        Promoting
  * Fencing    any outcome                                   ask the gate again, or give up      Waiting, Checking
  * Promoting  success                                       activate the new primary
@@ -36,7 +40,7 @@ import java.util.function.Consumer;
  *            unknown outcome, or a peer lease is in effect retry                               Waiting
  * Checking   the candidate reports its role                activate or abort
  *            no reply                                                                          Waiting
- * any other  the candidate reports that it is a primary    activate the new primary
+ * any other  it is a primary after a permit                activate the new primary
  *            it is down, has restarted or is blocked       give up; see {@link CandidateWatch} Checking
  * any        its agent is lost after a Promote             see {@link SilentCandidate}
  * </pre>
@@ -76,7 +80,7 @@ final class FailoverRun extends PromotionRun {
     private final Leases leases;
     private final long beganNanos;
     private final CandidateWatch watch;
-    private final FenceEvidence evidence;
+    private final FenceEvidence fence;
     private final CandidateProof proof;
     private Phase phase = IDLE;
     private Promotes promotes = Promotes.NONE_SENT;
@@ -93,9 +97,9 @@ final class FailoverRun extends PromotionRun {
         beganNanos = context.now().nanos();
         promoteDeadlineNanos = beganNanos;
         watch = new CandidateWatch(context, election, shard, times.candidateRunId());
-        evidence = new FenceEvidence(context, leases, election, shard, times.downRunId());
+        fence = new FenceEvidence(context, leases, election, shard, times.exit());
         proof = new CandidateProof(context, election, shard, this::advance);
-        evidence.recordIfDown(context.observed(oldPrimary));
+        fence.recordIfDown(context.observed(oldPrimary));
     }
 
     @Override
@@ -104,7 +108,7 @@ final class FailoverRun extends PromotionRun {
         if (times.detectMicros() >= 0) {
             recordStat("detectMicros", times.detectMicros());
         }
-        if (candidateIsPrimary()) {
+        if (hadPermit() && candidateIsPrimary()) {
             finish();
         } else {
             advance();
@@ -127,7 +131,7 @@ final class FailoverRun extends PromotionRun {
                 || phase instanceof Phase.Checking) {
             return;
         }
-        if (candidateIsPrimary() || candidateDiedAsPrimary()) {
+        if (hadPermit() && (candidateIsPrimary() || candidateDiedAsPrimary())) {
             finish();
         } else if (context.observed(candidate).isDown()) {
             giveUp(AbortCode.CANDIDATE_GONE, "nothing listens at " + candidate.address());
@@ -144,6 +148,11 @@ final class FailoverRun extends PromotionRun {
         }
     }
 
+    /** A candidate that became a primary in any other way still needs a permit, so that the old primary is fenced first. */
+    private boolean hadPermit() {
+        return election.isExternal() || promotes != Promotes.NONE_SENT;
+    }
+
     @Override
     void onLeadershipConfirmed() {
         if (phase.equals(new Phase.Waiting(Optional.of(WaitReason.LEADERSHIP_UNCONFIRMED)))) {
@@ -157,15 +166,9 @@ final class FailoverRun extends PromotionRun {
         }
         lastAttemptNanos = context.now().nanos();
         ObservedNode old = context.observed(oldPrimary);
-        evidence.recordIfDown(old);
-        Verdict<Facts.Promotion> verdict = Gate.decide(new Facts.Promotion(
-                evidence.writeStop(old),
-                otherPrimary().isPresent(),
-                leases.maySendCommand(candidate) && isLeadershipRecent(),
-                evidence.isLeasePeer(),
-                originOfCandidate(),
-                proof.holds(),
-                election.isForced()));
+        fence.recordIfDown(old);
+        Verdict<Facts.Promotion> verdict = decidePromotion(
+                fence.writeStop(old), leases.maySendCommand(candidate) && isLeadershipRecent(), proof.doubt());
         phase = new Phase.Waiting(verdict.waitReason());
         verdict.permit().ifPresent(this::promote);
         verdict.waitReason().ifPresent(reason -> workOn(reason, old));
@@ -174,8 +177,10 @@ final class FailoverRun extends PromotionRun {
     private void workOn(WaitReason reason, ObservedNode old) {
         switch (reason) {
             case OLD_PRIMARY_MAY_WRITE, NO_LEASE_PEER -> stopWrites(old);
-            case OTHER_PRIMARY -> fenceOther(otherPrimary().orElseThrow());
+            case OTHER_PRIMARY ->
+                fenceOther(evidence().otherPrimary(context.observed(candidate)).orElseThrow());
             case FOREIGN_DATA -> giveUp(AbortCode.CANDIDATE_GONE, candidate.address() + " now holds foreign data");
+            case NEWER_DATA -> giveUp(AbortCode.CANDIDATE_BEHIND, Exclusion.STALE.text());
             case MAY_LACK_CONFIRMED_WRITES -> {
                 proof.requestReports();
                 proof.failure().ifPresent(doubt -> giveUp(AbortCode.CANDIDATE_BEHIND, doubt));
@@ -187,22 +192,25 @@ final class FailoverRun extends PromotionRun {
     }
 
     private void stopWrites(ObservedNode old) {
-        Optional<AgentCommand> fence = evidence.fenceCommand(old);
-        if (fence.isPresent()) {
-            send(new Phase.Fencing(oldPrimary), fence.get(), this::onFenceOutcome);
+        Optional<AgentCommand> command = fence.fenceCommand(old);
+        if (command.isPresent()) {
+            send(
+                    new Phase.Fencing(oldPrimary),
+                    command.get(),
+                    outcome -> onFenceOutcome(command.get().type(), outcome));
         } else if (!old.agentLost()) {
             giveUpAfter(FENCE_WITHIN_MILLIS, "it does not answer");
-        } else if (!evidence.mayRelyOnLeaseExpiry()) {
+        } else if (!fence.mayRelyOnLeaseExpiry()) {
             giveUp(AbortCode.FENCE_FAILED, "its agent has stopped sending heartbeats");
-        } else if (!evidence.isUnreachable()) {
+        } else if (!fence.isUnreachable()) {
             giveUpAfter(FENCE_WITHIN_MILLIS, "its agent has stopped sending heartbeats");
         }
     }
 
     /** Sends a fence. Its outcome is dropped if the run has given up or is ending by then. */
-    private void send(Phase.Fencing fencing, AgentCommand fence, Consumer<CommandOutcome> callback) {
+    private void send(Phase.Fencing fencing, AgentCommand command, Consumer<CommandOutcome> callback) {
         phase = fencing;
-        sendCommand(fencing.node(), fence, Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, outcome -> {
+        sendCommand(fencing.node(), command, Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, outcome -> {
             if (leave(fencing) && !isEnding()) {
                 callback.accept(outcome);
             }
@@ -216,14 +224,6 @@ final class FailoverRun extends PromotionRun {
         return current;
     }
 
-    /** Returns a third node that accepts writes for the shard's keys, such as an earlier primary that has come back. */
-    private Optional<ObservedNode> otherPrimary() {
-        return context.view(shard).replicas().stream()
-                .filter(node -> !node.id().equals(candidate.id()) && node.isUpAs(NodeRole.PRIMARY))
-                .filter(node -> driver.acceptsWrites(shard, node.reportedState().orElseThrow()))
-                .findFirst();
-    }
-
     private void fenceOther(ObservedNode other) {
         send(new Phase.Fencing(other.node()), new AgentCommand.Fence(), outcome -> {
             if (outcome.done()) {
@@ -234,9 +234,9 @@ final class FailoverRun extends PromotionRun {
         });
     }
 
-    private void onFenceOutcome(CommandOutcome outcome) {
+    private void onFenceOutcome(CommandType command, CommandOutcome outcome) {
         if (outcome.done()) {
-            evidence.onFenced(outcome);
+            fence.onFenced(WriteStop.ofReply(command, outcome));
             advance();
         } else if (outcome.kind() == CommandOutcome.Kind.STALE) {
             // A retry cannot succeed: the agent has seen a newer term or shard epoch.
@@ -299,16 +299,26 @@ final class FailoverRun extends PromotionRun {
         promoteSent = Optional.of(context.now());
         promotes = promotes == Promotes.NONE_SENT ? Promotes.MAY_BE_IN_FLIGHT : promotes;
         long commandDeadline = context.now().nanosAfter(COMMAND_TIMEOUT_MILLIS);
-        long notAfter = evidence.isLeaseExpired(context.observed(oldPrimary))
+        long notAfter = fence.isLeaseExpired(context.observed(oldPrimary))
                 ? commandDeadline
-                : Math.min(commandDeadline, evidence.evidenceExpiresNanos());
+                : Math.min(commandDeadline, fence.evidenceExpiresNanos());
         promoteDeadlineNanos = promoteDeadlineNanos - commandDeadline > 0 ? promoteDeadlineNanos : commandDeadline;
         Phase promoting = new Phase.Promoting(context.now().nanos());
         phase = promoting;
-        AgentCommand command =
-                promoteCommand(permit, 0, watch.pinProcess(), evidence.stoppedRunId(), watch.replicationIdToPin());
+        PermittedCommand command =
+                promoteCommand(permit, 0, watch.pinProcess(), processWithoutWrites(), watch.replicationIdToPin());
         sendCommand(
                 candidate, command, notAfter, COMMAND_TIMEOUT_MILLIS, outcome -> onPromoteOutcome(promoting, outcome));
+    }
+
+    /** An agent promotes a node that is an unverified primary already only if the command names its process as the fenced one. */
+    private String processWithoutWrites() {
+        ObservedNode chosen = context.observed(candidate);
+        return election.isForced()
+                        && chosen.isUpAs(NodeRole.PRIMARY)
+                        && chosen.runId().equals(times.candidateRunId())
+                ? chosen.runId()
+                : fence.stoppedRunId();
     }
 
     /**
@@ -347,7 +357,7 @@ final class FailoverRun extends PromotionRun {
     /** Handles a failed Promote. {@link #reconcile} handles a candidate that is down. */
     private void onPromoteFailed(String reason) {
         ObservedNode observed = context.observed(candidate);
-        if (watch.hasRestarted() || evidence.isOldPrimaryBackWithoutData()) {
+        if (watch.hasRestarted() || fence.isOldPrimaryBackWithoutData()) {
             reconcile();
         } else if (promotes == Promotes.MAY_HAVE_SUCCEEDED && observed.isUp()) {
             giveUp(AbortCode.PROMOTION_FAILED, reason);

@@ -13,6 +13,7 @@ import io.slotkeeper.core.diagnosis.ShardAnalyzer;
 import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.diagnosis.VersionSkew;
+import io.slotkeeper.core.diagnosis.WriteStop;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.loop.EventDeduplicator;
 import io.slotkeeper.core.loop.LoopContext;
@@ -142,11 +143,11 @@ public final class Failovers {
                 + ShardNames.of(view.shard()) + ". " + LossEstimate.summary(decision.estimatedLossBytes())
                 + VersionSkew.warning(view, decision.candidate());
         ObservedNode primary = view.primary();
-        String downRunId = primary.isDown() ? primary.runId() : "";
+
         PromotionTimes times = new PromotionTimes(
                 detectMicros(primary),
                 context.now().nanos(),
-                downRunId,
+                WriteStop.ofExit(primary),
                 decision.candidate().runId());
         promotions.elect(
                 promotions.record(

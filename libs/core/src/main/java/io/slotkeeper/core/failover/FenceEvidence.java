@@ -5,17 +5,14 @@ import io.slotkeeper.core.diagnosis.AnalysisCode;
 import io.slotkeeper.core.diagnosis.Finding;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardAnalyzer;
+import io.slotkeeper.core.diagnosis.WriteStop;
 import io.slotkeeper.core.lease.Leases;
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.Election;
-import io.slotkeeper.core.safety.Facts;
 import java.util.Optional;
 
 /**
@@ -35,37 +32,35 @@ final class FenceEvidence {
     private final Shard shard;
     private final Node oldPrimary;
     private final long beganNanos;
-    /** The run ID of the old primary's process that a command has fenced or killed; empty if there is none. */
-    private String fencedRunId = "";
-    /** The run ID of the old primary's process that certainly accepts no writes; empty if there is none. */
-    private String stoppedRunId;
+    /** The write stop that a command of this run has caused. */
+    private WriteStop fenced = WriteStop.NONE;
+
+    /** The latest evidence of a fence or an exit. */
+    private WriteStop stopped;
 
     /**
      * Starts to collect evidence.
      *
-     * @param downRunId the run ID of the process that was down when the failover was decided; empty if there is none
+     * @param exit the evidence that the process was down when the failover was decided
      */
-    FenceEvidence(LoopContext context, Leases leases, Election election, Shard shard, String downRunId) {
+    FenceEvidence(LoopContext context, Leases leases, Election election, Shard shard, WriteStop exit) {
         this.context = context;
         this.leases = leases;
         this.election = election;
         this.shard = shard;
         this.oldPrimary = shard.node(election.oldPrimary()).orElseThrow();
         this.beganNanos = context.now().nanos();
-        this.stoppedRunId = downRunId;
+        this.stopped = exit;
     }
 
     /** Records that a command has fenced or killed the old primary's process. */
-    void onFenced(CommandOutcome outcome) {
-        fencedRunId = outcome.report()
-                .flatMap(AgentReport::nodeState)
-                .map(ReportedNodeState::runId)
-                .orElse("");
-        stoppedRunId = fencedRunId;
+    void onFenced(WriteStop stop) {
+        fenced = stop;
+        stopped = stop;
     }
 
     String stoppedRunId() {
-        return stoppedRunId;
+        return stopped.runId();
     }
 
     /**
@@ -80,18 +75,14 @@ final class FenceEvidence {
      * Returns why the old primary accepts no writes. This is checked again before every Promote, regardless of earlier commands.
      * A process that was recently seen down qualifies, because a restarted server rejects writes for long enough after its start.
      */
-    Facts.OldPrimary writeStop(ObservedNode old) {
+    WriteStop writeStop(ObservedNode old) {
         // A stalled leader may not have processed the agent's latest heartbeats yet.
         boolean stalled = !old.agentAlive()
                 && context.lagMillis() > context.options().failover().maxLeaderLagMillis();
         if (stalled || fenceCommand(old).isPresent()) {
-            return Facts.OldPrimary.MAY_WRITE;
+            return WriteStop.NONE;
         }
-        boolean stopped = old.isDown() || (!stoppedRunId.isEmpty() && stoppedRunId.equals(old.runId()));
-        if (stopped && context.now().nanos() - evidenceExpiresNanos() < 0) {
-            return isFenced(old) ? Facts.OldPrimary.FENCED : Facts.OldPrimary.EXITED;
-        }
-        return hasLeaderLeaseExpired(old) ? Facts.OldPrimary.LEASE_EXPIRED : Facts.OldPrimary.MAY_WRITE;
+        return stopped.holdsFor(old) && context.now().nanos() - evidenceExpiresNanos() < 0 ? stopped : leaseExpiry(old);
     }
 
     /** Returns the command that stops the old primary's writes, if its current process still needs one and can take one. */
@@ -107,11 +98,12 @@ final class FenceEvidence {
 
     /** Returns whether the old primary stays closed for good, so that a Promote needs no short deadline. */
     boolean isLeaseExpired(ObservedNode old) {
-        return mayRelyOnLeaseExpiry() && hasLeaderLeaseExpired(old);
+        return mayRelyOnLeaseExpiry() && leaseExpiry(old).holdsFor(old);
     }
 
-    private boolean hasLeaderLeaseExpired(ObservedNode old) {
-        return isAboutSilence() && old.agentLost() && leases.isExpired(oldPrimary) && isUnreachable();
+    private WriteStop leaseExpiry(ObservedNode old) {
+        WriteStop expiry = WriteStop.ofLeaseExpiry(old, leases.leftMillis(oldPrimary));
+        return expiry.holdsFor(old) && isAboutSilence() && isUnreachable() ? expiry : WriteStop.NONE;
     }
 
     long evidenceExpiresNanos() {
@@ -137,23 +129,20 @@ final class FenceEvidence {
      * must be fenced again.
      */
     boolean isFenced(ObservedNode old) {
-        return !fencedRunId.isEmpty() && fencedRunId.equals(old.runId());
+        return fenced.holdsFor(old);
     }
 
-    /** Records the run ID of a process that is seen down. A process that starts later does not count as harmless. */
+    /** Records a process that is seen down. A process that starts later does not count as harmless. */
     void recordIfDown(ObservedNode old) {
         if (old.isDown()) {
-            stoppedRunId = old.runId();
+            stopped = WriteStop.ofExit(old);
         }
     }
 
     /** The old primary may outlast a candidate that is no peer of its lease. Only the operator can rule that out. */
     boolean mayRelyOnLeaseExpiry() {
-        return isAboutSilence() && (isLeasePeer() || election.isForced());
-    }
-
-    boolean isLeasePeer() {
-        return !context.eligibility().isOutsidePeerLease(election.candidate());
+        return isAboutSilence()
+                && (!context.eligibility().isOutsidePeerLease(election.candidate()) || election.isForced());
     }
 
     /** Any other election was decided on a report of the old primary's agent, and did not consider its silence. */

@@ -2,7 +2,6 @@ package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.Effect.ReportEvent.Level;
 import io.slotkeeper.core.loop.LoopContext;
@@ -11,6 +10,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.LostWrites;
 import io.slotkeeper.core.protocol.NodeRole;

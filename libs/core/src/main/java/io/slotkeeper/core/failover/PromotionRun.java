@@ -1,14 +1,16 @@
 package io.slotkeeper.core.failover;
 
+import io.slotkeeper.core.diagnosis.Evidence;
 import io.slotkeeper.core.diagnosis.ObservedNode;
-import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.diagnosis.WriteStop;
 import io.slotkeeper.core.driver.ShardDriver;
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.OutboundCommand;
+import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.Election;
@@ -16,8 +18,8 @@ import io.slotkeeper.core.raftlog.ElectionAborted;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.safety.Facts;
-import io.slotkeeper.core.safety.Origin;
 import io.slotkeeper.core.safety.Permit;
+import io.slotkeeper.core.safety.Verdict;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -168,7 +170,7 @@ abstract class PromotionRun {
 
     void sendCommand(
             Node node,
-            AgentCommand command,
+            OutboundCommand command,
             long notAfterNanos,
             long timeoutMillis,
             Consumer<CommandOutcome> callback) {
@@ -176,7 +178,7 @@ abstract class PromotionRun {
         context.send(node, shard.id(), election.epoch(), command, deadline, timeoutMillis, callback);
     }
 
-    AgentCommand promoteCommand(
+    PermittedCommand promoteCommand(
             Permit<Facts.Promotion> permit,
             long minOffset,
             String expectedData,
@@ -192,9 +194,21 @@ abstract class PromotionRun {
                 replicationId);
     }
 
-    Origin originOfCandidate() {
-        ShardView view = context.view(shard);
-        return view.data().originOf(view.replica(candidate.id()).orElse(view.primary()));
+    /** Returns the evidence about the shard as it is now. */
+    Evidence evidence() {
+        return context.view(context.state().map().shard(shard.id()).orElse(shard))
+                .evidence();
+    }
+
+    /** The other parameters are those of {@link Evidence#promotion}. */
+    Verdict<Facts.Promotion> decidePromotion(
+            WriteStop stop, boolean leadershipConfirmed, Optional<String> confirmedWritesDoubt) {
+        Evidence.Mandate mandate = new Evidence.Mandate(
+                leadershipConfirmed,
+                !context.eligibility().isOutsidePeerLease(candidate.id()),
+                election.isRequested(),
+                election.isForced());
+        return evidence().promotion(context.observed(candidate), stop, mandate, confirmedWritesDoubt);
     }
 
     void activate() {

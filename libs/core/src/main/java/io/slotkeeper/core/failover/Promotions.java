@@ -3,6 +3,7 @@ package io.slotkeeper.core.failover;
 import io.slotkeeper.core.candidate.LossEstimate;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.VersionSkew;
+import io.slotkeeper.core.diagnosis.WriteStop;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.Effect.ReportEvent.Level;
@@ -221,7 +222,7 @@ public final class Promotions {
     private PromotionRun run(Election election) {
         Origin origin = origins.getOrDefault(
                 key(election),
-                Origin.ownDecision(new PromotionTimes(-1, context.now().nanos(), "", "")));
+                Origin.ownDecision(new PromotionTimes(-1, context.now().nanos(), WriteStop.NONE, "")));
         PromotionRun run = election.kind() == ElectionKind.FAILOVER
                 ? new FailoverRun(context, drivers, leases, election, origin.times())
                 : new SwitchoverRun(context, drivers, leases, election, origin.times(), origin.timeoutMillis());

@@ -5,6 +5,7 @@ import io.slotkeeper.core.candidate.FailoverSettings;
 import io.slotkeeper.core.candidate.ReplicaRanking;
 import io.slotkeeper.core.diagnosis.ConfirmedWrites;
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.Positions;
 import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.driver.ShardDriver;
@@ -13,6 +14,7 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.observation.NodeNames;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
@@ -33,7 +35,7 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
         ReplicaRanking ranking = ranking();
         Optional<ObservedNode> named =
                 request.to().flatMap(new NodeNames(context)::resolve).flatMap(node -> view.replica(node.id()));
-        if (named.isPresent() && canReinstate(ranking, named.get())) {
+        if (named.isPresent() && (canReinstate(ranking, named.get()) || isLastDetachedCopy(named.get()))) {
             return checkRisks(named.get());
         }
         if (named.isPresent()) {
@@ -64,8 +66,17 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
                 && driver.hasNoPrimary(view)
                 && ranking.exclusion(replica).equals(Optional.of(Exclusion.FOLLOWS_ANOTHER))
                 && !ranking.excluded().containsKey(replica.id())
-                && replica.reportedState().filter(state -> state.keys() > 0).isPresent()
+                && !Positions.isBlank(view, replica)
                 && driver.canTakeOver(replica);
+    }
+
+    /** No repair attaches a diverged node of a group, so it is still a fenced primary when the real one is lost. */
+    private boolean isLastDetachedCopy(ObservedNode node) {
+        return !isSwitchover()
+                && view.shard().isStandalone()
+                && !view.primary().isUp()
+                && node.isUpAs(NodeRole.PRIMARY)
+                && view.data().isRecordedAsDiverged(node);
     }
 
     private boolean isSwitchover() {
@@ -146,6 +157,12 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
             risks.add(new Risk(
                     RefusalCode.REPLICA_NOT_IN_SYNC,
                     "the foreign data of " + candidate.name() + " becomes that of " + ShardNames.of(view.shard())));
+        }
+        if (isLastDetachedCopy(candidate)) {
+            risks.add(new Risk(
+                    RefusalCode.REPLICA_NOT_IN_SYNC,
+                    "the data of " + candidate.name() + " has diverged, so the writes that only "
+                            + view.primary().name() + " holds are lost"));
         }
         if (candidate.hasDiverged()) {
             risks.add(new Risk(

@@ -7,7 +7,6 @@ import io.slotkeeper.core.candidate.LossEstimate;
 import io.slotkeeper.core.candidate.PendingReplicas;
 import io.slotkeeper.core.candidate.SkipReason;
 import io.slotkeeper.core.diagnosis.AnalysisCode;
-import io.slotkeeper.core.diagnosis.Checkpoint;
 import io.slotkeeper.core.diagnosis.ConfirmedWrites;
 import io.slotkeeper.core.diagnosis.Finding;
 import io.slotkeeper.core.diagnosis.ObservedNode;
@@ -19,14 +18,15 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
-import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Origin;
-import io.slotkeeper.core.safety.Relation;
-import io.slotkeeper.core.safety.ReplicationHistory;
+import io.slotkeeper.core.safety.Permit;
+import io.slotkeeper.core.safety.Verdict;
+import io.slotkeeper.core.safety.WaitReason;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -58,10 +58,8 @@ final class RoleChanges {
         boolean bothForeign = successor.filter(view.data()::isForeign).isPresent()
                 && view.data().isForeign(view.primary());
         if (successor.isPresent() && !bothForeign) {
-            if (checkBothReportedAgain(view.primary(), successor.get())) {
-                onUnelectedPrimary(view, successor.get());
-            }
-            return true;
+            return !checkBothReportedAgain(view.primary(), successor.get())
+                    || onUnelectedPrimary(view, successor.get());
         }
         replacedSince.remove(view.shard().id());
         if (bothForeign || driver.hasNoPrimary(view)) {
@@ -79,71 +77,27 @@ final class RoleChanges {
      * <p>A node that the operator promoted manually has the current data. But a former primary can also win by gossip
      * alone, if it comes back while its successor has no newer claim. All nodes would then sync its outdated data: what
      * it loaded at its start or, if it never stopped, what it held when it was fenced.
+     *
+     * @return false if the node is not accepted, and the ordinary failover rules must find another
      */
-    private void onUnelectedPrimary(ShardView view, ObservedNode successor) {
-        if (view.checkpoint()
-                .filter(checkpoint -> !wasRunningReplica(checkpoint, successor))
-                .isPresent()) {
+    private boolean onUnelectedPrimary(ShardView view, ObservedNode successor) {
+        Verdict<Facts.Succession> verdict = view.evidence().succession(successor);
+        verdict.permit().ifPresent(permit -> acceptSuccessor(view, permit));
+        if (verdict.waitReason().equals(Optional.of(WaitReason.MAY_LACK_CONFIRMED_WRITES))) {
             electWithConfirmedWrites(view);
-            return;
-        }
-        if (!view.primary().isUpAs(NodeRole.REPLICA)) {
-            acceptSuccessor(view, successor);
-            return;
-        }
-        Optional<Boolean> outdated = isOutdated(view, successor);
-        if (outdated.orElse(false)) {
-            if (backoff.isBackingOff(view.shard())) {
-                return;
+        } else if (verdict.waitReason().filter(WaitReason::protectsData).isPresent()) {
+            if (!view.primary().isUpAs(NodeRole.REPLICA)) {
+                return false;
             }
-            elect(
-                    view,
-                    view.primary(),
-                    view.primary().name() + " was demoted to a replica of " + successor.name()
-                            + ", which may lack some of its data. The demoted primary is promoted again.");
-        } else if (outdated.isPresent()) {
-            acceptSuccessor(view, successor);
+            if (!backoff.isBackingOff(view.shard())) {
+                elect(
+                        view,
+                        view.primary(),
+                        view.primary().name() + " was demoted to a replica of " + successor.name()
+                                + ", which may lack some of its data. The demoted primary is promoted again.");
+            }
         }
-    }
-
-    /**
-     * Returns whether the demoted primary has better data than its successor; empty while a report is awaited. A cluster node
-     * that is neither fenced nor unverified was promoted by the operator. In a group, a {@code replicaof} line can do the same.
-     */
-    private static Optional<Boolean> isOutdated(ShardView view, ObservedNode successor) {
-        ReportedNodeState state = successor.reportedState().orElseThrow();
-        if (view.data().isForeign(successor) || view.data().isForeign(view.primary())) {
-            return Optional.of(view.data().isForeign(successor));
-        }
-        if (!state.isUnverified() && !state.fenced() && !state.isStandalone()) {
-            return Optional.of(false);
-        }
-        boolean deposed = newestElection(successor) < newestElection(view.primary());
-        if (!state.isUnverified()) {
-            return successor.dataAwaited() || view.primary().dataAwaited() ? Optional.empty() : Optional.of(deposed);
-        }
-        ReportedNodeState demoted = view.primary().reportedState().orElseThrow();
-        // If both have restarted, the demoted primary may have served since, which no marker shows.
-        boolean mayHaveServed = view.isPrimaryUnverified()
-                && state.fenced()
-                && demoted.keys() > 0
-                && !demoted.replicationId().equals(state.replicationId());
-        return view.data()
-                .compare(successor, view.primary())
-                .map(relation -> relation == Relation.BEHIND
-                        || (relation.isConflict() && (deposed || hasOnlyOwnData(view, successor)))
-                        || (relation == Relation.SAME && mayHaveServed));
-    }
-
-    private static long newestElection(ObservedNode node) {
-        return node.data()
-                .flatMap(DataReport::history)
-                .map(ReplicationHistory::newestElection)
-                .orElse(0L);
-    }
-
-    private static boolean hasOnlyOwnData(ShardView view, ObservedNode successor) {
-        return view.data().originOf(view.primary()) == Origin.OWN && view.data().originOf(successor) != Origin.OWN;
+        return true;
     }
 
     /**
@@ -179,14 +133,6 @@ final class RoleChanges {
         } else if (!backoff.isBackingOff(view.shard())) {
             reinstate(view, candidate);
         }
-    }
-
-    /** Such a node becomes a primary only if the operator promotes it. */
-    private static boolean wasRunningReplica(Checkpoint checkpoint, ObservedNode node) {
-        return checkpoint
-                .processOf(node.id())
-                .filter(process -> process.isProcessOf(node))
-                .isPresent();
     }
 
     /** Elects a node that provably has all confirmed writes, after the primary has lost its role without an election. */
@@ -295,7 +241,9 @@ final class RoleChanges {
      * Updates the slot map to a promotion that has already happened. Undoing the promotion would lose the writes that
      * the new primary has accepted.
      */
-    private void acceptSuccessor(ShardView view, ObservedNode successor) {
+    private void acceptSuccessor(ShardView view, Permit<Facts.Succession> permit) {
+        ObservedNode successor =
+                view.replica(new NodeId(permit.subject().node())).orElseThrow();
         String text = successor.name() + " became the primary of " + ShardNames.of(view.shard())
                 + " without an election, and " + view.primary().name()
                 + " " + drivers.of(view.shard()).describeReplacedPrimary(view)

@@ -1,21 +1,22 @@
 package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.diagnosis.WriteStop;
 import io.slotkeeper.core.driver.ShardDriver;
 import io.slotkeeper.core.lease.Leases;
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.CommandOutcome;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommand;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.safety.Facts;
-import io.slotkeeper.core.safety.Gate;
-import io.slotkeeper.core.safety.Origin;
 import io.slotkeeper.core.safety.Permit;
-import io.slotkeeper.core.safety.Relation;
 import io.slotkeeper.core.safety.Verdict;
 import io.slotkeeper.core.safety.WaitReason;
 import java.util.Optional;
@@ -81,6 +82,9 @@ final class SwitchoverRun extends PromotionRun {
     /** Whether ResumeWrites was sent to the old primary before the abort. */
     private boolean resumed;
 
+    /** The outcome of the Promote command, or of the latest check of the candidate; empty if no Promote was sent. */
+    private Optional<CommandOutcome> candidateReply = Optional.empty();
+
     private long pauseSentNanos;
     private long lastAttemptNanos;
 
@@ -91,7 +95,7 @@ final class SwitchoverRun extends PromotionRun {
 
         record Pausing() implements Phase {}
 
-        record Promoting(AgentCommand command) implements Phase {}
+        record Promoting(PermittedCommand command) implements Phase {}
 
         record Demoting() implements Phase {}
 
@@ -213,16 +217,16 @@ final class SwitchoverRun extends PromotionRun {
             rollBack(AbortCode.HISTORY_CHANGED, "the primary has restarted; try again");
             return;
         }
-        Verdict<Facts.Promotion> verdict = Gate.decide(new Facts.Promotion(
-                Facts.OldPrimary.PAUSED,
-                false,
+        Verdict<Facts.Promotion> verdict = decidePromotion(
+                WriteStop.ofReply(CommandType.PAUSE_WRITES, outcome),
                 leases.maySendCommand(candidate),
-                true,
-                originOfCandidate(),
-                true,
-                false));
+                Optional.empty());
         if (verdict.waitReason().equals(Optional.of(WaitReason.LEADERSHIP_UNCONFIRMED))) {
             rollBack(AbortCode.SWITCHOVER_TIMED_OUT, "the replica's agent has just started; try again");
+            return;
+        }
+        if (verdict.waitReason().equals(Optional.of(WaitReason.OTHER_PRIMARY))) {
+            rollBack(AbortCode.SWITCHOVER_TIMED_OUT, "another node still accepts writes; try again once it is fenced");
             return;
         }
         if (!verdict.isPermitted()) {
@@ -242,6 +246,7 @@ final class SwitchoverRun extends PromotionRun {
 
     private void promote(Phase.Promoting promoting) {
         sendCommand(candidate, promoting.command(), promoteDeadlineNanos(), timeoutMillis, outcome -> {
+            candidateReply = Optional.of(outcome);
             if (outcome.kind() == CommandOutcome.Kind.LATER
                     && context.now().nanosAfter(PEER_LEASE_RETRY_MILLIS) - promoteDeadlineNanos() < 0) {
                 phase = new Phase.Waiting(promoting, PEER_LEASE_RETRY_MILLIS);
@@ -286,21 +291,29 @@ final class SwitchoverRun extends PromotionRun {
         }
     }
 
-    /** The candidate has waited for the old primary's last offset, so it has all of that node's data. */
+    /** An old primary that may not be overwritten has restarted, so it is fenced, and the repairs decide about its data. */
     private void demote() {
-        Permit<Facts.Overwrite> permit = Gate.decide(
-                        new Facts.Overwrite(false, Origin.OWN, Optional.of(Relation.AHEAD), false, false))
+        evidence()
+                .demotion(context.observed(candidate))
                 .permit()
-                .orElseThrow();
-        sendCommand(oldPrimary, driver.demote(permit, candidate), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
-            recordStat("blockedMicros", context.now().microsSince(pauseSentNanos));
-            checkLater();
-            if (!outcome.done() && candidateDiedUnnoticed()) {
-                returnToOldPrimary();
-            } else {
-                activate();
-            }
-        });
+                .ifPresentOrElse(
+                        permit -> sendCommand(
+                                oldPrimary,
+                                driver.demote(permit, candidate),
+                                Long.MAX_VALUE,
+                                RESUME_TIMEOUT_MILLIS,
+                                outcome -> onDemotionEnded(outcome.done())),
+                        () -> onDemotionEnded(false));
+    }
+
+    private void onDemotionEnded(boolean demoted) {
+        recordStat("blockedMicros", context.now().microsSince(pauseSentNanos));
+        checkLater();
+        if (!demoted && candidateDiedUnnoticed()) {
+            returnToOldPrimary();
+        } else {
+            activate();
+        }
     }
 
     /**
@@ -329,6 +342,7 @@ final class SwitchoverRun extends PromotionRun {
     }
 
     private void onCheckOutcome(CommandOutcome outcome) {
+        candidateReply = Optional.of(outcome);
         checkLater();
         if (isEnding()) {
             return;
@@ -357,12 +371,7 @@ final class SwitchoverRun extends PromotionRun {
     @Override
     void onAborted() {
         if (!resumed) {
-            sendCommand(
-                    oldPrimary,
-                    new AgentCommand.ResumeWrites(false),
-                    Long.MAX_VALUE,
-                    RESUME_TIMEOUT_MILLIS,
-                    outcome -> {});
+            tryResumeWrites(() -> {});
         }
     }
 
@@ -404,11 +413,25 @@ final class SwitchoverRun extends PromotionRun {
     }
 
     private void rollBack(Phase.RollingBack rollback) {
-        resumed = true;
-        sendCommand(
-                oldPrimary, new AgentCommand.ResumeWrites(false), Long.MAX_VALUE, RESUME_TIMEOUT_MILLIS, outcome -> {
-                    checkLater();
-                    abort(rollback.code(), rollback.reason());
-                });
+        resumed = tryResumeWrites(() -> {
+            checkLater();
+            abort(rollback.code(), rollback.reason());
+        });
+        if (!resumed) {
+            checkLater();
+        }
+    }
+
+    /** Ends the old primary's pause if the gate permits that, and returns whether it does. */
+    private boolean tryResumeWrites(Runnable onEnded) {
+        Optional<Permit<Facts.Resume>> permit =
+                evidence().resume(context.observed(candidate), candidateReply).permit();
+        permit.ifPresent(granted -> sendCommand(
+                oldPrimary,
+                PermittedCommands.resumeWrites(granted),
+                Long.MAX_VALUE,
+                RESUME_TIMEOUT_MILLIS,
+                outcome -> onEnded.run()));
+        return permit.isPresent();
     }
 }

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.loop;
 
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.diagnosis.Evidence;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -11,10 +12,14 @@ import io.slotkeeper.core.observation.Introductions;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.CommandOutcome;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
+import io.slotkeeper.core.protocol.OutboundCommand;
+import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.DecisionRecorded;
@@ -23,6 +28,7 @@ import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result;
+import io.slotkeeper.core.safety.Subject;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -259,7 +265,8 @@ public final class LoopContext extends ClusterModel {
     }
 
     /**
-     * Sends a command to a node's agent. The callback runs exactly once, unless the leadership is lost first.
+     * Sends a command to a node's agent. The callback runs exactly once, unless the leadership is lost first. A command whose permit
+     * is void is not sent, and the agent refuses it if the server restarts on the way.
      *
      * @param notAfterNanos the command's deadline on the agent's clock; see {@link #onAgentClock}
      */
@@ -267,7 +274,7 @@ public final class LoopContext extends ClusterModel {
             Node node,
             String shard,
             long epoch,
-            AgentCommand agentCommand,
+            OutboundCommand outbound,
             long notAfterNanos,
             long timeoutMillis,
             Consumer<CommandOutcome> callback) {
@@ -276,14 +283,25 @@ public final class LoopContext extends ClusterModel {
             callback.accept(CommandOutcome.lost(false));
             return;
         }
+        Subject subject = Evidence.subject(state().map(), observed(node));
+        Optional<AgentCommand> agentCommand = outbound.commandFor(subject);
+        if (agentCommand.isEmpty()) {
+            callback.accept(CommandOutcome.voidPermit());
+            return;
+        }
         long id = nextNumber();
-        pendingCommands.put(id, trackSideEffects(node, agentCommand, callback));
+        pendingCommands.put(id, trackSideEffects(node, agentCommand.get(), callback));
         Guard guard = new Guard(
                 fencingToken(),
                 shard,
                 FencingToken.of(shard.isEmpty() ? 0 : state().generation(), epoch),
                 notAfterNanos);
-        GuardedCommand command = new GuardedCommand(id, guard, agentCommand);
+        boolean bound = outbound instanceof PermittedCommand
+                && heartbeats()
+                        .latest(session.get().report().identity())
+                        .filter(heartbeat -> heartbeat.level() >= FeatureLevel.V0_5)
+                        .isPresent();
+        GuardedCommand command = new GuardedCommand(id, guard, bound ? subject.process() : "", agentCommand.get());
         String address = session.get().report().identity().commandAddress();
         emit(new Effect.Send(node.agent(), address, command, timeoutMillis));
     }

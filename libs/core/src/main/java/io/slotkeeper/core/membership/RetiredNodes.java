@@ -1,5 +1,6 @@
 package io.slotkeeper.core.membership;
 
+import io.slotkeeper.core.diagnosis.Evidence;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.loop.Effect;
@@ -10,11 +11,12 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.OutboundCommand;
+import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.NodeDropped;
 import io.slotkeeper.core.raftlog.NodeRetired;
-import io.slotkeeper.core.safety.Gate;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.List;
@@ -95,11 +97,7 @@ public final class RetiredNodes {
                         "SPLIT_CLAIM",
                         "it came back with a claim to other nodes' slots, and has given up that claim");
             } else {
-                sendCommand(
-                        node,
-                        PermittedCommands.retire(Gate.overwriteOnRequest()),
-                        "NODE_RETIRED",
-                        "it is now empty and knows no other node");
+                sendCommand(node, retire(observed), "NODE_RETIRED", "it is now empty and knows no other node");
             }
         }
     }
@@ -119,11 +117,7 @@ public final class RetiredNodes {
         }
         if (groups.receivesStream(node, group)) {
             commandSentNanos.put(node.id(), context.now().nanos());
-            sendCommand(
-                    node,
-                    PermittedCommands.retire(Gate.overwriteOnRequest()),
-                    "NODE_RETIRED",
-                    "it is now empty and detached");
+            sendCommand(node, retire(observed), "NODE_RETIRED", "it is now empty and detached");
         } else if (acceptsWrites(observed)) {
             commandSentNanos.put(node.id(), context.now().nanos());
             sendCommand(node, new AgentCommand.Fence(), "NODE_RETIRED", "it is now fenced and rejects writes");
@@ -158,7 +152,12 @@ public final class RetiredNodes {
         return wins;
     }
 
-    private void sendCommand(Node node, AgentCommand command, String code, String result) {
+    private PermittedCommand retire(ObservedNode removed) {
+        return PermittedCommands.retire(
+                Evidence.wipeRemoved(context.state().map(), removed).permit().orElseThrow());
+    }
+
+    private void sendCommand(Node node, OutboundCommand command, String code, String result) {
         long deadline = context.onAgentClock(node, context.now().nanosAfter(TIMEOUT_MILLIS));
         String subject = node.agent() + " (" + node.address() + ") was removed from "
                 + (node.isStandalone() ? "its group" : "the cluster");

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.migrate;
 
+import io.slotkeeper.core.diagnosis.Evidence;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -7,9 +8,13 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.MoveStats;
+import io.slotkeeper.core.protocol.OutboundCommand;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.raftlog.BatchDirectionChanged;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
@@ -279,11 +284,22 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> extends MigrationComma
     }
 
     private void purgeThen(Shard shard, SlotSet slots, NodeId owner, Runnable onPurged) {
-        sendToVerifiedPrimary(shard, new SlotCommand.PurgeSlots(slots, owner, MigrationLimiter.SLICE_MILLIS), stats -> {
-            if (stats.remaining() == 0) {
-                onPurged.run();
-            }
-        });
+        Optional<Permit<Facts.Purge>> permit = Evidence.purge(
+                        shard,
+                        port.runId(shard.primary()),
+                        port.state().maintenance().unclaimedSlots(shard.id()),
+                        slots)
+                .permit();
+        if (permit.isEmpty()) {
+            waitReason = "shard " + shard.id() + " owns some of the slots whose keys it should delete";
+            return;
+        }
+        sendToVerifiedPrimary(
+                shard, PermittedCommands.purge(permit.get(), slots, owner, MigrationLimiter.SLICE_MILLIS), stats -> {
+                    if (stats.remaining() == 0) {
+                        onPurged.run();
+                    }
+                });
     }
 
     /**
@@ -293,7 +309,7 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> extends MigrationComma
      *
      * @param done receives the stats if the same process has completed the command
      */
-    final void sendToVerifiedPrimary(Shard shard, AgentCommand command, Consumer<MoveStats> done) {
+    final void sendToVerifiedPrimary(Shard shard, OutboundCommand command, Consumer<MoveStats> done) {
         if (!checkServing(shard) || waitIfUnverified(shard)) {
             return;
         }

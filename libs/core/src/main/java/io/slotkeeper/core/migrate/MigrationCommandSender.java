@@ -5,6 +5,7 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.OutboundCommand;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -54,7 +55,7 @@ abstract class MigrationCommandSender implements MigrationEngine {
      * @param callback receives the result, unless the batch's state or a primary has changed meanwhile
      */
     final void sendCommand(
-            Node node, String shard, AgentCommand command, long millis, Consumer<MigrationPort.Result> callback) {
+            Node node, String shard, OutboundCommand command, long millis, Consumer<MigrationPort.Result> callback) {
         commandPending = true;
         NodeId from = source;
         NodeId to = target;

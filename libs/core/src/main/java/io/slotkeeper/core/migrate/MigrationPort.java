@@ -6,10 +6,10 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationStatus;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.OutboundCommand;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.slot.SlotSet;
@@ -120,7 +120,7 @@ public interface MigrationPort {
      * Sends a command on behalf of a shard, which need not be in the slot map. The callback runs exactly once, unless
      * leadership is lost first.
      */
-    void sendCommand(Node node, String shard, AgentCommand command, long timeoutMillis, Consumer<Result> callback);
+    void sendCommand(Node node, String shard, OutboundCommand command, long timeoutMillis, Consumer<Result> callback);
 
     /** Proposes a record, unless a record with the same subject is pending. */
     boolean propose(SlotMapRecord record);

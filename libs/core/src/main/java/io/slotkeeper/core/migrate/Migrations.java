@@ -15,13 +15,13 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.options.WriteSafety;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.OutboundCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.ClusterState;
@@ -226,7 +226,7 @@ public final class Migrations implements MigrationPort {
      */
     @Override
     public void sendCommand(
-            Node node, String shard, AgentCommand command, long timeoutMillis, Consumer<Result> callback) {
+            Node node, String shard, OutboundCommand command, long timeoutMillis, Consumer<Result> callback) {
         if (!leases.maySendCommand(node)) {
             callback.accept(new Result(false, "its agent has just started", Map.of()));
             return;

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.migrate;
 
+import io.slotkeeper.core.diagnosis.Evidence;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -9,10 +10,12 @@ import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.PermittedCommands;
-import io.slotkeeper.core.safety.Gate;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Confirms that the nodes which an operation has removed are empty. Heartbeats do not show what is left in a node's
@@ -65,9 +68,17 @@ final class RemovalCheck {
         if (now < due && !(first && Formation.isFresh(cluster.observed(node)))) {
             return;
         }
+        Optional<Permit<Facts.Overwrite>> permit = Evidence.wipeRemoved(
+                        cluster.state().map(), cluster.observed(node))
+                .permit();
+        if (permit.isEmpty()) {
+            // The node has joined a shard again.
+            verdicts.put(node.id(), "");
+            return;
+        }
         lastFailures.putIfAbsent(node.id(), "its agent has not replied");
         dueNanos.put(node.id(), Long.MAX_VALUE);
-        port.sendCommand(node, "", PermittedCommands.retire(Gate.overwriteOnRequest()), TIMEOUT_MILLIS, result -> {
+        port.sendCommand(node, "", PermittedCommands.retire(permit.get()), TIMEOUT_MILLIS, result -> {
             dueNanos.put(node.id(), cluster.now().nanosAfter(RETRY_MILLIS));
             if (result.done()) {
                 verdicts.put(node.id(), "");

@@ -2,6 +2,7 @@ package io.slotkeeper.core.protocol;
 
 import io.slotkeeper.core.codec.AddedField;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.safety.Subject;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
  * A command that the leader sends to an agent to act on its node. If the node is already in the requested state, the
  * agent replies DONE at once.
  */
-public sealed interface AgentCommand
+public sealed interface AgentCommand extends OutboundCommand
         permits AgentCommand.Configure,
                 AgentCommand.DelaySyncs,
                 AgentCommand.SettleLostWrites,
@@ -48,8 +49,14 @@ public sealed interface AgentCommand
                 AgentCommand.BarReplicas,
                 AgentCommand.LiftBar,
                 SlotCommand {
+    @Override
     default CommandType type() {
         return CommandType.of(this);
+    }
+
+    @Override
+    default Optional<AgentCommand> commandFor(Subject current) {
+        return Optional.of(this);
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Rejects stale commands: those from a deposed leader, and those that a later decision has superseded.
@@ -14,6 +15,7 @@ import java.util.Set;
  *   <li>The term never decreases.
  *   <li>The epoch of a shard never decreases.
  *   <li>No command starts after its deadline.
+ *   <li>A command for one server process does not reach a later one.
  *   <li>A command to give up slots is rejected if the node was promoted in the same epoch. A repair carries the epoch
  *       of the next promotion, so that command was sent before the promotion.
  * </ul>
@@ -28,7 +30,13 @@ public final class CommandGuard {
     private long seenIdsTerm;
     private final Map<String, Long> epochs = new HashMap<>();
     private final Map<String, Long> promotionEpochs = new HashMap<>();
+    private final Supplier<Optional<ReportedNodeState>> node;
     private long term;
+
+    /** Creates the guard of an agent that has this view of its node. */
+    public CommandGuard(Supplier<Optional<ReportedNodeState>> node) {
+        this.node = node;
+    }
 
     /** The reason why a command is rejected. */
     public record Refusal(Result result, String text) {}
@@ -78,8 +86,13 @@ public final class CommandGuard {
             }
             epochs.put(guard.shard(), guard.epoch());
         }
-        Optional<Refusal> late = late(guard, now);
-        return late.isPresent() ? late : checkNotSuperseded(guarded);
+        return late(guard, now).or(() -> checkProcess(guarded.process())).or(() -> checkNotSuperseded(guarded));
+    }
+
+    private Optional<Refusal> checkProcess(String runId) {
+        return node.get()
+                .filter(state -> !runId.isEmpty() && !runId.equals(state.runId()))
+                .map(state -> new Refusal(Result.REFUSED_LATE, "the node has restarted since the leader checked it"));
     }
 
     /** Returns the highest term seen so far, as a fencing token. */

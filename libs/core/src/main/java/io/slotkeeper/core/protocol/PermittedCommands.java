@@ -6,7 +6,6 @@ import io.slotkeeper.core.safety.Permit;
 import io.slotkeeper.core.safety.Proof;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -30,7 +29,7 @@ public final class PermittedCommands {
     private PermittedCommands() {}
 
     /** The other parameters are those of {@link AgentCommand.Promote}. */
-    public static AgentCommand promote(
+    public static PermittedCommand promote(
             Permit<Facts.Promotion> permit,
             Claim claim,
             long minOffset,
@@ -38,7 +37,7 @@ public final class PermittedCommands {
             String fencedRunId,
             LeaseTiming timing,
             Optional<String> replicationId) {
-        return with(
+        return new PermittedCommand(
                 permit,
                 new AgentCommand.Promote(
                         claim.slots,
@@ -52,40 +51,59 @@ public final class PermittedCommands {
                         replicationId));
     }
 
-    public static AgentCommand unfence(Permit<Facts.Unfence> permit) {
-        return with(permit, new AgentCommand.Unfence());
+    public static PermittedCommand unfence(Permit<Facts.Unfence> permit) {
+        return new PermittedCommand(permit, new AgentCommand.Unfence());
     }
 
-    public static AgentCommand allowSync(Permit<Facts.FullSync> permit) {
-        return with(permit, new AgentCommand.AllowSync());
+    /** Builds the command that ends the write pause of a switchover that has failed. */
+    public static PermittedCommand resumeWrites(Permit<Facts.Resume> permit) {
+        return new PermittedCommand(permit, new AgentCommand.ResumeWrites(false));
     }
 
-    public static AgentCommand replicate(Permit<Facts.Overwrite> permit, Endpoint primary, String runId) {
-        return with(permit, new AgentCommand.Replicate(primary, runId));
+    /** Builds the command that ends the write pause of a cluster primary, once gossip has made it a replica. */
+    public static PermittedCommand resumeAfterDemotion(Permit<Facts.Overwrite> permit) {
+        return new PermittedCommand(permit, new AgentCommand.ResumeWrites(true));
     }
 
-    public static AgentCommand follow(Permit<Facts.Overwrite> permit, NodeId primary) {
-        return with(permit, new AgentCommand.Follow(primary));
+    public static PermittedCommand release(Permit<Facts.Release> permit, NodeConfig original, OwnSettings own) {
+        return new PermittedCommand(permit, new AgentCommand.Release(original, Optional.of(own)));
+    }
+
+    public static PermittedCommand liftBar(Permit<Facts.Unbar> permit) {
+        return new PermittedCommand(permit, new AgentCommand.LiftBar());
+    }
+
+    /** The other parameters are those of {@link SlotCommand.PurgeSlots}. */
+    public static PermittedCommand purge(Permit<Facts.Purge> permit, SlotSet slots, NodeId owner, long maxMillis) {
+        return new PermittedCommand(permit, new SlotCommand.PurgeSlots(slots, owner, maxMillis));
+    }
+
+    public static PermittedCommand allowSync(Permit<Facts.FullSync> permit) {
+        return new PermittedCommand(permit, new AgentCommand.AllowSync());
+    }
+
+    public static PermittedCommand replicate(Permit<Facts.Overwrite> permit, Endpoint primary) {
+        return new PermittedCommand(
+                permit, new AgentCommand.Replicate(primary, permit.subject().process()));
+    }
+
+    public static PermittedCommand follow(Permit<Facts.Overwrite> permit, NodeId primary) {
+        return new PermittedCommand(permit, new AgentCommand.Follow(primary));
     }
 
     /** Builds the command with which a former primary drops its slots and deletes its keys. */
-    public static AgentCommand yieldData(Permit<Facts.Overwrite> permit) {
+    public static PermittedCommand yieldData(Permit<Facts.Overwrite> permit) {
         return deleting(permit, new AgentCommand.Yield());
     }
 
-    public static AgentCommand retire(Permit<Facts.Overwrite> permit) {
+    public static PermittedCommand retire(Permit<Facts.Overwrite> permit) {
         return deleting(permit, new AgentCommand.Retire());
     }
 
-    private static AgentCommand deleting(Permit<Facts.Overwrite> permit, AgentCommand command) {
+    private static PermittedCommand deleting(Permit<Facts.Overwrite> permit, AgentCommand command) {
         if (permit.proof() == Proof.DEFERRED) {
             throw new IllegalArgumentException(command.type() + " deletes keys without waiting for a full sync");
         }
-        return command;
-    }
-
-    private static <C extends AgentCommand> C with(Permit<?> permit, C command) {
-        Objects.requireNonNull(permit);
-        return command;
+        return new PermittedCommand(permit, command);
     }
 }

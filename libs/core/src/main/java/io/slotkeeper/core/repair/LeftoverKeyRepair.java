@@ -7,11 +7,13 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMove;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommand;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -184,8 +186,13 @@ final class LeftoverKeyRepair {
     private void purge(SlotMove move) {
         Shard holder = shard(move.from()).orElseThrow();
         SlotSet chunk = SlotSet.ofSlots(move.slots().stream().limit(MAX_SLOTS_PER_COMMAND));
-        AgentCommand command = new SlotCommand.PurgeSlots(
-                chunk, shard(move.to()).orElseThrow().primary().id(), SLICE_MILLIS);
+        Optional<Permit<Facts.Purge>> permit =
+                context.view(holder).evidence().purge(chunk).permit();
+        if (permit.isEmpty()) {
+            return;
+        }
+        PermittedCommand command = PermittedCommands.purge(
+                permit.get(), chunk, shard(move.to()).orElseThrow().primary().id(), SLICE_MILLIS);
         commandPending = true;
         dispatcher.send(REPAIR, RepairIntent.onPrimary(holder, command), outcome -> {
             commandPending = false;

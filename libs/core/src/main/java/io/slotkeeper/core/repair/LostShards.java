@@ -11,16 +11,18 @@ import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.PlanRefusedException;
 import io.slotkeeper.core.plan.SlotPlanner;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.PermittedCommand;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.raftlog.ShardReassigned;
 import io.slotkeeper.core.raftlog.ShardRecovered;
 import io.slotkeeper.core.raftlog.SlotsTaken;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -104,8 +106,11 @@ public final class LostShards {
     /** Deletes the keys that the shard was importing when it was lost, because they are stale by now. */
     private void purge(ShardView view, OpenSlotGroup staleImport) {
         Shard shard = view.shard();
-        if (purging.add(shard.id())) {
-            AgentCommand purge = new SlotCommand.PurgeSlots(staleImport.slots(), staleImport.peer(), PURGE_MILLIS);
+        Optional<Permit<Facts.Purge>> permit =
+                view.evidence().purge(staleImport.slots()).permit();
+        if (permit.isPresent() && purging.add(shard.id())) {
+            PermittedCommand purge =
+                    PermittedCommands.purge(permit.get(), staleImport.slots(), staleImport.peer(), PURGE_MILLIS);
             dispatcher.send(
                     SlotRepair.PURGE_LOST_SHARD,
                     RepairIntent.onPrimary(shard, purge),

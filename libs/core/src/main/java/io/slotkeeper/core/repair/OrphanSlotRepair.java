@@ -1,7 +1,6 @@
 package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.Effect.ReportEvent.Level;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
@@ -12,6 +11,7 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Capability;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.ReportedNodeState;

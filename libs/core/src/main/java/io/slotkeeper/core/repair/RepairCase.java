@@ -97,7 +97,7 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
 
     /** Decides whether the node may be told to replicate from the primary. */
     Verdict<Facts.Overwrite> attach() {
-        return shard.data().attach(observed);
+        return shard.evidence().attach(observed);
     }
 
     boolean reportsRole(NodeRole role) {

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.diagnosis.Evidence;
 import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
@@ -14,12 +15,11 @@ import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
-import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Gate;
-import io.slotkeeper.core.safety.Verdict;
 import io.slotkeeper.core.safety.WaitReason;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -158,7 +158,8 @@ final class RepairConditions {
                 && !c.isForming()
                 && c.reportsRole(NodeRole.PRIMARY)
                 && c.servingPrimary()
-                        .filter(serving -> c.shard().data().wipe(c.observed()).isPermitted())
+                        .filter(serving ->
+                                c.shard().evidence().wipe(c.observed()).isPermitted())
                         .filter(serving -> c.reported().slots().isEmpty()
                                 ? c.reported().keys() > 0
                                 : c.reported().configEpoch() >= serving.configEpoch()
@@ -197,7 +198,7 @@ final class RepairConditions {
                 && (serving.slots().equals(c.reported().slots())
                         || c.reported().slots().isEmpty())
                 && c.shard()
-                        .data()
+                        .evidence()
                         .wipe(c.observed())
                         .waitReason()
                         .filter(reason -> reason == WaitReason.NEWER_DATA || reason == WaitReason.DATA_CONFLICT)
@@ -342,7 +343,7 @@ final class RepairConditions {
                                 && !c.shard()
                                         .anyReplica(
                                                 replica -> replica.isUpWithState() && c.awaitsDataReportOf(replica))))
-                && c.shard().data().fullSync().isPermitted();
+                && c.shard().evidence().fullSync().isPermitted();
     }
 
     static boolean canUnfence(RepairCase c) {
@@ -352,26 +353,19 @@ final class RepairConditions {
                 && !(c.isForming() && c.reported().isStandalone() && c.isPrimaryOfMap())
                 && !c.isHandingOverSlots()
                 && c.reportsRole(c.isPrimaryOfMap() ? NodeRole.PRIMARY : NodeRole.REPLICA)
-                && decideUnfence(c).isPermitted();
+                && c.shard().evidence().unfence(c.observed()).isPermitted();
     }
 
-    static AgentCommand unfence(RepairCase c) {
-        return PermittedCommands.unfence(decideUnfence(c).permit().orElseThrow());
+    static PermittedCommand unfence(RepairCase c) {
+        return PermittedCommands.unfence(
+                c.shard().evidence().unfence(c.observed()).permit().orElseThrow());
     }
 
-    private static Verdict<Facts.Unfence> decideUnfence(RepairCase c) {
-        return Gate.decide(new Facts.Unfence(
-                c.reportsRole(NodeRole.PRIMARY) && !hasBootFence(c),
-                c.isPrimaryOfMap() && !claimsSlotsOfLostShard(c),
-                !c.reported().isUnverified(),
-                ShardConditions.primaryLacksData(c.shard())));
-    }
-
-    /** The data of a lost shard was given up when its slots were reassigned. */
-    static AgentCommand yieldData(RepairCase c) {
+    static PermittedCommand yieldData(RepairCase c) {
+        Evidence evidence = c.shard().evidence();
         return PermittedCommands.yieldData(
-                claimsSlotsOfLostShard(c)
-                        ? Gate.overwriteOnRequest()
-                        : c.shard().data().wipe(c.observed()).permit().orElseThrow());
+                (claimsSlotsOfLostShard(c) ? evidence.wipeLost(c.observed()) : evidence.wipe(c.observed()))
+                        .permit()
+                        .orElseThrow());
     }
 }

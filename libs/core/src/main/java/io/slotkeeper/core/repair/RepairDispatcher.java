@@ -1,12 +1,13 @@
 package io.slotkeeper.core.repair;
 
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -163,7 +164,7 @@ public final class RepairDispatcher {
     }
 
     private long deadline(RepairIntent intent, long validMillis) {
-        if (intent.command() instanceof AgentCommand.AllowSync) {
+        if (intent.command().type() == CommandType.ALLOW_SYNC) {
             return context.allowSyncDeadline(intent.node());
         }
         long millis = intent.decidesOwner() ? OWNER_CHANGE_VALID_MILLIS : validMillis;

@@ -2,12 +2,11 @@ package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.OutboundCommand;
 
 /** A repair command, with the node and the shard that it is for. */
-record RepairIntent(Shard shard, Node node, AgentCommand command) {
-    static RepairIntent onPrimary(Shard shard, AgentCommand command) {
+record RepairIntent(Shard shard, Node node, OutboundCommand command) {
+    static RepairIntent onPrimary(Shard shard, OutboundCommand command) {
         return new RepairIntent(shard, shard.primary(), command);
     }
 
@@ -16,10 +15,9 @@ record RepairIntent(Shard shard, Node node, AgentCommand command) {
      * slots.
      */
     boolean decidesOwner() {
-        return command instanceof AgentCommand.Yield
-                || command instanceof AgentCommand.Replicate
-                || command instanceof AgentCommand.BumpEpoch
-                || command instanceof SlotCommand.TakeSlots
-                || command instanceof SlotCommand.DisownSlots;
+        return switch (command.type()) {
+            case YIELD, REPLICATE, BUMP_EPOCH, TAKE_SLOTS, DISOWN_SLOTS -> true;
+            default -> false;
+        };
     }
 }

@@ -2,6 +2,7 @@ package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.observation.Introductions;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.OutboundCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.SlotCommand;
 import java.util.Arrays;
@@ -189,7 +190,7 @@ enum RepairRule {
             "Data on {node} is verified; full syncs to its replicas are enabled.",
             RepairConditions::canAllowFullSync,
             c -> PermittedCommands.allowSync(
-                    c.shard().data().fullSync().permit().orElseThrow())),
+                    c.shard().evidence().fullSync().permit().orElseThrow())),
     UNFENCE(
             "FENCED_IN_VAIN",
             "rejects writes, although it no longer needs to be fenced",
@@ -221,14 +222,14 @@ enum RepairRule {
     private final String successTemplate;
 
     private final Predicate<RepairCase> applies;
-    private final Function<RepairCase, AgentCommand> command;
+    private final Function<RepairCase, OutboundCommand> command;
 
     RepairRule(
             String code,
             String problem,
             String successTemplate,
             Predicate<RepairCase> applies,
-            Function<RepairCase, AgentCommand> command) {
+            Function<RepairCase, OutboundCommand> command) {
         this.code = code;
         this.problem = problem;
         this.successTemplate = successTemplate;

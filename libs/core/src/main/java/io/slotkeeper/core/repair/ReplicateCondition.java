@@ -1,10 +1,10 @@
 package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Optional;
@@ -68,11 +68,10 @@ final class ReplicateCondition {
                         .isPresent();
     }
 
-    static AgentCommand command(RepairCase c) {
+    static PermittedCommand command(RepairCase c) {
         return PermittedCommands.replicate(
                 c.attach().permit().orElseThrow(),
-                Endpoint.of(c.shard().primary().node()),
-                c.reported().runId());
+                Endpoint.of(c.shard().primary().node()));
     }
 
     /** Returns whether the node follows another member of its group, as it does after a requested change of the primary. */

@@ -2,7 +2,6 @@ package io.slotkeeper.core.repair;
 
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.lease.Leases;
-import io.slotkeeper.core.loop.CommandOutcome;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
@@ -11,6 +10,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.observation.ClaimTable;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;

@@ -200,7 +200,7 @@ public final class DataBoundsKeeper {
             return before;
         }
         return !node.follows(view.primary().id())
-                && view.data()
+                && view.evidence()
                         .wipe(node)
                         .waitReason()
                         .filter(reason ->

@@ -162,11 +162,14 @@ public final class InSyncSets {
         ObservedNode primary = context.observed(shard.primary());
         CheckpointRound round = rounds.get(shard.id());
         if (primary.isUpAs(NodeRole.PRIMARY)
-                && primary.reportedState().orElseThrow().syncGuard() == SyncGuard.BARRED
-                && barred(context, shard).isEmpty()
-                && (round == null || !round.isBarring())
-                && !context.isProposing(ProposalSubject.inSyncSet(shard.id()))) {
-            barOf(shard).lift(primary.node());
+                && primary.reportedState().orElseThrow().syncGuard() == SyncGuard.BARRED) {
+            boolean pending =
+                    (round != null && round.isBarring()) || context.isProposing(ProposalSubject.inSyncSet(shard.id()));
+            context.view(shard)
+                    .evidence()
+                    .unbar(barred(context, shard), pending)
+                    .permit()
+                    .ifPresent(permit -> barOf(shard).lift(primary.node(), permit));
         }
     }
 

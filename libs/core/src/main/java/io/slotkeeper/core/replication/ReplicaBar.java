@@ -6,10 +6,12 @@ import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
+import io.slotkeeper.core.safety.Facts;
+import io.slotkeeper.core.safety.Permit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,8 +130,8 @@ final class ReplicaBar {
         return view.primary().reportedState().orElseThrow().syncGuard() == SyncGuard.BARRED;
     }
 
-    /** Has the primary lift its bar. No checkpoint, committed or under way, may name a barred replica. */
-    void lift(Node primary) {
+    /** Has the primary lift its bar. */
+    void lift(Node primary, Permit<Facts.Unbar> permit) {
         if (context.now().nanos() - nextLiftNanos >= 0) {
             nextLiftNanos = context.now().nanosAfter(COMMAND_VALID_MILLIS);
             nextBarNanos = context.now().nanosAfter(INTERVAL_MILLIS);
@@ -137,7 +139,7 @@ final class ReplicaBar {
                     primary,
                     "",
                     0,
-                    new AgentCommand.LiftBar(),
+                    PermittedCommands.liftBar(permit),
                     context.onAgentClock(primary, nextLiftNanos),
                     COMMAND_VALID_MILLIS,
                     outcome -> {});

@@ -1,10 +1,9 @@
 package io.slotkeeper.core.safety;
 
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
- * Permits every promotion, lifted fence, full sync and wipe. It keeps two invariants:
+ * Permits every action that lets a node accept writes, or that can destroy data. It keeps two invariants:
  *
  * <ol>
  *   <li>At most one node of a shard accepts writes.
@@ -13,37 +12,64 @@ import java.util.function.Supplier;
  * </ol>
  *
  * <p>The gate reads no clock, so no timeout can turn missing knowledge into a permit. In each method, the first condition
- * that applies gives the reason to wait. {@code testing/model} checks the rule for promotions exhaustively.
+ * that applies gives the reason to wait. {@code testing/model} checks the rules exhaustively.
  */
 public final class Gate {
 
     private Gate() {}
 
-    /** Returns a permit that names its proof, or the reason to wait. */
-    public static <F extends Facts> Verdict<F> decide(F facts) {
+    /** Returns a permit for the subject that names its proof, or the reason to wait. */
+    public static <F extends Facts> Verdict<F> decide(Subject subject, F facts) {
+        return obstacle(facts)
+                .<Verdict<F>>map(Verdict::waitFor)
+                .orElseGet(() -> Verdict.permit(subject, facts, proof(facts)));
+    }
+
+    private static Optional<WaitReason> obstacle(Facts facts) {
         if (facts instanceof Facts.Promotion promotion) {
-            return verdict(facts, obstacle(promotion), () -> proof(promotion.oldPrimary()));
+            return obstacle(promotion);
+        } else if (facts instanceof Facts.Succession succession) {
+            return obstacle(succession);
+        } else if (facts instanceof Facts.Resume resume) {
+            return waitIf(resume.candidateMayWrite() && !resume.aborted(), WaitReason.OTHER_PRIMARY);
+        } else if (facts instanceof Facts.Unfence unfence) {
+            return obstacle(unfence);
+        } else if (facts instanceof Facts.Reopen reopen) {
+            return waitIf(!reopen.own() || !reopen.mayServe(), WaitReason.NOT_THE_OWNER);
+        } else if (facts instanceof Facts.Overwrite overwrite) {
+            return waitIf(proofOf(overwrite).isEmpty(), reasonToKeep(overwrite));
+        } else if (facts instanceof Facts.Purge purge) {
+            return waitIf(purge.owner(), WaitReason.NEWER_DATA);
+        } else if (facts instanceof Facts.FullSync sync) {
+            return obstacle(sync);
+        } else if (facts instanceof Facts.Unbar unbar) {
+            return waitIf(unbar.reliedOn(), WaitReason.MAY_LACK_CONFIRMED_WRITES);
         }
-        if (facts instanceof Facts.Unfence unfence) {
-            return verdict(facts, obstacle(unfence), () -> unfence.primary() ? Proof.DATA_VERIFIED : Proof.READ_ONLY);
-        }
-        if (facts instanceof Facts.FullSync sync) {
-            return verdict(
-                    facts, obstacle(sync), () -> sync.requested() ? Proof.OPERATOR_REQUEST : Proof.DATA_VERIFIED);
-        }
-        Facts.Overwrite overwrite = (Facts.Overwrite) facts;
-        return proof(overwrite)
-                .map(proof -> Verdict.permit(facts, proof))
-                .orElseGet(() -> Verdict.waitFor(obstacle(overwrite)));
+        Facts.Release release = (Facts.Release) facts;
+        return waitIf(release.secondPrimary(), WaitReason.NOT_THE_OWNER)
+                .or(() -> waitIf(release.mayOverwrite(), WaitReason.DATA_CONFLICT));
     }
 
-    /** Returns the permit for data that the operator has given up, by removing its node or by deciding against it. */
-    public static Permit<Facts.Overwrite> overwriteOnRequest() {
-        return decide(Facts.Overwrite.REQUESTED).permit().orElseThrow();
+    /** Called only for facts without an obstacle. */
+    private static Proof proof(Facts facts) {
+        if (facts instanceof Facts.Promotion promotion) {
+            return proofOf(promotion.oldPrimary());
+        } else if (facts instanceof Facts.Overwrite overwrite) {
+            return proofOf(overwrite).orElseThrow();
+        } else if (facts instanceof Facts.Unfence unfence) {
+            return unfence.primary() ? Proof.DATA_VERIFIED : Proof.READ_ONLY;
+        } else if (facts instanceof Facts.FullSync sync) {
+            return sync.requested() ? Proof.OPERATOR_REQUEST : Proof.DATA_VERIFIED;
+        } else if (facts instanceof Facts.Purge) {
+            return Proof.HELD_BY_OTHER_SHARD;
+        }
+        return facts instanceof Facts.Resume || facts instanceof Facts.Reopen
+                ? Proof.ONLY_PRIMARY
+                : Proof.DATA_VERIFIED;
     }
 
-    private static <F extends Facts> Verdict<F> verdict(F facts, Optional<WaitReason> obstacle, Supplier<Proof> proof) {
-        return obstacle.isPresent() ? Verdict.waitFor(obstacle.get()) : Verdict.permit(facts, proof.get());
+    private static Optional<WaitReason> waitIf(boolean condition, WaitReason reason) {
+        return condition ? Optional.of(reason) : Optional.empty();
     }
 
     /** The operator can accept a loss of data, and can vouch for an unreachable primary. Nothing else can be forced. */
@@ -60,10 +86,20 @@ public final class Gate {
         if (!facts.leadershipConfirmed()) {
             return Optional.of(WaitReason.LEADERSHIP_UNCONFIRMED);
         }
-        return facts.forced() ? Optional.empty() : dataObstacle(facts.origin(), facts.hasConfirmedWrites());
+        return facts.forced()
+                ? Optional.empty()
+                : dataObstacle(facts.origin(), facts.hasConfirmedWrites())
+                        .or(() -> waitIf(facts.stale(), WaitReason.NEWER_DATA));
     }
 
-    private static Proof proof(Facts.OldPrimary oldPrimary) {
+    private static Optional<WaitReason> obstacle(Facts.Succession facts) {
+        return waitIf(!facts.hasConfirmedWrites(), WaitReason.MAY_LACK_CONFIRMED_WRITES)
+                .or(() -> dataObstacle(facts.origin(), true))
+                .or(() -> waitIf(facts.outdated().isEmpty(), WaitReason.NOT_COMPARED))
+                .or(() -> waitIf(facts.outdated().orElseThrow(), WaitReason.NEWER_DATA));
+    }
+
+    private static Proof proofOf(Facts.OldPrimary oldPrimary) {
         return switch (oldPrimary) {
             case EXITED -> Proof.OLD_PRIMARY_EXITED;
             case FENCED -> Proof.OLD_PRIMARY_FENCED;
@@ -91,9 +127,10 @@ public final class Gate {
             return Optional.empty();
         }
         return dataObstacle(facts.origin(), facts.hasConfirmedWrites()).or(() -> facts.replicas().stream()
-                .filter(replica ->
-                        proof(replica).filter(proof -> proof != Proof.DEFERRED).isEmpty())
-                .map(Gate::obstacle)
+                .filter(replica -> proofOf(replica)
+                        .filter(proof -> proof != Proof.DEFERRED)
+                        .isEmpty())
+                .map(Gate::reasonToKeep)
                 .findFirst());
     }
 
@@ -108,7 +145,7 @@ public final class Gate {
         return hasConfirmedWrites ? Optional.empty() : Optional.of(WaitReason.MAY_LACK_CONFIRMED_WRITES);
     }
 
-    private static Optional<Proof> proof(Facts.Overwrite facts) {
+    private static Optional<Proof> proofOf(Facts.Overwrite facts) {
         if (facts.requested()) {
             return Optional.of(Proof.OPERATOR_REQUEST);
         }
@@ -128,7 +165,7 @@ public final class Gate {
     }
 
     /** Returns why an overwrite has no proof. */
-    private static WaitReason obstacle(Facts.Overwrite facts) {
+    private static WaitReason reasonToKeep(Facts.Overwrite facts) {
         if (facts.origin() == Origin.FOREIGN) {
             return WaitReason.FOREIGN_DATA;
         }

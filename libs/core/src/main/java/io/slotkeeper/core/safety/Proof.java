@@ -6,6 +6,8 @@ public enum Proof {
     OLD_PRIMARY_FENCED,
     OLD_PRIMARY_PAUSED,
     LEASE_EXPIRED,
+    /** No other node has been promoted, or can be while this one serves. */
+    ONLY_PRIMARY,
     /** A replica, or a node without slots, rejects writes without a fence. */
     READ_ONLY,
     /** The primary's data is the shard's, and no node has more. */
@@ -13,7 +15,7 @@ public enum Proof {
     EMPTY,
     /** The primary has all writes, except an unreplicated tail that the history reports. */
     CONTAINED,
-    /** The data is a replica's copy of another shard. */
+    /** The keys belong to another shard. */
     HELD_BY_OTHER_SHARD,
     /** Nothing is overwritten before a full sync is permitted. */
     DEFERRED,

@@ -9,8 +9,8 @@ import java.util.Optional;
  */
 public record Verdict<F extends Facts>(Optional<Permit<F>> permit, Optional<WaitReason> waitReason) {
 
-    static <F extends Facts> Verdict<F> permit(F facts, Proof proof) {
-        return new Verdict<>(Optional.of(new Permit<>(facts, proof)), Optional.empty());
+    static <F extends Facts> Verdict<F> permit(Subject subject, F facts, Proof proof) {
+        return new Verdict<>(Optional.of(new Permit<>(subject, facts, proof)), Optional.empty());
     }
 
     static <F extends Facts> Verdict<F> waitFor(WaitReason reason) {

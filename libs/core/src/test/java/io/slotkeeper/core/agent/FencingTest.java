@@ -130,7 +130,7 @@ class FencingTest extends LeaseKeeperFixture {
         step(new LeaseEvent.WritesResumed(), 70);
         probePrimary("y", 100);
 
-        assertThat(grant(1, "y", 100, 110)).contains(new LeaseEffect.Unfence());
+        assertThat(grant(1, "y", 100, 110)).anyMatch(LeaseEffect.Unfence.class::isInstance);
         assertThat(keeper.isFenced()).isFalse();
     }
 

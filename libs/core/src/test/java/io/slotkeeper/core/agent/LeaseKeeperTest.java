@@ -28,7 +28,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         tick(1000);
 
         assertThat(grant(1, "x", 100, 1101)).noneMatch(LeaseEffect.Unfence.class::isInstance);
-        assertThat(grant(1, "x", 200, 1110)).contains(new LeaseEffect.Unfence());
+        assertThat(grant(1, "x", 200, 1110)).anyMatch(LeaseEffect.Unfence.class::isInstance);
     }
 
     @Test
@@ -161,7 +161,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         assertThat(grant(1, "x", 190, 210))
                 .as("the lease belongs to the previous process")
                 .noneMatch(LeaseEffect.Unfence.class::isInstance);
-        assertThat(grant(1, "y", 210, 220)).contains(new LeaseEffect.Unfence());
+        assertThat(grant(1, "y", 210, 220)).anyMatch(LeaseEffect.Unfence.class::isInstance);
     }
 
     @Test
@@ -187,7 +187,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     void aFormerPrimaryLosesItsOwnFenceBeforeItTakesOver() {
         fenceAndDemote();
 
-        assertThat(step(promotion(1100, 3000), 1100)).containsExactly(new LeaseEffect.Unfence());
+        assertThat(step(promotion(1100, 3000), 1100)).singleElement().isInstanceOf(LeaseEffect.Unfence.class);
         probePrimary("x", 1105);
         assertThat(tick(2100)).as("when the promotion's lease expires").contains(new LeaseEffect.Fence());
     }

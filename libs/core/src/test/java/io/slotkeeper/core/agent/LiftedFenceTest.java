@@ -32,7 +32,7 @@ class LiftedFenceTest extends LeaseKeeperFixture {
 
         assertThat(probePrimary("x", 1100)).contains(REFENCE);
         probeFenced(1101);
-        assertThat(grant(1, "x", 1200, 1210)).contains(new LeaseEffect.Unfence());
+        assertThat(grant(1, "x", 1200, 1210)).anyMatch(LeaseEffect.Unfence.class::isInstance);
         assertThat(probePrimary("x", 1211)).doesNotContain(REFENCE);
     }
 

@@ -129,7 +129,10 @@ class PeerLeaseSwitchoverTest {
             commands.add(command);
             result = promotes && refusals-- > 0 ? Result.REFUSED_PROMISED : Result.DONE;
         }
-        AgentReport report = promotes ? report(2, Samples.replicaView(2, 1)) : report(1, Samples.primaryView(1));
+        sequence++;
+        AgentReport report = promotes
+                ? report(2, result == Result.DONE ? Samples.primaryView(2) : Samples.replicaView(2, 1))
+                : report(1, Samples.primaryView(1));
         step(new ControlEvent.ReplyReceived(
                 new CommandReply(send.command().id(), result, "peer lease active", 1000, 100, report)));
     }

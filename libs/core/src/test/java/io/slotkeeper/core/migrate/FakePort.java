@@ -14,11 +14,13 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
+import io.slotkeeper.core.protocol.OutboundCommand;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.request.Result;
+import io.slotkeeper.core.safety.Subject;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayDeque;
@@ -236,7 +238,12 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     @Override
     public void sendCommand(
-            Node node, String shard, AgentCommand command, long timeoutMillis, Consumer<Result> callback) {
+            Node node, String shard, OutboundCommand outbound, long timeoutMillis, Consumer<Result> callback) {
+        AgentCommand command = outbound.commandFor(new Subject(
+                        node.id().hex(),
+                        runId(node),
+                        state().map().shardOf(node.id()).map(Shard::epoch).orElse(0L)))
+                .orElseThrow();
         pending.add(new Pending(
                 node.agent() + " " + command,
                 () -> {

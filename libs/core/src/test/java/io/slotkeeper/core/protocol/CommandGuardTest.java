@@ -5,6 +5,7 @@ import static io.slotkeeper.proptest.Generators.ints;
 import static io.slotkeeper.proptest.Generators.lists;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.proptest.Property;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class CommandGuardTest {
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final CommandGuard guard = new CommandGuard();
+    private final CommandGuard guard = new CommandGuard(Optional::empty);
 
     private Optional<Result> check(long term, String shard, long epoch, long notAfter, long now) {
         return check(new AgentCommand.Report(), new Guard(term, shard, epoch, notAfter), now);
@@ -23,6 +24,19 @@ class CommandGuardTest {
 
     private Optional<Result> check(AgentCommand command, Guard of, long now) {
         return guard.check(new GuardedCommand(1, of, command), now).map(CommandGuard.Refusal::result);
+    }
+
+    @Test
+    void refusesACommandForAnotherProcess() {
+        ReportedNodeState node = Samples.primaryView(1);
+        CommandGuard ofNode = new CommandGuard(() -> Optional.of(node));
+        Guard valid = new Guard(1, "s1", 1, NEVER);
+
+        assertThat(ofNode.check(new GuardedCommand(1, valid, node.runId(), new AgentCommand.Yield()), 0))
+                .isEmpty();
+        assertThat(ofNode.check(new GuardedCommand(2, valid, "earlier", new AgentCommand.Yield()), 0))
+                .map(CommandGuard.Refusal::result)
+                .contains(Result.REFUSED_LATE);
     }
 
     @Test
@@ -120,7 +134,7 @@ class CommandGuardTest {
     void neverAcceptsALowerTermOrEpochThanBefore() {
         Property.check(1000, input -> {
             List<Integer> numbers = input.draw("numbers", lists(ints(0, 5), 0, MAX_SIZE));
-            CommandGuard fresh = new CommandGuard();
+            CommandGuard fresh = new CommandGuard(Optional::empty);
             long term = 0;
             long epoch = 0;
             for (int i = 0; i + 1 < numbers.size(); i += 2) {

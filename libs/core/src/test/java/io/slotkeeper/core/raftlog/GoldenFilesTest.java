@@ -189,6 +189,11 @@ class GoldenFilesTest {
                         v -> RecordCodec.encode((SlotMapRecord) v),
                         RecordCodec::decode),
                 new Golden(
+                        "AgentCommand-for-process",
+                        new GuardedCommand(77, new Guard(5, "s1", 2, 123_456_789), "run-1", new AgentCommand.Yield()),
+                        v -> ((GuardedCommand) v).encode(),
+                        GuardedCommand::decode),
+                new Golden(
                         "AgentCommand-Promote-pinned",
                         new GuardedCommand(
                                 77,

@@ -2,6 +2,9 @@ package io.slotkeeper.core.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.PermittedCommand;
+import io.slotkeeper.core.protocol.PermittedCommands;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -25,7 +28,7 @@ class GateTest {
     })
     void promotion(
             Facts.OldPrimary old, boolean peer, Origin origin, boolean confirmed, boolean forced, String answer) {
-        assertThat(answer(new Facts.Promotion(old, false, true, peer, origin, confirmed, forced)))
+        assertThat(answer(new Facts.Promotion(old, false, true, peer, origin, confirmed, false, forced)))
                 .isEqualTo(answer);
     }
 
@@ -47,6 +50,39 @@ class GateTest {
                 .isEqualTo(answer);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, NEWER_DATA", "true, OLD_PRIMARY_EXITED"})
+    void aStaleCandidateNeedsTheOperator(boolean forced, String answer) {
+        assertThat(answer(new Facts.Promotion(
+                        Facts.OldPrimary.EXITED, false, true, true, Origin.OWN, true, true, forced)))
+                .isEqualTo(answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OWN,     true,  false, DATA_VERIFIED",
+        "OWN,     true,  true,  NEWER_DATA",
+        "OWN,     true,       , NOT_COMPARED",
+        "OWN,     false, false, MAY_LACK_CONFIRMED_WRITES",
+        "FOREIGN, true,  false, FOREIGN_DATA",
+    })
+    void succession(Origin origin, boolean confirmed, Boolean outdated, String answer) {
+        assertThat(answer(new Facts.Succession(origin, confirmed, Optional.ofNullable(outdated))))
+                .isEqualTo(answer);
+    }
+
+    @Test
+    void aPermittedCommandIsOnlyForItsNodeProcessAndEpoch() {
+        Subject subject = new Subject("node", "process", 1);
+        PermittedCommand command = PermittedCommands.liftBar(
+                Gate.decide(subject, new Facts.Unbar(false)).permit().orElseThrow());
+
+        assertThat(command.commandFor(subject)).contains(new AgentCommand.LiftBar());
+        assertThat(command.commandFor(new Subject("other", "process", 1))).isEmpty();
+        assertThat(command.commandFor(new Subject("node", "restarted", 1))).isEmpty();
+        assertThat(command.commandFor(new Subject("node", "process", 2))).isEmpty();
+    }
+
     @Test
     void aFullSyncCannotDeferTheDecisionAgain() {
         Facts.Overwrite newer = new Facts.Overwrite(false, Origin.OWN, Optional.of(Relation.BEHIND), true, false);
@@ -58,7 +94,7 @@ class GateTest {
     }
 
     private static String answer(Facts facts) {
-        Verdict<Facts> verdict = Gate.decide(facts);
+        Verdict<Facts> verdict = Gate.decide(new Subject("node", "process", 1), facts);
         return verdict.permit()
                 .map(permit -> permit.proof().name())
                 .orElseGet(() -> verdict.waitReason().orElseThrow().name());

@@ -35,7 +35,7 @@ final class FakeExecutor {
     private final NodeGuard guard;
     private final FakeSlotCopy copy;
     private final FakeHistoryWatch data;
-    private final CommandGuard commands = new CommandGuard();
+    private final CommandGuard commands;
 
     FakeExecutor(FakeCluster cluster, FakeAgent agent, FakeHistoryWatch data) {
         this.cluster = cluster;
@@ -44,6 +44,8 @@ final class FakeExecutor {
         this.guard = agent.guard();
         this.copy = new FakeSlotCopy(cluster, agent, this);
         this.data = data;
+        this.commands = new CommandGuard(
+                () -> agent.state().nodeState().filter(state -> !cluster.has(Flaw.RESTART_NOT_NOTICED)));
     }
 
     /** Returns the fencing token of the highest term that this process has seen. */

@@ -203,13 +203,13 @@ public final class FakeRedisCluster {
         return count;
     }
 
-    /** Writes keys of ten bytes each, and returns whether the write is acknowledged. */
+    /** Writes keys of ten bytes each, or deletes them if the number is negative, and returns whether the write is acknowledged. */
     public boolean write(FakeNode node, long keys) {
         if (!acceptsWrites(node)) {
             return false;
         }
         node.keys += keys;
-        replication.onWrite(node, keys * BYTES_PER_KEY);
+        replication.onWrite(node, Math.abs(keys) * BYTES_PER_KEY);
         node.data = new Write(node.data);
         listener.onAcknowledged(node, node.data);
         replication.replicate();

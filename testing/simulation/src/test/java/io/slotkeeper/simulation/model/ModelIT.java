@@ -7,6 +7,7 @@ import io.slotkeeper.core.safety.Facts;
 import io.slotkeeper.core.safety.Gate;
 import io.slotkeeper.core.safety.Origin;
 import io.slotkeeper.core.safety.Relation;
+import io.slotkeeper.core.safety.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -39,7 +40,7 @@ class ModelIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"leases.pml", "data.pml", "succession.pml"})
+    @ValueSource(strings = {"leases.pml", "data.pml", "succession.pml", "overwrite.pml"})
     void noStateViolatesAnInvariant(String model) throws Exception {
         assertThat(spin.verify(model, "0")).contains("errors: 0").doesNotContain("not completed", "depth too small");
     }
@@ -54,6 +55,8 @@ class ModelIT {
         "leases.pml, A6",
         "leases.pml, A7",
         "leases.pml, A16",
+        "leases.pml, A20",
+        "leases.pml, A21",
         "leases.pml, G1",
         "leases.pml, G2",
         "leases.pml, G3",
@@ -64,6 +67,10 @@ class ModelIT {
         "data.pml, A18",
         "data.pml, A19",
         "succession.pml, A16",
+        "overwrite.pml, A8",
+        "overwrite.pml, BOUND_TO_PROCESS",
+        "overwrite.pml, SILENCE_IS_UNKNOWN",
+        "overwrite.pml, NO_LATE_ATTACH",
     })
     void eachAssumptionIsNeeded(String model, String assumption) throws Exception {
         assertThat(spin.verify(model, assumption)).contains("assertion violated");
@@ -76,31 +83,44 @@ class ModelIT {
                 .filter(line -> !line.contains("process"))
                 .toList();
 
-        assertThat(rows).hasSize(5 * 64 + 16 + 64).allSatisfy(row -> {
+        assertThat(rows).hasSize(5 * 128 + 2 + 2 * 4 + 16 + 64 + 128).allSatisfy(row -> {
             String[] words = row.strip().split(" ", -1);
             int[] values =
                     Arrays.stream(words).skip(1).mapToInt(Integer::parseInt).toArray();
-            assertThat(Gate.decide(facts(words[0], values)).isPermitted())
+            assertThat(Gate.decide(new Subject("node", "process", 1), facts(words[0], values))
+                            .isPermitted())
                     .as(row)
                     .isEqualTo(values[values.length - 1] == 1);
         });
     }
 
-    /** The values are in the order of the macro parameters in {@code gate.pml}. */
+    /** The values are in the order in which {@code gate-table.pml} prints them. */
     private static Facts facts(String rule, int[] v) {
         return switch (rule) {
             case "promote" ->
                 new Facts.Promotion(
-                        OLD_PRIMARY.get(v[0]), v[1] == 1, v[2] == 1, v[3] == 1, origin(v[4]), v[5] == 1, v[6] == 1);
+                        OLD_PRIMARY.get(v[0]),
+                        v[1] == 1,
+                        v[2] == 1,
+                        v[3] == 1,
+                        origin(v[4]),
+                        v[5] == 1,
+                        v[6] == 1,
+                        v[7] == 1);
+            case "resume" -> new Facts.Resume(v[0] == 1, v[1] == 1);
+            case "reopen" -> new Facts.Reopen(v[0] == 1, v[1] == 1);
+            case "unbar" -> new Facts.Unbar(v[0] == 1);
             case "unfence" -> new Facts.Unfence(v[0] == 1, v[1] == 1, v[2] == 1, v[3] == 1);
-            case "sync" -> {
-                Optional<Relation> relation = Optional.of(v[5] == 1 ? Relation.AHEAD : Relation.BEHIND)
-                        .filter(known -> v[4] == 1);
-                Facts.Overwrite replica = new Facts.Overwrite(v[2] == 1, origin(v[3]), relation, false, false);
-                yield new Facts.FullSync(origin(v[0]), v[1] == 1, List.of(replica), false);
-            }
+            case "overwrite" -> overwrite(v, v[4] == 1, v[5] == 1);
+            case "sync" -> new Facts.FullSync(origin(v[4]), v[5] == 1, List.of(overwrite(v, false, false)), v[6] == 1);
             default -> throw new IllegalArgumentException(rule);
         };
+    }
+
+    private static Facts.Overwrite overwrite(int[] v, boolean deferred, boolean requested) {
+        Optional<Relation> relation =
+                Optional.of(v[3] == 1 ? Relation.AHEAD : Relation.BEHIND).filter(known -> v[2] == 1);
+        return new Facts.Overwrite(v[0] == 1, origin(v[1]), relation, deferred, requested);
     }
 
     private static Origin origin(int foreign) {

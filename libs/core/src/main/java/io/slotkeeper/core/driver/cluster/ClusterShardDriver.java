@@ -9,6 +9,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.Election;
@@ -76,13 +77,13 @@ public final class ClusterShardDriver implements ShardDriver {
 
     /** Gossip demotes the old primary, so its agent only waits for that. */
     @Override
-    public AgentCommand demote(Permit<Facts.Overwrite> permit, Node successor) {
-        return new AgentCommand.ResumeWrites(true);
+    public PermittedCommand demote(Permit<Facts.Overwrite> permit, Node successor) {
+        return PermittedCommands.resumeAfterDemotion(permit);
     }
 
     /** {@code CLUSTER REPLICATE} is refused by a primary with keys. */
     @Override
-    public AgentCommand giveUpData(Permit<Facts.Overwrite> permit, ObservedNode node, Node primary) {
+    public PermittedCommand giveUpData(Permit<Facts.Overwrite> permit, ObservedNode node, Node primary) {
         return node.isUpAs(NodeRole.REPLICA)
                 ? PermittedCommands.follow(permit, primary.id())
                 : PermittedCommands.yieldData(permit);
@@ -99,11 +100,6 @@ public final class ClusterShardDriver implements ShardDriver {
                 .map(Node::id)
                 .filter(id -> !id.equals(candidate.id()))
                 .toList());
-    }
-
-    @Override
-    public boolean acceptsWrites(Shard shard, ReportedNodeState primary) {
-        return primary.slots().intersects(shard.slots()) && !primary.fenced();
     }
 
     @Override

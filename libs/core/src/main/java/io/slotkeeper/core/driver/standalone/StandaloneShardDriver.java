@@ -9,6 +9,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.PermittedCommand;
 import io.slotkeeper.core.protocol.PermittedCommands;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.Election;
@@ -45,24 +46,19 @@ public final class StandaloneShardDriver implements ShardDriver {
     }
 
     @Override
-    public AgentCommand demote(Permit<Facts.Overwrite> permit, Node successor) {
-        return PermittedCommands.replicate(permit, Endpoint.of(successor), "");
+    public PermittedCommand demote(Permit<Facts.Overwrite> permit, Node successor) {
+        return PermittedCommands.replicate(permit, Endpoint.of(successor));
     }
 
     @Override
-    public AgentCommand giveUpData(Permit<Facts.Overwrite> permit, ObservedNode node, Node primary) {
-        return PermittedCommands.replicate(permit, Endpoint.of(primary), node.runId());
+    public PermittedCommand giveUpData(Permit<Facts.Overwrite> permit, ObservedNode node, Node primary) {
+        return PermittedCommands.replicate(permit, Endpoint.of(primary));
     }
 
     /** A node follows the candidate only on command, so there is nothing to prevent. */
     @Override
     public AgentCommand isolate(Node candidate) {
         return new AgentCommand.Report();
-    }
-
-    @Override
-    public boolean acceptsWrites(Shard shard, ReportedNodeState primary) {
-        return primary.role() == NodeRole.PRIMARY && !primary.fenced();
     }
 
     @Override

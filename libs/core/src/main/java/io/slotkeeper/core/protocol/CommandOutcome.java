@@ -1,10 +1,5 @@
-package io.slotkeeper.core.loop;
+package io.slotkeeper.core.protocol;
 
-import io.slotkeeper.core.protocol.AgentCommand;
-import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.CommandReply;
-import io.slotkeeper.core.protocol.ProcessState;
-import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,6 +43,12 @@ public record CommandOutcome(
         return delivered
                 ? new CommandOutcome(Kind.UNKNOWN, "the agent did not answer in time", -1, Map.of(), Optional.empty())
                 : new CommandOutcome(Kind.NOT_DONE, "the agent is not connected", -1, Map.of(), Optional.empty());
+    }
+
+    /** Returns the outcome of a command that was not sent, because its permit no longer applies. */
+    public static CommandOutcome voidPermit() {
+        return new CommandOutcome(
+                Kind.NOT_DONE, "the node or its shard has changed since the decision", -1, Map.of(), Optional.empty());
     }
 
     public boolean done() {
