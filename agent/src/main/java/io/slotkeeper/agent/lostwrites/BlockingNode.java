@@ -65,20 +65,21 @@ final class BlockingNode implements Closeable {
     /** Opens the replication stream after an offset. It announces no port and acknowledges nothing, so it is not taken for a replica. */
     InputStream replicate(String replicationId, long offset) throws IOException {
         NodeSockets sockets = new NodeSockets(loop.owner(), options.tls());
-        RespWriter commands = new RespWriter();
-        options.credentials()
-                .ifPresent(login -> commands.command(
-                        options.renamed().of("AUTH"),
-                        login.user().orElse("default"),
-                        login.password().reveal()));
-        commands.command(options.renamed().of("PSYNC"), replicationId, Long.toString(offset + 1));
         SocketInput input = new SocketInput(sockets);
         try {
-            await(() -> sockets.connect(options.redis()).compose(socket -> input.open(socket, commands)));
+            await(() -> sockets.connect(options.redis()).onSuccess(input::open));
             RespReader replies = new RespReader(input, "the server");
             if (options.credentials().isPresent()) {
+                // The server refuses PSYNC while it has not sent an earlier reply, so the two commands cannot be
+                // pipelined.
+                var login = options.credentials().get();
+                input.send(
+                        options.renamed().of("AUTH"),
+                        login.user().orElse("default"),
+                        login.password().reveal());
                 replies.readLine();
             }
+            input.send(options.renamed().of("PSYNC"), replicationId, Long.toString(offset + 1));
             String reply = new String(replies.readLine(), StandardCharsets.ISO_8859_1);
             if (!reply.startsWith("+CONTINUE")) {
                 throw new IOException("the server answered PSYNC with " + reply.split(" ", 2)[0]);
@@ -119,9 +120,14 @@ final class BlockingNode implements Closeable {
             this.sockets = sockets;
         }
 
-        Future<Void> open(NetSocket opened, RespWriter commands) {
+        void open(NetSocket opened) {
             socket = opened.pause().handler(buffer -> next.tryComplete(buffer));
-            return socket.write(Buffer.buffer(commands.toArray()));
+        }
+
+        void send(String... command) throws IOException {
+            RespWriter writer = new RespWriter();
+            writer.command(command);
+            await(() -> socket.write(Buffer.buffer(writer.toArray())));
         }
 
         @Override

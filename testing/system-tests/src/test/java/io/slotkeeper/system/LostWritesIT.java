@@ -48,6 +48,7 @@ class LostWritesIT implements PrintLogs.Source {
         assumeTrue(RedisBinary.find().major() >= 7, "this server has no functions");
         SystemOptions options = standalone
                 ? SystemOptions.ofGroups("lost-writes-group", List.of("orders"), 1)
+                        .withPassword("secret")
                 : SystemOptions.of("lost-writes-cluster", 1, 1);
         cluster = SystemCluster.start(options.withAppendFsync("always")
                 .inOneJvm()
