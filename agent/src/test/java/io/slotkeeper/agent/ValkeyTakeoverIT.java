@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.ViewDigest;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -14,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
@@ -32,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ValkeyTakeoverIT {
     private static final String SLOT = "7";
     private static final String KEY = "{" + HashTags.forSlot(7) + "}";
+    private static final SlotSet LAST_SLOT = SlotSet.parse("16383");
 
     private AgentHarness harness;
 
@@ -77,7 +82,14 @@ class ValkeyTakeoverIT {
         harness.redis.server(1).kill9();
         harness.awaitState(3, state -> !state.linkUp());
 
-        promote(SlotSet.parse(slots));
+        // The key is in a slot of another shard, so the takeover deletes it.
+        SlotSet gained = SlotSet.parse(slots);
+        List<SlotStateChange> slotStates = gained.isEmpty()
+                ? List.of()
+                : List.of(new SlotStateChange(SlotStateChange.Kind.NODE, gained, harness.id(3)));
+        promote(new AgentCommand.Promote(
+                gained, SlotSet.all().minus(gained), 0, "", "", LeaseTiming.defaults(), slotStates, List.of()));
+        assertThat(harness.state(3).keys()).isZero();
 
         harness.redis.server(3).stop();
         try (Stream<Path> files = Files.walk(harness.redis.server(3).options().directory())) {
@@ -95,6 +107,49 @@ class ValkeyTakeoverIT {
 
         assertThat(harness.awaitState(3, state -> state.slots().size() == 100).keys())
                 .isEqualTo(1);
+    }
+
+    /** The replica has received the keys of slots 0-99, but not the gossip about their new owner. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "the slot map knows of the migration, 0-99 16383, true",
+        "the slot map has not followed a manual migration yet, 16383, true",
+        "the failover is forced while the primary is up, 0-99 16383, false"
+    })
+    void keysOfMisattributedSlotsAreKeptWithoutAnnouncingAClaim(String description, String slots, boolean crash) {
+        giveLastSlotToPrimary();
+        try (RedisProbe source = probe(0)) {
+            source.command("SET", KEY + "left", "behind");
+        }
+        if (crash) {
+            harness.redis.server(1).kill9();
+        }
+
+        promote(promotion(SlotSet.parse(slots.replace(' ', ',')), SlotSet.parse("100-16382"), 0));
+
+        assertThat(harness.state(3).keys()).isEqualTo(1);
+        assertThat(harness.state(3).slots()).isEqualTo(LAST_SLOT);
+        awaitPromotionSeenBySource();
+        assertThat(harness.state(0).slots()).isEqualTo(SlotSet.all().minus(LAST_SLOT));
+        assertThat(harness.state(0).keys()).isEqualTo(1);
+
+        harness.expectDone(3, new SlotCommand.TakeSlots(SlotSet.parse("0-99")));
+        try (RedisProbe successor = probe(3)) {
+            Awaitility.await().ignoreExceptions().until(() -> "held".equals(successor.command("GET", KEY)));
+        }
+    }
+
+    @Test
+    void aSwitchoverIsRefusedWhileSlotsAreMisattributed() {
+        giveLastSlotToPrimary();
+        AgentCommand switchover = promotion(SlotSet.parse("0-99,16383"), SlotSet.parse("100-16382"), 1);
+
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(harness.execute(3, switchover).text())
+                        .contains("has not learned yet that slots 0-99 belong to its primary"));
+
+        assertThat(harness.state(3).role()).isEqualTo(NodeRole.REPLICA);
+        assertThat(harness.state(3).keys()).isEqualTo(1);
     }
 
     /** The source has not given up the slots yet, and would delete its own keys if it learned of a claim to them. */
@@ -124,11 +179,7 @@ class ValkeyTakeoverIT {
         assertThat(harness.state(3).keys()).isEqualTo(1);
         assertThat(harness.state(3).slots()).isEqualTo(SlotSet.empty());
         assertThat(harness.state(3).anomalies().open()).isEqualTo(batch);
-        try (RedisProbe source = probe(0)) {
-            Awaitility.await().until(() -> source.clusterNodes().stream()
-                    .anyMatch(node -> node.id().equals(harness.id(3).hex()) && node.primary()));
-        }
-        harness.expectDone(0, new AgentCommand.Report());
+        awaitPromotionSeenBySource();
         assertThat(harness.state(0).slots()).isEqualTo(SlotSet.all());
         assertThat(harness.state(0).keys()).isEqualTo(1);
     }
@@ -159,8 +210,28 @@ class ValkeyTakeoverIT {
     }
 
     private void promote(SlotSet slots) {
-        promote(new AgentCommand.Promote(
-                slots, SlotSet.empty(), 0, "", "", LeaseTiming.defaults(), List.of(), List.of()));
+        promote(promotion(slots, SlotSet.empty(), 0));
+    }
+
+    private static AgentCommand promotion(SlotSet slots, SlotSet otherShardsSlots, long minOffset) {
+        return new AgentCommand.Promote(
+                slots, otherShardsSlots, minOffset, "", "", LeaseTiming.defaults(), List.of(), List.of());
+    }
+
+    /** Gives node 1 a slot, and waits until nodes 0 and 3 know that. */
+    private void giveLastSlotToPrimary() {
+        harness.expectDone(1, new SlotCommand.TakeSlots(LAST_SLOT));
+        long digest = ViewDigest.of(Map.of(harness.id(0), SlotSet.all().minus(LAST_SLOT), harness.id(1), LAST_SLOT));
+        harness.awaitState(0, state -> state.viewDigest() == digest);
+        harness.awaitState(3, state -> state.viewDigest() == digest);
+    }
+
+    private void awaitPromotionSeenBySource() {
+        try (RedisProbe source = probe(0)) {
+            Awaitility.await().until(() -> source.clusterNodes().stream()
+                    .anyMatch(node -> node.id().equals(harness.id(3).hex()) && node.primary()));
+        }
+        harness.expectDone(0, new AgentCommand.Report());
     }
 
     /** Retries the promotion, because an agent that has just started refuses it. */

@@ -87,17 +87,14 @@ final class ClusterPromotion implements Promotion {
     private Future<Void> refreshIfNeeded(AgentCommand.Promote command) {
         boolean known = node.isViewFresh()
                 && command.slotStates().isEmpty()
-                && slotsOf(takeover(command), Takeover::slotsToAdd).isEmpty();
+                && slotsOf(takeover(command), slots -> slots.slotsToAdd().union(slots.misattributedSlots()))
+                        .isEmpty();
         return known ? Future.succeededFuture() : node.refresh();
     }
 
-    /** Refuses a takeover that would bring no slots, because a primary without slots could only delete its keys. */
     @Override
     public Optional<String> obstacle(AgentCommand.Promote command) {
-        return bringsNoSlots(takeover(command))
-                ? Optional.of("the node has not learned yet that slots "
-                        + command.slots().abbreviated() + " belong to its primary")
-                : Optional.empty();
+        return takeover(command).flatMap(Takeover::obstacle);
     }
 
     @Override
@@ -269,11 +266,7 @@ final class ClusterPromotion implements Promotion {
         if (command.minOffset() > 0 && takeover.filter(Takeover::isPartial).isPresent()) {
             return PARTIAL_SLOTS_TIMEOUT_NANOS;
         }
-        return bringsNoSlots(takeover) ? NO_SLOTS_TIMEOUT_NANOS : 0;
-    }
-
-    private static boolean bringsNoSlots(Optional<Takeover> takeover) {
-        return takeover.filter(Takeover::gainsNoSlots).isPresent();
+        return takeover.filter(Takeover::gainsNoSlots).isPresent() ? NO_SLOTS_TIMEOUT_NANOS : 0;
     }
 
     private static SlotSet slotsOf(Optional<Takeover> takeover, Function<Takeover, SlotSet> which) {

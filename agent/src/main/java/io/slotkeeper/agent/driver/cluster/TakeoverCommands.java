@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
  *
  * <p>During a takeover, Valkey deletes the keys of all slots that it neither owns nor imports, and Redis 8.4 deletes
  * some of them. Both therefore get their slots before the takeover. A replica cannot set slots to IMPORTING, so a
- * Valkey replica temporarily owns the slots that it will only import. That ownership ends within the transaction,
- * before Valkey announces its slots.
+ * Valkey replica temporarily owns the slots that it will only import, and those that it wrongly attributes to another
+ * node. That ownership ends within the transaction, before Valkey announces its slots.
  */
 final class TakeoverCommands {
     private TakeoverCommands() {}
@@ -62,6 +62,7 @@ final class TakeoverCommands {
         return announcesAfterTransaction
                 ? slots.awaitedSlots()
                         .union(slots.slotsWithoutState(nodeState.anomalies().open()))
+                        .union(slots.misattributedSlots())
                 : slots.awaitedSlots();
     }
 

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * <pre>
  * ONLY_STANDBY_REPLICAS      all replicas of a shard have priority 0
  * SETTINGS_DIFFER            a replica may be unable to apply its primary's commands, because of its settings
+ * REPLICA_VIEW_OUTDATED      a replica disagrees with its primary about the slot owners; see {@link OutdatedViews}
  * PREFERRED_ZONE_EMPTY       no node is in the preferred zone
  * CONFIRMED_WRITES_INACTIVE  write-safety is confirmed, but a shard has no in-sync set
  * FOREIGN_REPLICA            a server outside the shard can answer WAIT
@@ -38,6 +39,7 @@ final class ProtectionWarnings {
     private static final int MAX_SHARDS = 5;
 
     private final LoopContext context;
+    private final OutdatedViews outdatedViews = new OutdatedViews();
 
     /** By shard, since when it has had no in-sync set, or no replica that could take over. */
     private Map<String, Long> unprotectedSinceNanos = Map.of();
@@ -57,6 +59,8 @@ final class ProtectionWarnings {
         List<ShardStatus.Finding> warnings = new ArrayList<>();
         warnings.addAll(firstFew(views, view -> new FailoverReadiness(context, view).onlyStandbys()));
         warnings.addAll(firstFew(views, ProtectionWarnings::differentSettings));
+        outdatedViews.track(views, context.now());
+        warnings.addAll(firstFew(views, outdatedViews::warning));
         emptyPreferredZone().ifPresent(warnings::add);
         if (context.options().policies().writeSafety() == WriteSafety.CONFIRMED) {
             List<ShardView> unprotected = unprotectedForLong(views);

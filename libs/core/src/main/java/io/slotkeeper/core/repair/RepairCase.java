@@ -244,8 +244,8 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
      * Returns the shard's slots that neither its serving primary nor a node of another shard claims. The result is
      * empty while any node that could own them is unreachable.
      *
-     * <p>Claims by the shard's other nodes do not count. A former primary may claim slots whose keys the new primary
-     * holds without having learned that the shard owns them.
+     * <p>The shard's other nodes do not count, whether they are up or not. A former primary may claim slots whose keys
+     * the new primary holds without having learned that the shard owns them.
      */
     SlotSet unownedSlots() {
         boolean active = shard.shard().state() == ShardState.ACTIVE;
@@ -263,13 +263,14 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
         }
         SlotSet owned = SlotSet.empty();
         for (Node node : nodesOfMap().toList()) {
+            if (shard.shard().node(node.id()).isPresent()) {
+                continue;
+            }
             ObservedNode other = context.observed(node);
             if (!other.isUp() || other.reportedState().isEmpty()) {
                 return SlotSet.empty();
             }
-            if (shard.shard().node(node.id()).isEmpty()) {
-                owned = owned.union(other.reportedState().get().slots());
-            }
+            owned = owned.union(other.reportedState().get().slots());
         }
         return missing.minus(owned);
     }

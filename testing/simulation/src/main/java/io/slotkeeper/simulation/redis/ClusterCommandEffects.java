@@ -231,7 +231,7 @@ public final class ClusterCommandEffects {
                 Optional.of(inherited),
                 node.primaryOfPrimary.isPresent() ? command.slots() : SlotSet.empty(),
                 List.copyOf(node.seenSlots.values()));
-        if (!takeover.foreignSlots().isEmpty() || takeover.gainsNoSlots()) {
+        if (!takeover.foreignSlots().isEmpty() || takeover.obstacle().isPresent()) {
             return Result.FAILED;
         }
         if (node.primaryOfPrimary.isPresent()) {

@@ -94,7 +94,7 @@ public final class FakeRedisCluster {
         this.gossip = new FakeGossip(time, connected, nodes, members, replication, tables);
         this.commands = new FakeClusterCommands(connected, nodes, replication, tables, gossip);
         this.standalone = new FakeStandaloneCommands(time, replication, all);
-        this.nodeStates = new NodeStateBuilder(connected, nodes, members);
+        this.nodeStates = new NodeStateBuilder(connected, nodes, members, tables);
     }
 
     public void add(FakeNode node) {

@@ -5,6 +5,7 @@ import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReplicaRequirement;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.TopologyAnomalies;
+import io.slotkeeper.core.protocol.ViewDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +20,17 @@ final class NodeStateBuilder {
     /** The nodes in cluster mode. */
     private final List<FakeNode> all;
 
+    private final FakeNodeTables tables;
     private final ViewDigests digests = new ViewDigests();
     private boolean hidesBrokenLinks;
     private String version = VERSION_OF_REDIS;
 
-    NodeStateBuilder(BiPredicate<FakeNode, FakeNode> connected, Map<NodeId, FakeNode> nodes, List<FakeNode> all) {
+    NodeStateBuilder(
+            BiPredicate<FakeNode, FakeNode> connected,
+            Map<NodeId, FakeNode> nodes,
+            List<FakeNode> all,
+            FakeNodeTables tables) {
+        this.tables = tables;
         this.connected = connected;
         this.nodes = nodes;
         this.all = all;
@@ -67,7 +74,7 @@ final class NodeStateBuilder {
                 node.keys,
                 claimedEpoch(node),
                 node.slots,
-                standalone ? 0 : digests.of(node, all),
+                standalone ? 0 : viewDigest(node),
                 standalone ? 0 : known(node),
                 anomalies(node),
                 standalone || (digests.isOk(node, all) && !(justStarted && node.role == NodeRole.PRIMARY)),
@@ -85,6 +92,18 @@ final class NodeStateBuilder {
      */
     static long claimedEpoch(FakeNode node) {
         return node.listedPrimary().isPresent() ? node.seenEpoch(node.primary.get()) : node.configEpoch;
+    }
+
+    /** A replica without a cluster bus link to its primary reports the last slots that it saw there. */
+    private long viewDigest(FakeNode node) {
+        long digest = digests.of(node, all);
+        FakeNode primary = node.listedPrimary().map(nodes::get).orElse(null);
+        if (primary == null || node.primarySlots == null || !tables.isBlackHoled(node, primary)) {
+            return digest;
+        }
+        return digest
+                - ViewDigest.of(Map.of(primary.id, primary.slots))
+                + ViewDigest.of(Map.of(primary.id, node.primarySlots));
     }
 
     /** Returns the number of known nodes, not counting nodes without an address. */

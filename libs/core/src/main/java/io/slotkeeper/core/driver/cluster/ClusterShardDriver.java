@@ -47,9 +47,16 @@ public final class ClusterShardDriver implements ShardDriver {
     /**
      * Rejects a replica that its primary may have forgotten with {@code CLUSTER FORGET}. The primary would not learn of
      * the promotion, and since Redis 7.2 no other node would either. Clients would be redirected to a fenced node.
+     *
+     * <p>Also rejects a replica that cannot learn the current slot owners. Its agent would refuse the takeover, but only
+     * after writes have been paused.
      */
     @Override
     public Optional<String> switchoverObstacle(ShardView view, ObservedNode replica) {
+        if (missesSlotChanges(view, replica)) {
+            return Optional.of(
+                    "it has no cluster bus link to its primary, and disagrees with it about the slot owners");
+        }
         int known = view.primary()
                 .reportedState()
                 .map(ReportedNodeState::knownNodes)
@@ -60,6 +67,16 @@ public final class ClusterShardDriver implements ShardDriver {
                 ? Optional.of(
                         "its primary may have forgotten it (CLUSTER FORGET); the two nodes meet again within a minute")
                 : Optional.empty();
+    }
+
+    private static boolean missesSlotChanges(ShardView view, ObservedNode replica) {
+        return replica.reportedState()
+                .filter(state -> state.anomalies()
+                        .disconnectedPeers()
+                        .contains(view.primary().id()))
+                .flatMap(state ->
+                        view.primary().reportedState().filter(primary -> primary.viewDigest() != state.viewDigest()))
+                .isPresent();
     }
 
     private long nodesThatAreUp() {

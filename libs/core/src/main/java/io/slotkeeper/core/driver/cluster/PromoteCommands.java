@@ -95,7 +95,7 @@ final class PromoteCommands {
     }
 
     /**
-     * Returns the slots of all other shards, except those that their primaries no longer claim. Such slots were
+     * Returns the slots of all other shards, except those that none of their primaries claims. Such slots were
      * migrated outside Slotkeeper, possibly to this shard.
      */
     private SlotSet otherShardsSlots(Shard shard) {
@@ -106,16 +106,18 @@ final class PromoteCommands {
                 .filter(batch -> !batch.isOpen())
                 .map(batch -> batch.move().slots())
                 .reduce(SlotSet.empty(), SlotSet::union);
+        SlotSet released = SlotSet.empty();
+        SlotSet gained = SlotSet.empty();
         for (Shard other : context.state().map().shards()) {
             SlotSet claimed = context.reportedState(other.primary())
                     .map(ReportedNodeState::slots)
                     .orElse(other.slots());
-            if (!claimed.containsAll(other.slots())) {
-                otherShardsSlots =
-                        otherShardsSlots.minus(other.slots().minus(claimed).minus(reassigned));
+            if (!claimed.equals(other.slots()) && !other.id().equals(shard.id())) {
+                released = released.union(other.slots().minus(claimed));
+                gained = gained.union(claimed.minus(other.slots()));
             }
         }
-        return otherShardsSlots.minus(shard.slots());
+        return otherShardsSlots.minus(released.minus(gained).minus(reassigned)).minus(shard.slots());
     }
 
     /**

@@ -90,6 +90,39 @@ public record Takeover(
                 .minus(slotsToAdd());
     }
 
+    /**
+     * Returns the slots that the replica attributes to another node, although no other shard is known to own them.
+     * They have migrated to the shard, and the replica has received their keys but not the gossip. A takeover on Valkey
+     * would delete those keys.
+     *
+     * <p>The replica must not claim these slots either. If they have just left the shard in a manual migration, the
+     * replica is right, and their new owner would delete its keys. The leader decides that after the promotion.
+     */
+    public SlotSet misattributedSlots() {
+        return claimed()
+                .minus(command.otherShardsSlots())
+                .minus(transferred())
+                .minus(slotsToAdd())
+                .minus(slotsInState(SlotStateChange.Kind.IMPORTING));
+    }
+
+    /**
+     * Returns why the takeover must not run because of the shard's own slots; empty if it may. A switchover needs all
+     * of them, because the shard is better off with the primary that it has.
+     */
+    public Optional<String> obstacle() {
+        SlotSet unknown = SlotSet.empty();
+        if (gainsNoSlots()) {
+            unknown = command.slots();
+        } else if (command.minOffset() > 0) {
+            unknown = misattributedSlots().intersect(command.slots());
+        }
+        return unknown.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the node has not learned yet that slots " + unknown.abbreviated() + " belong to its primary");
+    }
+
     /** Returns the slot states of the command, without IMPORTING states for slots that the replica will own. */
     public List<SlotStateChange> slotStates() {
         List<SlotStateChange> slotStates = new ArrayList<>();

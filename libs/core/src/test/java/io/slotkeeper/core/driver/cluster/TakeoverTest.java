@@ -51,6 +51,27 @@ class TakeoverTest {
         assertThat(takeover.gainsNoSlots()).isEqualTo(gainsNoSlots);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                                | primary | others  | misattributed | refuses a switchover
+            the replica knows all owners          | 0-99    | 100-199 | -             | false
+            some slots are unassigned             | 0-49    | 100-199 | -             | false
+            it has missed a migration             | 0-49    | 50-199  | 50-99         | true
+            the slot map has missed the migration | 0-99    | 100-209 | 200-209       | false
+            """)
+    void findsSlotsThatTheReplicaAttributesToTheWrongNode(
+            String name, String primary, String others, String misattributed, boolean refusesSwitchover) {
+        AgentCommand.Promote atOffset = new AgentCommand.Promote(
+                COMMAND.slots(), COMMAND.otherShardsSlots(), 1, "", "", LeaseTiming.defaults(), List.of(), List.of());
+        List<SlotSet> claims = List.of(slots(primary), slots(others));
+        Takeover failover = new Takeover(COMMAND, Optional.of(slots(primary)), SlotSet.empty(), claims);
+        Takeover switchover = new Takeover(atOffset, Optional.of(slots(primary)), SlotSet.empty(), claims);
+
+        assertThat(failover.misattributedSlots()).isEqualTo(slots(misattributed));
+        assertThat(failover.obstacle()).isEmpty();
+        assertThat(switchover.obstacle().isPresent()).isEqualTo(refusesSwitchover);
+    }
+
     @ParameterizedTest
     @CsvSource({"0-99,false", "0-49,true", "-,false"})
     void aTakeoverIsPartialWhileSomeSlotsHaveNoKnownOwner(String primary, boolean partial) {
