@@ -39,6 +39,15 @@ class GroupBackupVerifyTest {
         assertThat(verify(GOLDEN, "--group=beta").err()).contains("is not a backup of group beta");
     }
 
+    /** Release 0.4.0 (commit 9e22e78f) wrote this backup from a replica, after one failover. Never change the files. */
+    @Test
+    void aBackupOfRelease04IsIntactAndHasItsIdentity() {
+        Path backup = Path.of("src/test/resources/golden/0.4.0/backup-group-redis-7.0");
+
+        assertThat(verify(backup, "--group=jobs").out()).contains("is intact", "4 keys in 2 databases of group jobs");
+        assertThat(CommandRun.of("backup", "list", backup.toString()).out()).contains("7db0fb86  ok");
+    }
+
     @Test
     void aFolderWithSeveralGroupsNeedsAChoice() throws IOException {
         copyGolden("2027-01-01T00-00-00Z-alpha", "", "");

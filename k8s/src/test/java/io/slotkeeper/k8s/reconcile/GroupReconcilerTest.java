@@ -13,6 +13,7 @@ import io.slotkeeper.k8s.FakeCoordinators;
 import io.slotkeeper.k8s.api.RedisGroup;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.route.PrimaryService;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.ZoneOffset;
@@ -60,6 +61,21 @@ class GroupReconcilerTest extends ReconcilerFixture {
                 .getStatus()
                 .getPodIP();
         assertThat(disconnected).containsExactly(former, former);
+    }
+
+    @Test
+    void upgradesAGroupOfRelease04() throws IOException {
+        GoldenResources golden = GoldenResources.create(api.client(), "group.yaml", RedisGroup.class);
+        pods.run();
+
+        settleGroup(30);
+
+        assertThat(degraded()).startsWith("AsExpected");
+        assertThat(endpoints("demo-rw")).containsExactly(group().getStatus().primary());
+        assertThat(redisPods()).hasSize(3).allSatisfy(pod -> assertThat(
+                        pod.getSpec().getInitContainers())
+                .anyMatch(container -> container.getImage().equals(IMAGES.agent())));
+        golden.assertKept();
     }
 
     @Test

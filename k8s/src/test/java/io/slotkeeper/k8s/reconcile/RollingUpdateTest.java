@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.slotkeeper.k8s.FakeCoordinators;
+import io.slotkeeper.k8s.api.RedisCluster;
 import io.slotkeeper.k8s.render.ResourceNames;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -36,6 +38,25 @@ class RollingUpdateTest extends ReconcilerFixture {
         settle();
         assertThat(cluster().getStatus().update()).isEmpty();
         assertThat(status("Progressing")).isEqualTo("False AsExpected");
+    }
+
+    @Test
+    void upgradesAClusterOfRelease04() throws IOException {
+        GoldenResources golden = GoldenResources.create(api.client(), "cluster.yaml", RedisCluster.class);
+        pods.run();
+
+        for (int i = 0; i < 40; i++) {
+            reconcileOnce();
+            assertThat(missingPods()).as("number of missing pods").isLessThanOrEqualTo(1);
+            pods.run();
+        }
+
+        assertThat(status("Progressing")).isEqualTo("False AsExpected");
+        assertThat(status("Degraded")).startsWith("False");
+        assertThat(redisPods()).hasSize(6).allSatisfy(pod -> assertThat(
+                        pod.getSpec().getInitContainers())
+                .anyMatch(container -> container.getImage().equals(IMAGES.agent())));
+        golden.assertKept();
     }
 
     @Test

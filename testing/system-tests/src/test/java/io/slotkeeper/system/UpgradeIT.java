@@ -46,9 +46,9 @@ class UpgradeIT {
     /** With that flag, the previous release stays at an older feature level, and announces it during the upgrade. */
     @Test
     void upgradesTheCoordinatorsFirstAlthoughTheyAllowedARollback(@TempDir Path directory) throws IOException {
-        Path config = Files.writeString(directory.resolve("coordinator.yaml"), "zone: a\nallow-rollback: true\n");
+        Path config = Files.writeString(directory.resolve("coordinator.yaml"), "adopt: false\nallow-rollback: true\n");
         try (SystemCluster cluster = start("upgrade-older-level", Release.earlier(), "--config=" + config)) {
-            Files.writeString(config, "zone: a\n");
+            Files.writeString(config, "adopt: false\n");
             roll(cluster, COORDINATORS, Release.THIS_AS_SHIPPED);
             failOver(cluster);
             roll(cluster, AGENTS, Release.THIS_AS_SHIPPED);
