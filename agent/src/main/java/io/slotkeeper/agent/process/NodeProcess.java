@@ -7,6 +7,7 @@ import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,10 @@ public final class NodeProcess {
     private static final Path PROC = Path.of("/proc");
 
     private final Vertx vertx;
+
+    /** Reads {@code /proc} and sends signals. The common workers read files, so a hung disk can occupy all of them. */
+    private final WorkerExecutor procWorkers;
+
     private final HangDetector hangDetector;
     private final Consumer<LivenessCheck> onDeath;
     private Optional<ExitAlarm> alarm = Optional.empty();
@@ -79,6 +84,7 @@ public final class NodeProcess {
     public NodeProcess(Vertx vertx, AgentTiming timing, Consumer<LivenessCheck> onDeath) {
         this.onDeath = onDeath;
         this.vertx = vertx;
+        this.procWorkers = vertx.createSharedWorkerExecutor("process-checks", 2);
         this.hangDetector = new HangDetector(
                 timing.hangAfter().toNanos(), timing.busyAfter().toNanos());
     }
@@ -89,7 +95,8 @@ public final class NodeProcess {
             return;
         }
         found = Optional.empty();
-        lookup = vertx.executeBlocking(() -> find(node), false)
+        lookup = procWorkers
+                .executeBlocking(() -> find(node), false)
                 // Unlike a listener, this step has run by the time that the lookup counts as complete.
                 .map(process -> {
                     found = process;
@@ -192,7 +199,8 @@ public final class NodeProcess {
         sampling = true;
         IdentifiedProcess process = found.get();
         cpuTimes(process.runId)
-                .compose(times -> vertx.executeBlocking(() -> stat(process), false)
+                .compose(times -> procWorkers
+                        .executeBlocking(() -> stat(process), false)
                         .otherwise(Optional.empty())
                         .onSuccess(stat -> hangDetector.sample(stat, times, System.nanoTime())))
                 .onComplete(looked -> sampling = false);
@@ -204,7 +212,7 @@ public final class NodeProcess {
      */
     public Future<ProcessLiveness> checkLiveness(String runId) {
         return processOf(runId)
-                .compose(process -> vertx.executeBlocking(() -> livenessOf(process), false))
+                .compose(process -> procWorkers.executeBlocking(() -> livenessOf(process), false))
                 .otherwise(ProcessLiveness.RUNNING);
     }
 
@@ -224,7 +232,8 @@ public final class NodeProcess {
     /** Returns the times of the process's main thread, which reads the commands, or {@link CpuTimes#UNKNOWN}. Never fails. */
     public Future<CpuTimes> cpuTimes(String runId) {
         return processOf(runId)
-                .compose(process -> vertx.executeBlocking(() -> readSchedStat(process), false)
+                .compose(process -> procWorkers
+                        .executeBlocking(() -> readSchedStat(process), false)
                         .map(sample ->
                                 new CpuTimes(sample.ranNanos(), process.waiting.update(sample), sample.runnable())))
                 .otherwise(CpuTimes.UNKNOWN);
@@ -315,7 +324,8 @@ public final class NodeProcess {
         ProcessHandle handle = target.handle;
         LOG.warn("Killing process {} of the node", handle.pid());
         // Java compares the start time, so a process that has reused the PID is not killed.
-        return vertx.executeBlocking(
+        return procWorkers
+                .executeBlocking(
                         () -> {
                             if (stat(target).isPresent() && !handle.destroyForcibly() && handle.isAlive()) {
                                 throw new IOException(
@@ -341,7 +351,8 @@ public final class NodeProcess {
     public Future<Void> suspend(String runId, Duration time) {
         return processOf(runId).compose(target -> {
             LOG.warn("Suspending process {} of the node for {} ms", target.handle.pid(), time.toMillis());
-            return vertx.executeBlocking(
+            return procWorkers
+                    .executeBlocking(
                             () -> {
                                 TimedSuspend.start(target.handle.pid(), target.startTicks, time);
                                 return null;
@@ -358,8 +369,8 @@ public final class NodeProcess {
     /** Waits until the process reaches a state or exits. */
     private Future<Void> awaitState(
             IdentifiedProcess process, Predicate<ProcessStat> reached, long deadlineNanos, String timeoutMessage) {
-        return vertx.executeBlocking(
-                        () -> stat(process).filter(reached.negate()).isEmpty(), false)
+        return procWorkers
+                .executeBlocking(() -> stat(process).filter(reached.negate()).isEmpty(), false)
                 .otherwise(true)
                 .compose(done -> {
                     if (done) {
