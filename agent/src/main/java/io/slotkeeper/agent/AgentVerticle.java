@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.agent.command.CommandExecutor;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
+import io.slotkeeper.agent.declare.InheritedSettings;
 import io.slotkeeper.agent.driver.DetectingDriver;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.ShardAddresses;
@@ -34,6 +35,7 @@ import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.GuardStatus;
+import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ShardHosts;
@@ -67,6 +69,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private HeartbeatSender heartbeats;
     private ConditionReporter conditions;
     private DeclaredReconciler declared;
+    private InheritedSettings inherited;
     private SlotChannel channel;
     private LoadReporter load;
     private Optional<CertificateRenewal> certificateRenewal = Optional.empty();
@@ -113,6 +116,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         // FUNCTION LOAD blocks while writes are paused, so it must not share the driver's connection.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredReconciler(client, new SideConnection(vertx, options), options.credentials());
+        inherited = new InheritedSettings(vertx, node, declared::managesSetting, heartbeats::onShardSettings);
         conditions = new ConditionReporter(
                 vertx,
                 condition -> heartbeats.onCondition(lostWrites.records().addTo(condition)),
@@ -130,7 +134,14 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 driver,
                 settings,
                 new CommandExecutor.Dependencies(
-                        reporter, metrics, guard.decisions(), declared, lostWrites, data::onCommand, dismissed));
+                        reporter,
+                        metrics,
+                        guard.decisions(),
+                        declared,
+                        inherited,
+                        lostWrites,
+                        this::onCommand,
+                        dismissed));
         certificateRenewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
         passwordRenewal = options.credentials().map(login -> new PasswordRenewal(vertx, node, settings, login));
         roleHook = options.roleHook().map(hook -> new RoleHookRunner(vertx, hook, options.name(), this::groupName));
@@ -145,6 +156,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                     node.start();
                     heartbeats.start();
                     conditions.start();
+                    inherited.start();
                     load.start();
                     channel.start();
                     certificateRenewal.ifPresent(CertificateRenewal::start);
@@ -165,6 +177,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         shardHosts.cancel();
         heartbeats.stop();
 
+        inherited.stop();
         load.stop();
         client.close();
         executor.stop();
@@ -197,6 +210,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         lostWrites.onStateRead(lastState);
         acks.onStateRead(lastState);
         firstAck.onStateRead(lastState);
+        inherited.onStateRead(lastState);
         driver.onState(lastState);
     }
 
@@ -214,6 +228,11 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     @Override
     public boolean isConfirmedPrimary() {
         return guard.decisions().isConfirmedPrimary();
+    }
+
+    private void onCommand(GuardedCommand command) {
+        data.onCommand(command);
+        inherited.onCommand(command);
     }
 
     /** Every change of the node's state causes a heartbeat, and the periodic ones reveal an expired lease. */

@@ -22,6 +22,7 @@ import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ServerCapabilities;
 import io.slotkeeper.core.protocol.ServerRelease;
+import io.slotkeeper.core.protocol.ShardSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Collections;
@@ -57,6 +58,8 @@ final class HeartbeatSender {
     private Optional<DataReport> data = Optional.empty();
     private Optional<NodeLoad> load = Optional.empty();
     private Optional<NodeCondition> condition = Optional.empty();
+    private ShardSettings shardSettings = ShardSettings.NONE;
+    private String shortfall = "";
     private Optional<ServerProcess> server = Optional.empty();
     private Optional<ServerCapabilities> capabilities = Optional.empty();
 
@@ -122,6 +125,14 @@ final class HeartbeatSender {
 
     void onCondition(NodeCondition next) {
         condition = Optional.of(next);
+    }
+
+    void onShardSettings(ShardSettings held, String lacking) {
+        if (!held.equals(shardSettings) || !lacking.equals(shortfall)) {
+            shardSettings = held;
+            shortfall = lacking;
+            report();
+        }
     }
 
     void onLoad(Map<String, Long> stats) {
@@ -194,6 +205,7 @@ final class HeartbeatSender {
                         .withStream(facts.responsiveReplicas(), facts.applyErrors())
                         .withSyncRequested(facts.syncRequested()))
                 .map(facts -> driver.needsPrimaryAddress() ? facts.withPrimaryAddressNeeded() : facts)
+                .map(facts -> facts.withShardSettings(shardSettings, shortfall))
                 .map(soleProcess::addTo)
                 .map(this::withKnownNodes)
                 .or(() -> condition);

@@ -108,6 +108,9 @@ final class CommandDispatcher implements NodeDriver.Registry {
         on(CommandType.DECLARE, AgentCommand.Declare.class, (command, validity) -> declared.apply(
                         command.declared(), command.trial())
                 .map(refused -> refused.isEmpty() ? Outcome.DONE : Outcome.failed(refused)));
+        on(CommandType.INHERIT, AgentCommand.Inherit.class, (command, validity) -> dependencies
+                .inherited()
+                .handle(command));
         on(CommandType.DISCLOSE, AgentCommand.ReadLocalConfig.class, (command, validity) -> declared.queries()
                 .disclose());
         on(CommandType.CHECK_USER, AgentCommand.CheckUser.class, (command, validity) -> declared.queries()

@@ -4,6 +4,7 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.Dismissal;
 import io.slotkeeper.agent.Reporter;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
+import io.slotkeeper.agent.declare.InheritedSettings;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
@@ -49,9 +50,9 @@ public final class CommandExecutor {
     /** The delay for non-urgent work after a role change. Clients have found the new primary by then. */
     private static final long DEFERRED_WORK_MILLIS = 50;
 
-    /** Frequent commands that change nothing on the node. */
-    private static final Set<CommandType> UNLOGGED =
-            Set.of(CommandType.REPORT, CommandType.SETTLE_LOST_WRITES, CommandType.ACCESS_LOST_WRITES);
+    /** Frequent commands that change nothing on the node, or log their own changes. */
+    private static final Set<CommandType> UNLOGGED = Set.of(
+            CommandType.REPORT, CommandType.INHERIT, CommandType.SETTLE_LOST_WRITES, CommandType.ACCESS_LOST_WRITES);
 
     private final Vertx vertx;
     private final AgentOptions options;
@@ -77,6 +78,7 @@ public final class CommandExecutor {
             AgentMetrics metrics,
             NodeGuard nodeGuard,
             DeclaredReconciler declared,
+            InheritedSettings inherited,
             LostWritesSaver lostWrites,
             Consumer<GuardedCommand> commandListener,
             Consumer<Dismissal> dismissed) {}

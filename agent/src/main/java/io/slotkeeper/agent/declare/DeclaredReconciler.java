@@ -213,6 +213,11 @@ public final class DeclaredReconciler {
         return condition.withDeclared(declared.revision(), refused, drifted);
     }
 
+    /** Returns whether a setting has a managed value. */
+    public boolean managesSetting(String name) {
+        return declared.value(Declared.SETTING + name).isPresent();
+    }
+
     /** Returns the read-only queries for the same node. */
     public DeclarationQueries queries() {
         return new DeclarationQueries(node, agentUser());

@@ -7,6 +7,7 @@ import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.diagnosis.VersionSkew;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>the highest replication offset;
- *   <li>the ability to accept writes;
+ *   <li>the ability to accept writes, and to use the primary's settings;
  *   <li>the oldest server version;
  *   <li>the preferred zone, and then the priority;
  *   <li>the zone with the fewest primaries;
@@ -54,11 +55,11 @@ public record ReplicaRanking(
                         (ObservedNode replica) -> lastResort && !Positions.isBlank(view, replica))
                 .thenComparingLong(replica -> lastResort ? view.data().countIncluded(replica) : 0)
                 .thenComparing(ReplicaRanking::isSynced)
-                .thenComparing(replica -> lossless && replica.obstacle().isEmpty())
+                .thenComparing(replica -> lossless && isFit(replica))
                 .thenComparing(replica -> lossless && servesAllReplicas(replica))
                 .thenComparing((one, other) -> lossless ? preference.compare(one, other) : 0)
                 .thenComparingLong(ObservedNode::offset)
-                .thenComparing(replica -> replica.obstacle().isEmpty())
+                .thenComparing(ReplicaRanking::isFit)
                 .thenComparing(this::servesAllReplicas)
                 .thenComparing(preference)
                 .reversed()
@@ -68,6 +69,11 @@ public record ReplicaRanking(
                 .filter(replica -> exclusion(replica).isEmpty())
                 .sorted(best)
                 .toList();
+    }
+
+    private static boolean isFit(ObservedNode replica) {
+        return replica.obstacle().isEmpty()
+                && replica.condition().flatMap(NodeCondition::settingsShortfall).isEmpty();
     }
 
     /**

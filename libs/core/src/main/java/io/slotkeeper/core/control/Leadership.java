@@ -3,6 +3,7 @@ package io.slotkeeper.core.control;
 import io.slotkeeper.core.adopt.Adoption;
 import io.slotkeeper.core.adopt.SettingChanges;
 import io.slotkeeper.core.declare.Declarations;
+import io.slotkeeper.core.declare.SuccessorSettings;
 import io.slotkeeper.core.detect.FailureDetector;
 import io.slotkeeper.core.drill.Drills;
 import io.slotkeeper.core.failover.Failback;
@@ -99,6 +100,7 @@ final class Leadership {
     private final OperationProgressTracker progressTracker;
     private final ClusterWarnings clusterWarnings;
     private final Declarations declarations;
+    private final SuccessorSettings successors;
     private final OverviewBuilder overviews;
     private final Drills drills;
     private final LostWriteReports lostWrites;
@@ -137,6 +139,7 @@ final class Leadership {
         drains = new Drains(context);
         maintenanceRequests = new MaintenanceRequests(context, promotions, lostShards);
         declarations = new Declarations(context);
+        successors = new SuccessorSettings(context);
         adoption = new Adoption(context, declarations);
         groups = new Groups(context, declarations);
         groupJoiner = new GroupJoiner(context);
@@ -217,6 +220,7 @@ final class Leadership {
         sentinelClients.tick();
         check.shards().stream().filter(context::isManaging).forEach(shard -> {
             SettingChanges.record(context, shard);
+            successors.reconcile(shard);
             lostWrites.tick(shard);
         });
         if (context.state().maintenance().isPaused(Maintenance.CLUSTER)) {
@@ -366,6 +370,10 @@ final class Leadership {
 
     void onRequest(long id, Request<?> request) {
         idleDetector.markDirty();
+        successors.refreshBefore(request, () -> dispatch(id, request));
+    }
+
+    private void dispatch(long id, Request<?> request) {
         if (request instanceof PromotionRequest promotion) {
             promotions.onRequest(promotion, result -> context.emit(new Effect.Answer(id, result)));
         } else if (request instanceof OperationRequest operation) {

@@ -132,7 +132,9 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
     private Optional<String> obstacle(ReplicaRanking ranking, ObservedNode replica) {
         return ranking.describeExclusion(replica)
                 .or(() -> isSwitchover()
-                        ? replicationObstacle(view, replica).or(() -> driver.switchoverObstacle(view, replica))
+                        ? replicationObstacle(view, replica)
+                                .or(() -> SuccessorCheck.shortfall(context.state(), view, replica))
+                                .or(() -> driver.switchoverObstacle(view, replica))
                         : Optional.empty());
     }
 

@@ -3,6 +3,7 @@ package io.slotkeeper.core.overview;
 import io.slotkeeper.core.diagnosis.Checkpoint;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
+import io.slotkeeper.core.failover.SuccessorCheck;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * ONLY_STANDBY_REPLICAS      all replicas of a shard have priority 0
  * SETTINGS_DIFFER            a replica may be unable to apply its primary's commands, because of its settings
  * REPLICA_VIEW_OUTDATED      a replica disagrees with its primary about the slot owners; see {@link OutdatedViews}
+ * SUCCESSOR_UNFIT            a replica cannot take over a setting of its primary, and is refused for a switchover
  * PREFERRED_ZONE_EMPTY       no node is in the preferred zone
  * CONFIRMED_WRITES_INACTIVE  write-safety is confirmed, but a shard has no in-sync set
  * FOREIGN_REPLICA            a server outside the shard can answer WAIT
@@ -61,6 +63,7 @@ final class ProtectionWarnings {
         warnings.addAll(firstFew(views, ProtectionWarnings::differentSettings));
         outdatedViews.track(views, context.now());
         warnings.addAll(firstFew(views, outdatedViews::warning));
+        warnings.addAll(firstFew(views, this::unfitSuccessors));
         emptyPreferredZone().ifPresent(warnings::add);
         if (context.options().policies().writeSafety() == WriteSafety.CONFIRMED) {
             List<ShardView> unprotected = unprotectedForLong(views);
@@ -154,6 +157,16 @@ final class ProtectionWarnings {
                                 "The nodes of " + ShardNames.of(view.shard()) + " have different settings: "
                                         + String.join("; ", differences)
                                         + ". A replica with a lower value drops some writes, and still acknowledges them. Use the same value on all nodes."));
+    }
+
+    private Optional<ShardStatus.Finding> unfitSuccessors(ShardView view) {
+        return view.replicas().stream()
+                .flatMap(replica -> SuccessorCheck.shortfall(context.state(), view, replica)
+                        .map(clause -> "Replica " + replica.name() + " of " + ShardNames.of(view.shard())
+                                + " is refused for a switchover, because " + clause + ".")
+                        .stream())
+                .reduce((one, other) -> one + " " + other)
+                .map(text -> new ShardStatus.Finding("SUCCESSOR_UNFIT", text));
     }
 
     private static Map<String, String> settingsOf(ObservedNode node) {

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 public sealed interface AgentCommand extends OutboundCommand
         permits AgentCommand.Configure,
                 AgentCommand.DelaySyncs,
+                AgentCommand.Inherit,
                 AgentCommand.SettleLostWrites,
                 AgentCommand.AccessLostWrites,
                 AgentCommand.Meet,
@@ -381,6 +382,14 @@ public sealed interface AgentCommand extends OutboundCommand
      *     nothing and the command fails
      */
     record Declare(Declared declared, boolean trial) implements AgentCommand {}
+
+    /**
+     * Makes a replica take over what it needs of its primary's settings, now and after every restart. A heartbeat with the result precedes
+     * the reply, whose text lists the changed values. Sent only to agents that report {@link NodeCondition#shardSettings}.
+     *
+     * @param settings empty to have the agent read its node again
+     */
+    record Inherit(Optional<ShardSettings> settings) implements AgentCommand {}
 
     /**
      * Reads the node's users and settings that Slotkeeper could manage on all nodes. Changes nothing. The text of the

@@ -56,7 +56,8 @@ public enum CommandType {
     LIFT_BAR(AgentCommand.LiftBar.class),
     SETTLE_LOST_WRITES(AgentCommand.SettleLostWrites.class),
     ACCESS_LOST_WRITES(AgentCommand.AccessLostWrites.class),
-    DELAY_SYNCS(AgentCommand.DelaySyncs.class);
+    DELAY_SYNCS(AgentCommand.DelaySyncs.class),
+    INHERIT(AgentCommand.Inherit.class);
 
     private static final Map<Class<?>, CommandType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.command, Function.identity()));

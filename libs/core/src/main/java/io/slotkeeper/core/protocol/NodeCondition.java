@@ -45,6 +45,8 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String ADDRESS_NEEDED = "primary-address-needed";
     private static final String SOLE_PROCESS = "sole-process:";
     private static final String SETTING = "setting:";
+    private static final String SHARD_SETTINGS = "shard-settings";
+    private static final String SHORTFALL = "settings-shortfall";
     private static final String OWN_SETTING = "own-setting:";
     private static final String LOST_WRITES = "lost-writes:";
     private static final String ADVISED_BACKLOG = "advised-backlog-mb";
@@ -252,6 +254,29 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     /** Returns the settings of {@link #withSettings}. */
     public SortedMap<String, String> settings() {
         return named(SETTING).orElseGet(TreeMap::new);
+    }
+
+    /**
+     * Returns a copy with the settings of the shard that the agent holds.
+     *
+     * @param shortfall what the node cannot take over of them, as a clause; empty for nothing
+     */
+    public NodeCondition withShardSettings(ShardSettings held, String shortfall) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(SHARD_SETTINGS, held.toText());
+        if (!shortfall.isEmpty()) {
+            updated.put(SHORTFALL, shortfall);
+        }
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns the settings of {@link #withShardSettings}. Agents of release 0.4 report none. */
+    public Optional<ShardSettings> shardSettings() {
+        return Optional.ofNullable(facts.get(SHARD_SETTINGS)).flatMap(ShardSettings::ofText);
+    }
+
+    public Optional<String> settingsShortfall() {
+        return Optional.ofNullable(facts.get(SHORTFALL));
     }
 
     /** Returns a copy with the values that the agent has replaced, or would replace on a managed node. */

@@ -35,6 +35,7 @@ import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.protocol.ReplicationPosition;
+import io.slotkeeper.core.protocol.ShardSettings;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.safety.DataSet;
@@ -230,7 +231,9 @@ final class GoldenSamples {
                 new AgentCommand.LiftBar(),
                 new AgentCommand.SettleLostWrites(lostWrites().successor(), "1".repeat(40), "111111111111:4000:1"),
                 new AgentCommand.AccessLostWrites("a1-20270115-080000", LostWritesAction.READ, 196_608),
-                new AgentCommand.DelaySyncs(true));
+                new AgentCommand.DelaySyncs(true),
+                new AgentCommand.Inherit(Optional.of(
+                        new ShardSettings(8L << 30, new TreeMap<>(Map.of("maxmemory", "1073741824", "save", ""))))));
     }
 
     static LostWrites lostWrites() {

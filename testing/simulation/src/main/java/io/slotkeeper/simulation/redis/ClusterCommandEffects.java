@@ -86,7 +86,8 @@ public final class ClusterCommandEffects {
                     LIFT_BAR,
                     SETTLE_LOST_WRITES,
                     ACCESS_LOST_WRITES,
-                    DELAY_SYNCS ->
+                    DELAY_SYNCS,
+                    INHERIT ->
                 throw new IllegalArgumentException(command + " is executed by the agent, not on the node");
         };
     }

@@ -111,7 +111,7 @@ final class NetworkFaults {
         // A storm has no managed users, settings or functions, and does not rebalance by memory.
         List<CommandType> types = Arrays.stream(CommandType.values())
                 .filter(type -> type != CommandType.DECLARE && type != CommandType.DISCLOSE)
-                .filter(type -> type != CommandType.MEASURE_SLOTS)
+                .filter(type -> type != CommandType.MEASURE_SLOTS && type != CommandType.INHERIT)
                 .toList();
         return delay(storm, types.get(fault.first() % types.size()), fault);
     }
