@@ -140,6 +140,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                         declared,
                         inherited,
                         lostWrites,
+                        conditions.bootGuard(),
                         this::onCommand,
                         dismissed));
         certificateRenewal = options.tls().map(tls -> new CertificateRenewal(vertx, node, tls));
@@ -206,6 +207,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         data.onStateRead(lastState);
         guard.decisions().onStateRead();
         heartbeats.onStateRead();
+        conditions.onStateRead(lastState);
         executor.onStateRead();
         lostWrites.onStateRead(lastState);
         acks.onStateRead(lastState);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.local.RedisBinary;
@@ -47,7 +48,7 @@ class BootGuardIT {
             harness.agents.get(1).stop().await();
             node.command("SCRIPT", "FLUSH");
             harness.startAgent(harness.options(0));
-            assertThat(reportedGuard(harness, 2)).isEqualTo(BootGuard.MISSING);
+            assertThat(reportedGuard(harness, 2)).isEqualTo(BootGuard.IN_CONFIG_FILE);
         }
     }
 
@@ -62,6 +63,7 @@ class BootGuardIT {
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
             assumeTrue(Files.exists(Path.of("/proc/self/root")), "needs /proc");
             harness.awaitState(0, state -> true);
+            harness.expectDone(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
             harness.expectDone(0, new AgentCommand.AllowSync());
             node.command("CONFIG", "REWRITE");
 
@@ -69,6 +71,22 @@ class BootGuardIT {
             Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(Files.readAllLines(file))
                     .filteredOn(line -> line.startsWith("repl-diskless-sync-delay"))
                     .containsExactly("repl-diskless-sync-delay 0", "repl-diskless-sync-delay 999999999"));
+        }
+    }
+
+    @Test
+    void aFileThatOtherServersMayShareIsLeftAlone() throws IOException {
+        assumeTrue(Files.exists(Path.of("/proc/self/root")), "needs /proc");
+        try (AgentHarness harness = AgentHarness.of(binary, 1)) {
+            harness.awaitCondition(0, condition -> condition.bootGuard() == BootGuard.IN_CONFIG_FILE);
+            Path file = harness.redis.server(0).options().directory().resolve("redis.conf");
+            String withoutPort = "cluster-enabled yes\n";
+            Files.writeString(file, withoutPort);
+
+            harness.expectDone(0, new AgentCommand.Configure(NodeConfig.REQUIRED));
+
+            harness.awaitCondition(0, condition -> condition.bootGuard() == BootGuard.MISSING);
+            assertThat(file).hasContent(withoutPort);
         }
     }
 

@@ -196,7 +196,9 @@ class StandaloneDriverIT {
                     .matches(state -> state.fenced() && state.isUnverified());
             RedisProbe client = group.client(1);
             GroupHarness.await(() -> client.config(SyncGuard.SETTING).equals(SyncGuard.UNVERIFIED.value()));
-            assertThatThrownBy(() -> client.command("SET", "a", "1")).hasMessageStartingWith("NOREPLICAS");
+            GroupHarness.await(() -> client.info("role").equals("slave"));
+            assertThatThrownBy(() -> client.command("SET", "a", "1")).hasMessageStartingWith("READONLY");
+            // The harness generates the config file at each start, as some container images do.
             harness.awaitCondition(1, condition -> condition.bootGuard() == BootGuard.MISSING);
         }
     }

@@ -1,2 +1,2 @@
-/** Checks whether the server started with the boot guard, and whether its config file still protects the next start. */
+/** Keeps the boot guard in the config file of a managed server, and removes it on release. */
 package io.slotkeeper.agent.boot;

@@ -68,7 +68,10 @@ final class CommandDispatcher implements NodeDriver.Registry {
         WritePause pause = new WritePause(node, polling, nodeGuard.pauses());
         WriteFence fence = new WriteFence(driver, settings, nodeGuard);
         configure = new ConfigureHandler(node, settings, options.credentials(), driver::usesSetting);
-        on(CommandType.CONFIGURE, AgentCommand.Configure.class, configure);
+        on(CommandType.CONFIGURE, AgentCommand.Configure.class, (command, validity) -> dependencies
+                .bootGuard()
+                .manage()
+                .compose(guarded -> configure.handle(command, validity)));
         on(CommandType.DISCONNECT_CLIENTS, AgentCommand.DisconnectClients.class, new DisconnectClientsHandler(node));
         PromoteHandler promote = new PromoteHandler(vertx, node, driver.promotion(), nodeGuard);
         on(CommandType.PROMOTE, AgentCommand.Promote.class, promote);
@@ -96,7 +99,7 @@ final class CommandDispatcher implements NodeDriver.Registry {
                 (command, validity) -> dismiss(command, dependencies.dismissed()));
         on(CommandType.KILL_NODE, AgentCommand.KillNode.class, new KillNodeHandler(node, node.process()));
         DeclaredReconciler declared = dependencies.declared();
-        ReleaseHandler release = new ReleaseHandler(node, settings, nodeGuard, configure);
+        ReleaseHandler release = new ReleaseHandler(node, settings, nodeGuard, configure, dependencies.bootGuard());
         on(CommandType.RELEASE, AgentCommand.Release.class, (command, validity) -> {
             declared.clear();
             // The pause of a standalone server does not expire, and nothing would end it after the release.

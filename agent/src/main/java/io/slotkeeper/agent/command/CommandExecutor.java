@@ -3,6 +3,7 @@ package io.slotkeeper.agent.command;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.Dismissal;
 import io.slotkeeper.agent.Reporter;
+import io.slotkeeper.agent.boot.BootGuardKeeper;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.declare.InheritedSettings;
 import io.slotkeeper.agent.driver.NodeDriver;
@@ -80,6 +81,7 @@ public final class CommandExecutor {
             DeclaredReconciler declared,
             InheritedSettings inherited,
             LostWritesSaver lostWrites,
+            BootGuardKeeper bootGuard,
             Consumer<GuardedCommand> commandListener,
             Consumer<Dismissal> dismissed) {}
 

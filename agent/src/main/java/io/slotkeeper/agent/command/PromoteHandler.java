@@ -69,7 +69,9 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
                         return node.refresh().map(read -> outcomeAfterRejectedInfo());
                     }
                     // The outcome is unknown, so that the leader judges the new data and tries again.
-                    return last.isPrimary() || command.acceptsReplicationId(last.text("master_replid"))
+                    return last.isPrimary()
+                                    || last.isParked()
+                                    || command.acceptsReplicationId(last.text("master_replid"))
                             ? takeOverIfStillValid(command, validity)
                             : Future.succeededFuture(Outcome.unknown("the node has synced since it was chosen"));
                 });

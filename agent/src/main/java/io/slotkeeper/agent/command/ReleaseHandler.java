@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.command;
 
+import io.slotkeeper.agent.boot.BootGuardKeeper;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
@@ -16,25 +17,35 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/** Releases the node from management: stops guarding it, then restores its original settings. */
+/** Releases the node from management: stops guarding it, then restores its original settings and config file. */
 final class ReleaseHandler implements CommandHandler<AgentCommand.Release> {
     private final NodeWatch node;
     private final NodeSettings settings;
     private final NodeGuard nodeGuard;
     private final ConfigureHandler configure;
+    private final BootGuardKeeper bootGuard;
 
-    ReleaseHandler(NodeWatch node, NodeSettings settings, NodeGuard nodeGuard, ConfigureHandler configure) {
+    ReleaseHandler(
+            NodeWatch node,
+            NodeSettings settings,
+            NodeGuard nodeGuard,
+            ConfigureHandler configure,
+            BootGuardKeeper bootGuard) {
         this.node = node;
         this.settings = settings;
         this.nodeGuard = nodeGuard;
         this.configure = configure;
+        this.bootGuard = bootGuard;
     }
 
     @Override
     public Future<Outcome> handle(AgentCommand.Release command, Validity validity) {
         Optional<String> refusal = nodeGuard.tryRelease(validity.guard());
         if (refusal.isPresent()) {
-            return Future.succeededFuture(Outcome.failed(refusal.get()));
+            Outcome refused = Outcome.failed(refusal.get());
+            return node.state().mayBeDown()
+                    ? bootGuard.release(command.settings()).map(refused)
+                    : Future.succeededFuture(refused);
         }
         // The Raft log lacks the newest values.
         return configure
@@ -44,7 +55,9 @@ final class ReleaseHandler implements CommandHandler<AgentCommand.Release> {
                     if (put.result() == Result.DONE) {
                         settings.clear();
                     }
-                    return node.runAndRefresh(deleteMarker()).map(read -> put.markFresh());
+                    return node.runAndRefresh(deleteMarker())
+                            .compose(read -> bootGuard.release(command.settings()))
+                            .map(put.markFresh());
                 });
     }
 

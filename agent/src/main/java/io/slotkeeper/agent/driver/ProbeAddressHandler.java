@@ -60,8 +60,8 @@ public final class ProbeAddressHandler implements CommandHandler<AgentCommand.Pr
         }
         InfoReply replication = InfoReply.parse(replies.get(0).text());
         boolean fenced = FenceValue.isFence(replies.get(1).fields().getOrDefault(FenceValue.SETTING, ""));
-        return Optional.of(new ObservedWrites(fenced, replication.responsiveReplicas()))
-                .filter(writes -> replication.isPrimary());
+        return Optional.of(new ObservedWrites(fenced || replication.isParked(), replication.responsiveReplicas()))
+                .filter(writes -> replication.isPrimary() || replication.isParked());
     }
 
     private static Outcome outcome(Endpoint node, Presence found) {

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.boot.BootGuardWatch;
+import io.slotkeeper.agent.boot.BootGuardKeeper;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -45,7 +45,7 @@ public final class ConditionReporter {
     private final PauseProbe pause;
     private final ImportProbe imports;
     private final OwnSettingsProbe ownSettings;
-    private final BootGuardWatch boot;
+    private final BootGuardKeeper boot;
     private final Supplier<AgentIdentity> identity;
     private final DeclaredReconciler declared;
     private final FailoverChecks checks;
@@ -56,6 +56,7 @@ public final class ConditionReporter {
     private List<String> aclLines = List.of();
     private Optional<Map<String, String>> libraries = Optional.empty();
     private long readNanos;
+    private boolean started;
     private boolean checking;
     private Optional<PeriodicTimer> ticker = Optional.empty();
 
@@ -79,7 +80,7 @@ public final class ConditionReporter {
         this.pause = new PauseProbe(side);
         this.imports = new ImportProbe(node);
         this.ownSettings = new OwnSettingsProbe(node, settings, options.credentials());
-        this.boot = new BootGuardWatch(side, node.process(), settings);
+        this.boot = new BootGuardKeeper(vertx, node, side, settings);
         this.identity = identity;
     }
 
@@ -93,6 +94,19 @@ public final class ConditionReporter {
         return side.close();
     }
 
+    public BootGuardKeeper bootGuard() {
+        return boot;
+    }
+
+    /** Called after every probe. The first check must not wait for the timer, because a formation or an adoption depends on it. */
+    public void onStateRead(NodeState state) {
+        boot.onStateRead(state.process());
+        if (!started && state.process() == ProcessState.UP && node.server().isPresent()) {
+            started = true;
+            vertx.runOnContext(identified -> check());
+        }
+    }
+
     private void check() {
         NodeState now = node.state();
         if (checking
@@ -102,7 +116,6 @@ public final class ConditionReporter {
             return;
         }
         ServerProcess server = node.server().get();
-        boot.check(server);
         checking = true;
         declared.checkDrift();
         boolean large =
@@ -111,7 +124,8 @@ public final class ConditionReporter {
             readNanos = System.nanoTime();
             node.run(ConditionQueries.LOCAL_CONFIG).onSuccess(this::onLocalConfig);
         }
-        imports.check(now.nodeState())
+        boot.check()
+                .compose(checked -> imports.check(now.nodeState()))
                 .compose(checked -> now.nodeState()
                         .map(state -> checks.run(state, aclLines).compose(done -> ownSettings.check(state)))
                         .orElseGet(Future::succeededFuture))

@@ -119,7 +119,10 @@ public final class ReplicationHistoryWatch {
                 return Future.succeededFuture();
             }
             InfoReply server = InfoReply.parse(replies.get(0).text());
-            InfoReply replication = InfoReply.parse(replies.get(1).text());
+            InfoReply reported = InfoReply.parse(replies.get(1).text());
+            InfoReply replication = reported.isParked()
+                    ? reported.asPrimary(nodeState.replicationId(), nodeState.resumePoint())
+                    : reported;
             if (!server.text("run_id").equals(nodeState.runId())) {
                 // The two connections lead to different processes, so one of them is about to break.
                 return Future.succeededFuture();

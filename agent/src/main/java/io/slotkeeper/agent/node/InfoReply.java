@@ -4,6 +4,7 @@ import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.ServerRelease;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -112,6 +113,23 @@ public final class InfoReply {
     /** Returns whether the node is a replica. A node that rejected {@code INFO} is neither a primary nor a replica. */
     public boolean isReplica() {
         return text("role").equals("slave");
+    }
+
+    /** Returns whether the node is {@linkplain Parking parked}. */
+    public boolean isParked() {
+        return number("master_port", -1) == 0 && !synced();
+    }
+
+    /** Returns the reply of a primary with the data of this parked node. The first occurrence of a field counts. */
+    public InfoReply asPrimary(String replicationId, ResumePoint resumed) {
+        return new InfoReply("role:master\nmaster_host:\nmaster_port:\nmaster_replid:" + replicationId
+                + "\nmaster_replid2:" + resumed.replicationId() + "\nsecond_repl_offset:" + resumed.offset() + "\n"
+                + lines);
+    }
+
+    /** Returns the host and port of a replica's primary, separated by a space; empty for a primary. */
+    Optional<String> primaryAddress() {
+        return isReplica() ? Optional.of(text("master_host") + " " + text("master_port")) : Optional.empty();
     }
 
     /** Returns whether the reply contains a role, which means that the node did not reject {@code INFO}. */

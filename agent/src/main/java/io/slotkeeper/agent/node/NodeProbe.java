@@ -42,6 +42,7 @@ public final class NodeProbe {
     private InfoReply replication = InfoReply.parse("");
     private final ApplyErrors applyErrors = new ApplyErrors();
     private final ProcessStart start = new ProcessStart();
+    private final Parking parking = new Parking();
     private Optional<ServerProcess> process = Optional.empty();
     private Optional<NodeProblem> unusable = Optional.empty();
     private long keys;
@@ -61,6 +62,10 @@ public final class NodeProbe {
     private boolean syncBlockPending;
     /** Whether a managed standalone server has restarted without a fence, and the agent's fence is not confirmed. */
     private boolean needsFence;
+
+    private boolean parked;
+    /** Whether a standalone server has just started as an unverified primary, and has not been told to park. */
+    private boolean needsParking;
 
     private String knownRunId = "";
     /**
@@ -135,7 +140,7 @@ public final class NodeProbe {
      * <p>This applies to a managed primary that has just started, because its redis.conf may lack the boot guard.
      */
     boolean tryBeginSyncBlock() {
-        if (!mayNeedSyncBlock || !(config.noFailover() || settings.isManaged())) {
+        if (!mayNeedSyncBlock || !(parked || config.noFailover() || settings.isManaged())) {
             return false;
         }
         mayNeedSyncBlock = false;
@@ -164,6 +169,21 @@ public final class NodeProbe {
         needsFence = false;
     }
 
+    /** Returns whether the caller must park the node now. */
+    boolean tryBeginParking() {
+        if (!needsParking) {
+            return false;
+        }
+        needsParking = false;
+        parking.onParking(knownRunId);
+        return true;
+    }
+
+    /** Returns whether the node is still parked although its data is verified. */
+    boolean needsUnparking() {
+        return parked && !syncHeld && !syncBlockPending;
+    }
+
     /** Returns whether the agent may change the sync guard by itself. An observed standalone server is left alone. */
     boolean mayKeepSyncGuard() {
         return !topology.isStandalone() || settings.isManaged();
@@ -174,7 +194,7 @@ public final class NodeProbe {
      * serve a full sync.
      */
     private boolean mayOverwriteReplicas() {
-        return start.mayHaveStartupRole()
+        return (parked || start.mayHaveStartupRole())
                 && replication.isPrimary()
                 && (!syncHeld || ignoresSyncDelay)
                 && topology.ownsKeys();
@@ -196,7 +216,8 @@ public final class NodeProbe {
                 replication.acknowledgingReplicas(),
                 replication.responsiveReplicas(),
                 applyErrors(),
-                replication.hasWaitingReplica());
+                replication.hasWaitingReplica(),
+                replication.primaryAddress());
     }
 
     int applyErrors() {
@@ -283,7 +304,7 @@ public final class NodeProbe {
         if (unusable.isPresent()) {
             return ProbeOutcome.unusable(unusable.get(), false);
         }
-        replication = InfoReply.parse(replies.get(0).text());
+        readReplication(InfoReply.parse(replies.get(0).text()));
         boolean newProcess = !start.server().text("run_id").equals(knownRunId);
         if (!details.isEmpty()) {
             recordStartupRole();
@@ -294,34 +315,47 @@ public final class NodeProbe {
         holdsStartupData &= !replication.hasReplicatedData();
         keys = Keyspace.parse(replies.get(1).text()).keys();
         topology.readLight(requests.lightTopology(replies), replication);
+        Map<String, String> reportedSettings = new HashMap<>();
         if (!details.isEmpty() || isFull(replies)) {
-            Map<String, String> reportedSettings = new HashMap<>();
             requests.settings(replies).forEach(reply -> reportedSettings.putAll(reply.fields()));
             topology.readFull(requests.fullTopology(replies), start.server(), reportedSettings);
-            readConfig(reportedSettings);
+            readConfig(reportedSettings, newProcess);
             applyErrors.onStats(InfoReply.parse(requests.stats(replies).text()), newProcess);
         }
         if (!details.isEmpty()) {
             mayNeedSyncBlock = mayOverwriteReplicas() || hasInheritedGuard();
-            needsFence = topology.isStandalone() && settings.isManaged() && start.isRestart() && !fenced;
-            recordProcess(details.get(2), details.get(3));
+            needsFence = !fenced && (parked || (topology.isStandalone() && settings.isManaged() && start.isRestart()));
+            recordProcess(details.get(2), details.get(3), reportedSettings);
         }
         Optional<NodeProblem> problem =
                 keys > 0 && replication.isPrimary() ? topology.problemOfData() : Optional.empty();
         return problem.isPresent() ? ProbeOutcome.unusable(problem.get(), true) : ProbeOutcome.UP;
     }
 
-    private void recordProcess(NodeReply logFile, NodeReply directory) {
+    private void readReplication(InfoReply reported) {
+        parked = topology.isStandalone() && reported.isParked();
+        replication = parked ? parking.asPrimary(reported, start.server().text("run_id")) : reported;
+    }
+
+    private void recordProcess(NodeReply logFile, NodeReply directory, Map<String, String> reportedSettings) {
         if (process.filter(known -> known.runId().equals(knownRunId)).isPresent()) {
             return;
         }
-        boolean guarded = fenced && syncHeld && !ignoresSyncDelay;
+        boolean guarded = parked || (fenced && syncHeld && !ignoresSyncDelay);
+        needsParking = topology.isStandalone()
+                && replication.isPrimary()
+                && !parked
+                && (needsFence || (guarded && start.hasBootSettings()));
+        Map<String, String> bootSettings = Map.of(
+                FenceValue.SETTING, reportedSettings.getOrDefault(FenceValue.SETTING, ""),
+                SyncGuard.SETTING, reportedSettings.getOrDefault(SyncGuard.SETTING, ""));
         BootGuard guard = guarded ? BootGuard.PRESENT : BootGuard.MISSING;
         process = Optional.of(ServerProcess.of(
                 start.server(),
                 directory.fields().getOrDefault("dir", ""),
                 logFile.fields().getOrDefault("logfile", ""),
-                start.hasBootSettings() ? guard : BootGuard.UNKNOWN));
+                start.hasBootSettings() ? guard : BootGuard.UNKNOWN,
+                start.hasBootSettings() ? bootSettings : Map.of()));
     }
 
     /**
@@ -331,11 +365,16 @@ public final class NodeProbe {
     private void recordStartupRole() {
         if (!start.server().text("run_id").equals(knownRunId)) {
             knownRunId = start.server().text("run_id");
-            holdsStartupData = start.mayHaveStartupRole() && replication.isPrimary();
+            holdsStartupData = (parked || start.mayHaveStartupRole()) && replication.isPrimary();
         }
     }
 
-    private void readConfig(Map<String, String> reportedSettings) {
+    private void readConfig(Map<String, String> reported, boolean newProcess) {
+        Map<String, String> reportedSettings = new HashMap<>(reported);
+        if (newProcess) {
+            settings.onNewProcess(
+                    SyncGuard.parse(reported.getOrDefault(SyncGuard.SETTING, "")) == SyncGuard.UNVERIFIED);
+        }
         String minReplicas = reportedSettings.getOrDefault(FenceValue.SETTING, "");
         String maxLag = reportedSettings.getOrDefault(NodeSettings.MAX_LAG, "");
         fenced = FenceValue.isFence(minReplicas) && !NodeSettings.isOff(maxLag);
@@ -412,7 +451,7 @@ public final class NodeProbe {
                 self.knownNodes(),
                 self.anomalies(),
                 topology.isServing(),
-                fenced || needsFence,
+                fenced || needsFence || parked,
                 syncHeld || syncBlockPending,
                 settings.isConfigured(start.server().text("run_id")) && hasRequiredSettings,
                 syncBlockPending ? config.withSyncGuard(SyncGuard.UNVERIFIED) : config,

@@ -33,6 +33,10 @@ public final class NodeSettings {
 
     private final Map<String, String> originalValues = new LinkedHashMap<>();
     private String unfencedMinReplicas = "0";
+    /** The user's {@code min-replicas-to-write} in the config file. */
+    private int configuredReplicas;
+    /** Whether the fence is that of a boot guard which encodes no value, and therefore hides the one in the config file. */
+    private boolean plainBootFence;
     /** Holds the Redis default until the node reports its own value. */
     private String maxLag = "10";
 
@@ -131,12 +135,29 @@ public final class NodeSettings {
     /** Changes the number of replicas that every write needs. */
     public void requireReplicas(int replicas) {
         remember(MIN_REPLICAS, unfencedMinReplicas);
+        plainBootFence = false;
         unfencedMinReplicas = Integer.toString(replicas);
+    }
+
+    /** Called before the settings of a process are recorded for the first time. */
+    void onNewProcess(boolean unverified) {
+        plainBootFence = unverified;
+    }
+
+    /** Records the user's {@code min-replicas-to-write} in the config file, which applies once the boot fence is lifted. */
+    public void recordConfiguredReplicas(int replicas) {
+        configuredReplicas = replicas;
+        if (plainBootFence) {
+            unfencedMinReplicas = Integer.toString(replicas);
+        }
     }
 
     /** Records the node's {@code min-replicas-to-write}. For a fence value, records the value that it encodes. */
     public void recordMinReplicas(String value) {
-        if (FenceValue.isFence(value)) {
+        plainBootFence &= value.equals(FenceValue.over(0));
+        if (plainBootFence) {
+            unfencedMinReplicas = Integer.toString(configuredReplicas);
+        } else if (FenceValue.isFence(value)) {
             unfencedMinReplicas = Integer.toString(FenceValue.requiredReplicas(value));
         } else if (NUMBER.matcher(value).matches()) {
             unfencedMinReplicas = value;

@@ -3,6 +3,7 @@ package io.slotkeeper.agent.node;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.core.protocol.NodeCondition;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What the leader needs to know about a node's replication, besides its state.
@@ -12,9 +13,15 @@ import java.util.Map;
  * @param responsiveReplicas the number of replicas that are in fact sending acknowledgments
  * @param applyErrors see {@link ApplyErrors}
  * @param syncRequested whether a replica or a backup is waiting for an RDB
+ * @param primaryAddress the host and port of a replica's primary, separated by a space
  */
 public record ReplicationFacts(
-        int priority, int acknowledgingReplicas, int responsiveReplicas, int applyErrors, boolean syncRequested) {
+        int priority,
+        int acknowledgingReplicas,
+        int responsiveReplicas,
+        int applyErrors,
+        boolean syncRequested,
+        Optional<String> primaryAddress) {
     /** Returns the priority among a server's settings, or the default if they lack it. */
     static int priorityIn(Map<String, String> settings) {
         String value = settings.getOrDefault("replica-priority", "");

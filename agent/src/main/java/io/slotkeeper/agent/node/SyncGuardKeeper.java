@@ -2,7 +2,6 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.core.agent.SyncGuardPolicy;
-import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -16,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs the transitions of {@link SyncGuardPolicy}. Also stands in for a missing boot guard. Runs
+ * Performs the transitions of {@link SyncGuardPolicy}. Also stands in for a missing boot guard, and performs those of {@link Parking}. Runs
  * on the agent's event loop.
  */
 final class SyncGuardKeeper {
@@ -30,6 +29,8 @@ final class SyncGuardKeeper {
     private final SyncGuardPolicy policy = new SyncGuardPolicy();
     private boolean changing;
     private boolean fencing;
+    private boolean unparking;
+    private boolean roleRefusalLogged;
 
     SyncGuardKeeper(
             NodeCommands node,
@@ -55,24 +56,36 @@ final class SyncGuardKeeper {
                         fencing = false;
                         probe.onFenceEnded(confirmed);
                         LOG.warn(
-                                "The node at {} has restarted without a fence, and {}. Add {} to its command line",
+                                "The node at {} has started without a fence, and {}",
                                 address,
-                                confirmed ? "may have accepted writes until now" : "could not be fenced",
-                                BootGuard.arguments(0));
+                                confirmed ? "is fenced now" : "could not be fenced");
                     });
         }
         if (probe.tryBeginSyncBlock()) {
             markUnverified().onComplete(answered -> probe.onSyncBlockEnded());
         }
+        if (probe.tryBeginParking()) {
+            setRole(Parking.PARK).onComplete(done -> LOG.debug("Parked the unverified node at {}", address));
+        } else if (probe.needsUnparking() && !unparking) {
+            unparking = true;
+            setRole(Parking.UNPARK).onComplete(done -> unparking = false);
+        }
+    }
+
+    private Future<?> setRole(Request replicaOf) {
+        return node.run(replicaOf).onSuccess(reply -> {
+            if (reply.isError() && !roleRefusalLogged) {
+                roleRefusalLogged = true;
+                LOG.error("The node at {} refused REPLICAOF: {}", address, reply.error());
+            }
+        });
     }
 
     /** Blocks full syncs on a process that started without the boot guard. Only a leader can unblock them. */
     private Future<?> markUnverified() {
         LOG.warn(
-                "The node at {} has started without the boot guard; full syncs are blocked until its data is verified."
-                        + " Add {} to its command line, so that this does not depend on the agent",
-                address,
-                BootGuard.arguments(0));
+                "The node at {} has started without blocking full syncs; they are blocked now, until its data is verified",
+                address);
         return node.run(List.of(
                         NodeRequests.configSet(SyncGuard.SETTING, SyncGuard.UNVERIFIED.value()),
                         NodeRequests.configSet("repl-diskless-sync", "yes"),

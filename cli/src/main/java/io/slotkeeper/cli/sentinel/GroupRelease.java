@@ -26,8 +26,9 @@ public final class GroupRelease {
     /** The quorum in the printed commands, which suits the usual three Sentinels. */
     private static final int USUAL_QUORUM = 2;
 
-    private static final String BOOT_GUARD_NOTE = "Remove the boot guard from each server's command line. Otherwise a"
-            + " server that restarts rejects writes and full syncs, even after a Sentinel has promoted it.";
+    private static final String BOOT_GUARD_NOTE =
+            "If a server has the boot guard on its command line, remove it. Otherwise a"
+                    + " server that restarts rejects writes and full syncs, even after a Sentinel has promoted it.";
 
     private final Coordinators coordinators;
     private final GroupOutput output;

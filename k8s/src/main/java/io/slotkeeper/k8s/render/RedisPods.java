@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Renders one StatefulSet of Redis pods for each shard. Its update strategy is {@code OnDelete}, so only the Kubernetes
@@ -56,6 +57,9 @@ final class RedisPods {
     private static final String TMP_DIR = "/tmp";
     /** The time that a terminating pod has for the switchover. */
     private static final int LEAVE_SECONDS = 25;
+
+    /** The image tags of the agents that can bring a parked server into service: release 0.5 and later. */
+    private static final Pattern UNPARKS = Pattern.compile(":v?(?!0\\.[0-4]\\b)[0-9]+\\.[0-9]");
     /** The termination grace period: time for the switchover, plus time for Redis to persist its data. */
     private static final long GRACE_SECONDS = 120;
 
@@ -187,6 +191,11 @@ final class RedisPods {
                 env("DATA_DIR", DATA_DIR),
                 env("RUN_DIR", RUN_DIR),
                 env("LEAVE_SECONDS", Integer.toString(LEAVE_SECONDS))));
+        String agentImage = spec.agent().image();
+        if (names.standalone()
+                && (agentImage == null || UNPARKS.matcher(agentImage).find())) {
+            environment.add(env("BOOT_PARKED", "yes"));
+        }
         if (spec.auth() != null) {
             environment.add(env("AUTH_DIR", AUTH_DIR));
         }

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Whether this node serves: as primary, or as a replica in sync. A disruption budget counts on it.
-# It ignores the fence: new nodes stay fenced until the cluster is formed, and an outage of the coordinators must not empty the Service.
+# It ignores the fence, and a parked server (port 0) counts as a fenced primary:
+# new nodes stay fenced until the cluster is formed, and an outage of the coordinators must not empty the Service.
 set -eu
 if [ -n "${AUTH_DIR:-}" ]; then
   # What start.sh noted: the Secret may have changed since. A pod that an older start.sh began has no note.
@@ -15,7 +16,7 @@ ask() {
 [ "$(ask ping)" = PONG ]
 replication=$(ask info replication)
 case $replication in
-  *role:master* | *master_link_status:up*) ;;
+  *role:master* | *master_port:0* | *master_link_status:up*) ;;
   *)
     echo "the link to the primary is down" >&2
     exit 1

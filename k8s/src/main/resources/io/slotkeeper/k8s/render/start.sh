@@ -1,6 +1,7 @@
 #!/bin/sh
 # Becomes redis-server. Needs CONF_DIR, RUN_DIR, DATA_DIR, POD_IP, POD_NAME, CLUSTER; AUTH_DIR where there is a password, TLS_DIR where there is TLS.
-# BOOT_GUARD=yes starts the server fenced. MODULES has one entry of redis.modules on each line.
+# BOOT_GUARD=yes starts the server fenced, and BOOT_PARKED=yes as the replica of an unreachable address.
+# MODULES has one entry of redis.modules on each line.
 # With NODE_DOMAIN, the server directs clients to the names of the pods.
 set -eu
 umask 077
@@ -83,4 +84,5 @@ set --
 if [ "${BOOT_GUARD:-}" = yes ]; then
   set -- --min-replicas-to-write 255 --repl-diskless-sync yes --repl-diskless-sync-delay 999999999
 fi
+if [ "${BOOT_PARKED:-}" = yes ]; then set -- "$@" --replicaof 127.0.0.1 0; fi
 exec redis-server "$RUN_DIR/redis.conf" "$@"

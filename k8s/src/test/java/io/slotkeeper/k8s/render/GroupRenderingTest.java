@@ -12,6 +12,8 @@ import io.slotkeeper.k8s.api.RedisResource;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GroupRenderingTest {
     private static final String EVERYTHING = """
@@ -31,11 +33,23 @@ class GroupRenderingTest {
 
         PodSpec pod =
                 new RedisPods(request).render(0, 3).getSpec().getTemplate().getSpec();
-        assertThat(pod.getContainers().get(0).getEnv()).contains(Pods.env("BOOT_GUARD", "yes"));
+        assertThat(pod.getContainers().get(0).getEnv())
+                .contains(Pods.env("BOOT_GUARD", "yes"), Pods.env("BOOT_PARKED", "yes"));
         assertThat(pod.getInitContainers().get(0).getArgs())
                 .contains("--group=jobs", "--announce=$(POD_IP):6379", "--redis=127.0.0.1:6379");
         assertThat(new CoordinatorPods(request).configuration().getData().get("coordinator.yaml"))
                 .startsWith("shards: 1\nreplicas: 2\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"agent:0.4.0, false", "registry:5000/agent:v0.4.1, false", "agent:0.5.0, true", "agent:0.10.0, true"})
+    void serversStartParkedOnlyBesideAnAgentThatCanUnparkThem(String image, boolean parked) {
+        RenderRequest request = request(Clusters.group("demo", "agent: {image: '" + image + "'}"));
+        PodSpec pod =
+                new RedisPods(request).render(0, 3).getSpec().getTemplate().getSpec();
+
+        assertThat(pod.getContainers().get(0).getEnv().contains(Pods.env("BOOT_PARKED", "yes")))
+                .isEqualTo(parked);
     }
 
     @Test

@@ -44,19 +44,16 @@ public final class RedisConf {
     }
 
     /**
-     * Returns the command-line arguments of the boot guard. With them the node starts fenced, and {@code CONFIG
+     * Returns the command-line arguments of the boot guard. With them the node starts fenced, a standalone one also parked, and {@code CONFIG
      * REWRITE} cannot change that.
      */
     public static List<String> arguments(RedisServerOptions options) {
-        return options.bootGuard()
-                ? List.of(
-                        "--min-replicas-to-write",
-                        "255",
-                        "--repl-diskless-sync",
-                        "yes",
-                        "--repl-diskless-sync-delay",
-                        Integer.toString(SYNC_GUARD_SECONDS))
-                : List.of();
+        if (!options.bootGuard()) {
+            return List.of();
+        }
+        String guard =
+                "--min-replicas-to-write 255 --repl-diskless-sync yes --repl-diskless-sync-delay " + SYNC_GUARD_SECONDS;
+        return List.of((options.clusterMode() ? guard : guard + " --replicaof 127.0.0.1 0").split(" ", -1));
     }
 
     public static List<String> lines(RedisServerOptions options) {

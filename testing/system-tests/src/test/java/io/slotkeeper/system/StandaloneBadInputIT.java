@@ -9,6 +9,7 @@ import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -105,10 +106,14 @@ class StandaloneBadInputIT implements PrintLogs.Source {
     }
 
     @Test
-    void aMissingBootGuardIsReportedAtAdoptionAndInTheStatus() {
-        assertThat(adopt("unguarded").toString()).contains("boot guard", "bare1", "bare2");
+    void anAdoptionAddsTheBootGuardToTheConfigFiles() {
+        Path file = servers.get("bare1").options().directory().resolve("redis.conf");
+        assertThat(file).content().doesNotContain("min-replicas-to-write");
 
-        awaitFinding("BOOT_GUARD_MISSING", "bare1", "--min-replicas-to-write 255");
+        adopt("unguarded");
+
+        Await.asserted(
+                SOON, () -> assertThat(file).content().contains("min-replicas-to-write 255", "replicaof 127.0.0.1 0"));
         assertHolds("bare2", "bare1");
     }
 

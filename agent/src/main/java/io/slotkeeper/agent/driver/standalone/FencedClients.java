@@ -1,6 +1,5 @@
 package io.slotkeeper.agent.driver.standalone;
 
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -9,7 +8,6 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.vertx.core.Future;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,13 +20,15 @@ final class FencedClients {
     private static final Logger LOG = LoggerFactory.getLogger(FencedClients.class);
     private static final long CHECK_INTERVAL_NANOS = 50_000_000;
     private static final Request ERRORS = NodeRequests.of("INFO", "errorstats");
-    private static final Pattern COUNT = Pattern.compile("count=([0-9]{1,18})");
+    /** A parked server is a replica, and rejects writes as one. */
+    private static final Pattern REJECTIONS = Pattern.compile("errorstat_(?:NOREPLICAS|READONLY):count=([0-9]{1,18})");
+
     private static final long UNKNOWN = -1;
 
     private final WatchedNode node;
     private final NodeSettings settings;
     private final OrdinaryClients clients;
-    /** The server's count of {@code NOREPLICAS} errors at the last check during this fence. */
+    /** The server's count of rejected writes at the last check during this fence. */
     private long rejected = UNKNOWN;
 
     private long checkedNanos = System.nanoTime();
@@ -69,9 +69,12 @@ final class FencedClients {
         if (errors.isError()) {
             return Future.succeededFuture();
         }
-        Matcher count = COUNT.matcher(InfoReply.parse(errors.text()).text("errorstat_NOREPLICAS"));
         long before = rejected;
-        rejected = count.find() ? Long.parseLong(count.group(1)) : 0;
+        rejected = REJECTIONS
+                .matcher(errors.text())
+                .results()
+                .mapToLong(count -> Long.parseLong(count.group(1)))
+                .sum();
         return before == UNKNOWN || rejected <= before
                 ? Future.succeededFuture()
                 : clients.closeWhile(this::isFencedPrimary)

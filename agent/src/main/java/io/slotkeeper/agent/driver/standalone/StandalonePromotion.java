@@ -44,6 +44,10 @@ final class StandalonePromotion implements Promotion {
     @Override
     public Future<Outcome> execute(
             AgentCommand.Promote command, PendingTakeovers takeovers, BooleanSupplier stillAllowed) {
+        // A restarted server stays parked until its data is verified.
+        if (node.freshView().filter(state -> state.role() == NodeRole.PRIMARY).isPresent()) {
+            return node.refresh().map(read -> verify("").markFresh());
+        }
         boolean marks = node.state()
                 .nodeState()
                 .filter(nodeState -> nodeState.role() == NodeRole.REPLICA && nodeState.fullSyncBlocked())

@@ -7,7 +7,6 @@ import io.slotkeeper.admin.Health;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.host.Machine;
-import io.slotkeeper.cli.setup.host.ServerConfig;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.cli.setup.inventory.Port;
@@ -46,16 +45,7 @@ record InstalledChecks(Machine machine, Bundle bundle) {
             return Finding.fail(
                     "boot guard", unit + " starts without it. `systemctl cat " + unit + "` shows the drop-ins.");
         }
-        Optional<String> fence = ServerConfig.read(machine, node)
-                .value(FenceValue.SETTING)
-                .filter(value -> value.matches("[1-9]"))
-                .map(value -> "BOOT_FENCE=" + FenceValue.over(Integer.parseInt(value)));
-        return fence.isPresent() && !machine.property(unit, "Environment").contains(fence.get())
-                ? Finding.warn(
-                        "boot guard",
-                        "It overrides " + FenceValue.SETTING + " of " + node.configFile() + ". Add Environment="
-                                + fence.get() + " to a drop-in of " + unit + " whose name sorts after slotkeeper.conf.")
-                : Finding.ok("boot guard", unit + " starts with it.");
+        return Finding.ok("boot guard", unit + " starts with it.");
     }
 
     private Finding rights(Node node) throws IOException {

@@ -45,7 +45,8 @@ public record ServerProbe(Machine machine, Node node, ServerConfig config) {
         if (info.infoNumber("loading") > 0 || info.text().lines().anyMatch(line -> line.matches("db[0-9]+:keys=.*"))) {
             return Optional.of("has data");
         }
-        if (!info.infoField("role").equals("master") || info.infoNumber("connected_slaves") > 0) {
+        boolean parked = info.infoField("master_port").equals("0");
+        if (!(parked || info.infoField("role").equals("master")) || info.infoNumber("connected_slaves") > 0) {
             return Optional.of("is a replica or has replicas");
         }
         if (info.infoNumber("cluster_enabled") > 0 && ask("CLUSTER", "INFO").infoNumber("cluster_known_nodes") != 1) {

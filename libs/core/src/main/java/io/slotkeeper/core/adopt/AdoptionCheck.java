@@ -1,5 +1,6 @@
 package io.slotkeeper.core.adopt;
 
+import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.FailoverProblems;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.NodeId;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>There are nodes, their agents are alive, and the nodes respond. Spares do not count; see {@link #members}.
- *   <li>All nodes run the same server version.
+ *   <li>All nodes run the same server version, and pass the {@link BootGuardCheck}.
  *   <li>All nodes are connected, know exactly as many nodes as have agents, and agree on the owner of every slot.
  *   <li>Every slot has an owner, and no slot is being migrated.
  *   <li>Every replica replicates from a primary, not from another replica, and is in sync.
@@ -92,6 +93,7 @@ public final class AdoptionCheck {
             new FailoverProblems(observedNodes)
                     .obstacles()
                     .forEach(obstacle -> problems.add("No failover could work: " + obstacle + "."));
+            BootGuardCheck.ofAdoption(observedNodes).forEach(problem -> problems.add("Node " + problem + "."));
             long digest = ViewDigest.of(claims);
             observedNodes.forEach(observed -> checkNode(observed, digest));
             checkSlots();

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.adopt;
 
+import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
@@ -42,22 +43,7 @@ final class ManagementTexts {
 
     /** Describes the settings that an adoption changes on the nodes. */
     static String takeOver(List<ObservedNode> observedNodes) {
-        return SettingChanges.ofAdoption(observedNodes) + missingBootGuards(observedNodes);
-    }
-
-    private static String missingBootGuards(List<ObservedNode> observedNodes) {
-        List<String> unguarded = observedNodes.stream()
-                .filter(observed -> observed.bootGuard() != BootGuard.PRESENT)
-                .map(observed -> observed.node().address())
-                .toList();
-        if (unguarded.isEmpty()) {
-            return "";
-        }
-        String where = unguarded.size() == observedNodes.size()
-                ? "each server's command line"
-                : "the command line of " + String.join(", ", unguarded);
-        return " Afterwards add `" + BootGuard.arguments(0) + "` to " + where
-                + ": it protects the data of a node that restarts (docs/adopt.md).";
+        return SettingChanges.ofAdoption(observedNodes) + BootGuardCheck.describeChanges(observedNodes);
     }
 
     /** Describes the settings that a release restores on the nodes. */
@@ -74,6 +60,6 @@ final class ManagementTexts {
         return guarded.isEmpty()
                 ? ""
                 : " Remove the boot guard from the command line of " + guarded
-                        + " before the next restart: without Slotkeeper such a node never accepts writes.";
+                        + ", if it is there: without Slotkeeper, a node that starts with it never accepts writes.";
     }
 }

@@ -4,7 +4,6 @@ import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
-import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 
@@ -45,6 +44,6 @@ final class EmptyPromotionCheck {
                         oldPrimary.label() + " has restarted, and " + candidate.label()
                                 + " was promoted with no keys. The " + keys + " keys of shard " + shard
                                 + " are lost, unless clients deleted them. To keep replicas from syncing from a restarted primary,"
-                                + " start the servers with " + BootGuard.arguments(0) + "."));
+                                + " start the servers with the boot guard."));
     }
 }

@@ -1,14 +1,14 @@
 package io.slotkeeper.core.group;
 
+import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.FailoverProblems;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -32,9 +32,11 @@ record GroupAdoptionCheck(ShardView view, GroupNodes nodes) {
         if (!view.primary().isUpAs(NodeRole.PRIMARY)) {
             return List.of(nodes.whyNoPrimary());
         }
-        return Stream.concat(
+        return Stream.of(
                         view.replicas().stream().flatMap(node -> problem(node).stream()),
-                        replicaWithoutAgent().stream())
+                        replicaWithoutAgent().stream(),
+                        BootGuardCheck.ofAdoption(view.nodes().toList()).stream())
+                .flatMap(Function.identity())
                 .toList();
     }
 
@@ -86,18 +88,5 @@ record GroupAdoptionCheck(ShardView view, GroupNodes nodes) {
 
     private int connectedReplicas(ObservedNode node) {
         return nodes.reports().get(node.id()).connectedReplicas();
-    }
-
-    /** Returns a sentence about the nodes that are not known to have the boot guard, or an empty string. */
-    String bootGuardWarning() {
-        String unguarded = view.nodes()
-                .filter(node -> node.bootGuard() != BootGuard.PRESENT)
-                .map(ObservedNode::name)
-                .collect(Collectors.joining(", "));
-        return unguarded.isEmpty()
-                ? ""
-                : " Add the boot guard to the command line of " + unguarded
-                        + ". Without it, a server that restarts accepts"
-                        + " writes at once, and can overwrite its replicas while its agent is down.";
     }
 }

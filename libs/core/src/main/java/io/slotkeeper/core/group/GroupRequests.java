@@ -3,6 +3,7 @@ package io.slotkeeper.core.group;
 import io.slotkeeper.core.adopt.SettingChanges;
 import io.slotkeeper.core.adopt.StandbyNotice;
 import io.slotkeeper.core.declare.Declarations;
+import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.Effect;
@@ -139,8 +140,7 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
     }
 
     private void adopt(long id, Shard group, boolean dryRun) {
-        GroupAdoptionCheck check = checkAdoptable(group);
-        GroupNodes nodes = check.nodes();
+        GroupNodes nodes = checkAdoptable(group).nodes();
         String roles = GroupRecords.describe(group)
                 + StandbyNotice.of(context, List.of(group))
                 + (context.state()
@@ -152,7 +152,7 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
                         ? ""
                         : " The managed users, settings and functions apply to it too.")
                 + SettingChanges.ofAdoption(nodes.all())
-                + check.bootGuardWarning();
+                + BootGuardCheck.describeChanges(nodes.all());
         String sentinels = String.join(", ", nodes.sentinels());
         if (dryRun) {
             answer(

@@ -2,6 +2,7 @@ package io.slotkeeper.core.group;
 
 import io.slotkeeper.core.adopt.ClusterRelease;
 import io.slotkeeper.core.declare.Declarations;
+import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
@@ -98,7 +99,8 @@ public final class Groups {
             nodes.primary(Optional.empty())
                     .ifPresent(primary ->
                             observe(nodes.asShard(records.firstEpoch(nodes.name()), ShardState.OBSERVED, primary)));
-        } else if (nodes.all().size() > context.options().desiredSize().replicas()) {
+        } else if (nodes.all().size() > context.options().desiredSize().replicas()
+                && BootGuardCheck.ofNewNodes(nodes.all()).isEmpty()) {
             plan(nodes);
         }
     }
@@ -150,7 +152,7 @@ public final class Groups {
 
     /**
      * Releases the nodes whose agents were cut off when the group was released. Such an agent fences its primary, and no lease would
-     * ever lift that fence.
+     * ever lift that fence. A former primary that was down has kept its boot guard, and is released once it is a replica.
      */
     private void completeRelease(Shard group) {
         ShardView view = context.view(group);
@@ -164,7 +166,10 @@ public final class Groups {
 
     private static boolean isStillManaged(ObservedNode node) {
         return node.isUpWithState()
-                && (node.isGuarded() || node.reportedState().orElseThrow().configured());
+                && (node.isGuarded()
+                        || node.reportedState()
+                                .filter(state -> state.configured() || state.fenced())
+                                .isPresent());
     }
 
     private ClusterRelease releaseOf(Shard group) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.membership;
 
+import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
@@ -113,6 +114,7 @@ public final class Formation {
     private List<Node> usableNodes() {
         return context.state().nodes().values().stream()
                 .filter(node -> !node.isStandalone() && isFresh(context.observed(node)))
+                .filter(node -> BootGuardCheck.ofNewNode(context.observed(node)).isEmpty())
                 .toList();
     }
 

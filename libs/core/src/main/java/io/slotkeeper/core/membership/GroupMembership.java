@@ -1,6 +1,7 @@
 package io.slotkeeper.core.membership;
 
 import io.slotkeeper.core.detect.AgentSession;
+import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
@@ -18,7 +19,7 @@ import java.util.Optional;
  * <pre>
  * the node                                           result
  * receives the stream of the group's primary         may join
- * has no keys, no replicas and no connected primary  may join
+ * has no keys, no replicas and no connected primary  may join, if it passes the {@link BootGuardCheck}
  * is connecting to the group's primary               may join once it is in sync
  * any other                                          has its own data; the operator has to decide
  * </pre>
@@ -73,8 +74,11 @@ public final class GroupMembership {
                     + group.primary().host() + " "
                     + group.primary().port() + " on it");
         }
-        return receivesStream(node, group) || isUnused(node)
-                ? Optional.empty()
+        if (receivesStream(node, group)) {
+            return Optional.empty();
+        }
+        return isUnused(node)
+                ? BootGuardCheck.ofNewNode(context.observed(node)).filter(problem -> !isRemoved(node))
                 : Optional.of(
                         "is connecting to the primary of group " + group.id() + ", and can join once it is in sync");
     }

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.overview;
 
+import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.group.GroupNodes;
 import io.slotkeeper.core.map.Shard;
@@ -138,6 +139,10 @@ final class GroupSummary {
         if (nodes.isUnused() && !context.options().adopt() && nodes.all().size() < wanted) {
             return nodes.all().size() + " of " + wanted + " servers have an agent; start the others with --group "
                     + nodes.name() + ", or lower the coordinators' --replicas";
+        }
+        Optional<String> unguarded = BootGuardCheck.ofNewNodes(nodes.all());
+        if (nodes.isUnused() && !context.options().adopt() && unguarded.isPresent()) {
+            return unguarded.get();
         }
         if (warnings.hasRivalPrimaries(nodes)) {
             return "it has " + nodes.primaries().size() + " primaries";

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.overview;
 
 import io.slotkeeper.core.diagnosis.AnalysisCode;
+import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.ConfirmationCheck;
 import io.slotkeeper.core.diagnosis.SavedWrites;
 import io.slotkeeper.core.diagnosis.ShardAnalyzer;
@@ -320,11 +321,18 @@ public final class OverviewBuilder {
         long usable = nodes.stream()
                 .filter(n -> context.options().policies().grouping().admits(settings, n.agent()))
                 .filter(n -> n.node().isPresent() && n.process() == ProcessState.UP && n.problem() == NodeProblem.NONE)
+                .filter(n -> BootGuardCheck.ofNewNode(context.observed(n.node().get()))
+                        .isEmpty())
                 .count();
         String problems = nodes.stream()
-                .filter(n -> !n.note().isEmpty())
-                .map(n -> " " + n.agent() + ": " + n.note())
-                .collect(Collectors.joining());
+                        .filter(n -> !n.note().isEmpty())
+                        .map(n -> " " + n.agent() + ": " + n.note())
+                        .collect(Collectors.joining())
+                + BootGuardCheck.ofNewNodes(context.state().nodes().values().stream()
+                                .map(context::observed)
+                                .toList())
+                        .map(problem -> " Node " + problem + ".")
+                        .orElse("");
         return usable + " of " + wanted + " nodes are available; " + Math.max(0, wanted - usable)
                 + " more are needed to form "
                 + settings.shards() + " shards." + problems;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Produces the warnings about the server processes.
  *
  * <pre>
- * BOOT_GUARD_MISSING  a managed node started without the boot guard
+ * BOOT_GUARD_MISSING  a managed node would restart without the boot guard
  * MIXED_VERSIONS      the nodes run different products or versions
  * </pre>
  */
@@ -57,15 +57,12 @@ final class ServerWarnings {
         return Optional.of(new ShardStatus.Finding(
                 "BOOT_GUARD_MISSING",
                 names(unguarded)
-                        + " started without the boot guard"
-                        + (scope.group().isPresent()
-                                ? ", which a group requires. Without it, a server that restarts accepts writes at once,"
-                                        + " and an empty primary can erase its replicas."
-                                : ". A primary that restarts while its agent is down can accept writes on stale data or"
-                                        + " overwrite its replicas.")
-                        + " Add `"
-                        + BootGuard.arguments(ownRequiredReplicas(unguarded.get(0)))
-                        + "` to the server's command line; it takes effect at the next restart."));
+                        + " would restart without the boot guard, and could then accept writes on stale data or overwrite replicas."
+                        + " To prevent that, "
+                        + BootGuard.remedy(
+                                ownRequiredReplicas(unguarded.get(0)),
+                                scope.group().isPresent())
+                        + "."));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.reshard;
 
+import io.slotkeeper.core.diagnosis.BootGuardCheck;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
@@ -117,7 +118,8 @@ final class SpareNodes {
             return new GroupMembership(context).obstacle(node);
         }
         if (Formation.isFresh(observed)) {
-            return Optional.empty();
+            // A former member no longer has the settings that it started with.
+            return BootGuardCheck.ofNewNode(observed).filter(problem -> !isRetired(node));
         }
         ReportedNodeState nodeState = observed.reportedState().get();
         if (nodeState.role() != NodeRole.PRIMARY

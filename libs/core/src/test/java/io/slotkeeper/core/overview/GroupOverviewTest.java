@@ -53,7 +53,7 @@ class GroupOverviewTest {
         groups.settle();
 
         assertThat(groups.warnings().get("BOOT_GUARD_MISSING"))
-                .contains("(a2)", "a group requires")
+                .contains("(a2)", "--replicaof 127.0.0.1 0")
                 .contains("--min-replicas-to-write 255 --repl-diskless-sync yes --repl-diskless-sync-delay 999999999");
     }
 

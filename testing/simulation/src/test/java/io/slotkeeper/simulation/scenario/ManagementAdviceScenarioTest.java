@@ -19,17 +19,19 @@ import org.junit.jupiter.api.Test;
 /** Tests that the advice in replies fits the management mode and the state of the nodes. */
 class ManagementAdviceScenarioTest {
     @Test
-    void anAdoptionAdvisesTheBootGuardOnlyWhereItIsMissing() {
+    void anAdoptionIsRefusedOnlyWhileANodeWouldRestartWithoutTheBootGuard() {
         StagedCluster cluster = StagedCluster.unmanaged(1, 1);
-        assertThat(plannedAdoption(cluster)).contains("to each server's command line");
-
-        reportBootGuard(cluster.agent("a1"));
+        reportBootGuard(cluster.agent("a1"), BootGuard.PRESENT);
+        reportBootGuard(cluster.agent("a2"), BootGuard.MISSING);
         assertThat(plannedAdoption(cluster))
-                .contains("to the command line of "
-                        + cluster.nodeOf(cluster.agent("a2")).address() + ":");
+                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
+                        .contains("(a2)", "`repl-diskless-sync-delay 999999999`")
+                        .doesNotContain("(a1)", "replicaof"));
 
-        reportBootGuard(cluster.agent("a2"));
-        assertThat(plannedAdoption(cluster)).doesNotContain("command line");
+        reportBootGuard(cluster.agent("a2"), BootGuard.IN_CONFIG_FILE);
+        assertThat(plannedAdoption(cluster))
+                .isInstanceOfSatisfying(ManagementResult.Accepted.class, accepted -> assertThat(accepted.text())
+                        .contains("config files"));
     }
 
     @Test
@@ -58,18 +60,18 @@ class ManagementAdviceScenarioTest {
         assertThat(refusedSwitchover(cluster)).contains("`slotkeeper adopt`", "CLUSTER FAILOVER");
     }
 
-    private static void reportBootGuard(FakeAgent agent) {
+    private static void reportBootGuard(FakeAgent agent, BootGuard guard) {
         agent.reportCondition(NodeCondition.of(
                         agent.name(), agent.identity().instance(), Optional.empty(), Optional.empty(), Optional.empty())
-                .withProcess("Redis 7.0.15", BootGuard.PRESENT));
+                .withProcess("Redis 7.0.15", guard));
     }
 
-    private static String plannedAdoption(StagedCluster cluster) {
+    private static Object plannedAdoption(StagedCluster cluster) {
         cluster.run(1000);
         long id = cluster.requestManagement(ManagementAction.ADOPT, true);
         assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 3000))
                 .isTrue();
-        return ((ManagementResult.Accepted) cluster.managementAnswer(id).orElseThrow()).text();
+        return cluster.managementAnswer(id).orElseThrow();
     }
 
     private static String refusedSwitchover(StagedCluster cluster) {

@@ -1,0 +1,250 @@
+package io.slotkeeper.agent.boot;
+
+import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.ReplicationFacts;
+import io.slotkeeper.agent.node.ServerProcess;
+import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.core.protocol.BootGuard;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the boot guard effective for the next start of a managed server, by keeping it in the server's config file.
+ *
+ * <pre>
+ * event                                      the file
+ * a leader configures the node               gets the guard
+ * the file changes, or the process exits     gets it back; CONFIG REWRITE and configuration management remove it
+ * the node is released                       loses the guard, and gets the current role of a group's server
+ * </pre>
+ *
+ * <p>The file of a node that is not managed is only read. So is a file that does not name the server's port, because other servers may
+ * share it. Runs on the agent's event loop, and accesses the file on one worker thread at a time.
+ */
+public final class BootGuardKeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(BootGuardKeeper.class);
+
+    /** A stalled disk must not hold up the commands that follow. */
+    private static final long TIMEOUT_MILLIS = 1000;
+
+    private final Vertx vertx;
+    private final NodeWatch node;
+    private final NodeSettings settings;
+    private final BootMarker marker;
+
+    private Future<?> lastAccess = Future.succeededFuture();
+    private boolean managed;
+    private boolean wasUp;
+    private Optional<FileState> file = Optional.empty();
+    private String checkedRunId = "";
+    private String loggedProblem = "";
+
+    /**
+     * What the agent has found in the config file of a process.
+     *
+     * @param guarded whether the file has the guard, or can get it
+     * @param hadGuard whether it had the guard when it was first read, so that the command line may lack it
+     * @param overridden whether a start would cancel the guard, by the command line or by generating the file
+     * @param lasting the file by a path that is valid while the server is down
+     */
+    private record FileState(
+            String runId,
+            Object version,
+            boolean guarded,
+            boolean hadGuard,
+            boolean overridden,
+            int requiredReplicas,
+            Optional<ConfigFile> lasting) {}
+
+    private interface Access<T> {
+        T run(ConfigFile file) throws IOException;
+    }
+
+    public BootGuardKeeper(Vertx vertx, NodeWatch node, NodeCommands side, NodeSettings settings) {
+        this.vertx = vertx;
+        this.node = node;
+        this.settings = settings;
+        this.marker = new BootMarker(side);
+    }
+
+    /** Returns whether the server's next process starts with the guard. */
+    public BootGuard guard() {
+        Optional<FileState> current = file.filter(known -> known.runId.equals(checkedRunId));
+        if (current.filter(known -> known.overridden || (known.hadGuard && !known.guarded))
+                .isPresent()) {
+            return BootGuard.MISSING;
+        }
+        if (marker.guard() != BootGuard.PRESENT
+                && current.filter(FileState::guarded).isPresent()) {
+            return BootGuard.IN_CONFIG_FILE;
+        }
+        return node.server()
+                .filter(server -> server.runId().equals(checkedRunId))
+                .map(server -> guardOfProcess())
+                .orElse(BootGuard.UNKNOWN);
+    }
+
+    /** Without a marker, a missing fence shows a missing guard, as long as no leader can have lifted it. */
+    private BootGuard guardOfProcess() {
+        boolean neverFenced = !managed
+                && node.state().nodeState().filter(ReportedNodeState::fenced).isEmpty();
+        return marker.guard() == BootGuard.UNKNOWN && neverFenced ? BootGuard.MISSING : marker.guard();
+    }
+
+    /** Checks the process and its file. Call about once per second while the node is up. Never fails. */
+    public Future<Void> check() {
+        return node.server()
+                .map(server -> limited(marker.check(server)))
+                .orElseGet(Future::succeededFuture)
+                .compose(marked -> lastAccess.isComplete() ? checkFile(managed) : Future.succeededFuture());
+    }
+
+    /** Checks the file as soon as the process is lost, because a restart often follows {@code CONFIG REWRITE}. */
+    public void onStateRead(ProcessState process) {
+        if (wasUp && process == ProcessState.GONE) {
+            checkFile(false).onComplete(done -> LOG.debug("Checked the config file of the exited server"));
+        }
+        wasUp = process == ProcessState.UP || (wasUp && process != ProcessState.GONE);
+    }
+
+    /** Adds the guard to the file, now that a leader manages the node. Never fails, because {@link #guard} reports the result. */
+    public Future<Void> manage() {
+        managed = true;
+        return checkFile(true);
+    }
+
+    /**
+     * Removes the guard from the file. The former primary of a group keeps it while it is down, because it would return as a second
+     * primary.
+     *
+     * @param originals the settings from before Slotkeeper
+     */
+    public Future<Void> release(Map<String, String> originals) {
+        Optional<String> primary = node.replicationFacts().flatMap(ReplicationFacts::primaryAddress);
+        boolean standalone = isStandalone();
+        if (node.server().isEmpty()
+                || (standalone && primary.isEmpty() && node.state().mayBeDown())) {
+            return Future.succeededFuture();
+        }
+        managed = false;
+        ServerProcess server = node.server().get();
+        return limited(access(server, config -> {
+                    ConfigText text = config.read();
+                    GuardedConfig plain = new GuardedConfig(text, standalone).withoutGuard(originals);
+                    if (plain.hasPort(server.port())) {
+                        config.replace(
+                                text.text(),
+                                standalone
+                                        ? plain.withRole(primary)
+                                        : plain.config().text());
+                    }
+                    return null;
+                })
+                .onFailure(e -> logProblem(server, "remove the boot guard from", e)));
+    }
+
+    /** @param keep whether a file without the marker gets the guard too */
+    private Future<Void> checkFile(boolean keep) {
+        if (node.server().isEmpty()) {
+            return Future.succeededFuture();
+        }
+        ServerProcess server = node.server().get();
+        Optional<FileState> before = file.filter(known -> known.runId.equals(server.runId()));
+        boolean standalone = isStandalone();
+        boolean startIgnoredGuard = managed
+                && server.bootGuard() == BootGuard.MISSING
+                && file.filter(FileState::guarded).isPresent();
+        return limited(access(server, config -> inspect(config, standalone, keep, before, startIgnoredGuard))
+                .onSuccess(found -> {
+                    file = Optional.of(found);
+                    loggedProblem = "";
+                    settings.recordConfiguredReplicas(found.requiredReplicas);
+                })
+                .onFailure(e -> {
+                    file = before.map(known ->
+                            new FileState(known.runId, "", false, known.hadGuard, known.overridden, 0, known.lasting));
+                    logProblem(server, "keep the boot guard in", e);
+                })
+                .onComplete(done -> checkedRunId = server.runId()));
+    }
+
+    /**
+     * @param before the state of the file at the last check of this process
+     * @param startIgnoredGuard whether a new process has started without the guard, although its predecessor's file had it
+     */
+    private static FileState inspect(
+            ConfigFile config,
+            boolean standalone,
+            boolean managed,
+            Optional<FileState> before,
+            boolean startIgnoredGuard)
+            throws IOException {
+        Object version = Map.entry(config.version(), managed);
+        if (before.filter(known -> known.version.equals(version)).isPresent()) {
+            return before.get();
+        }
+        GuardedConfig text = new GuardedConfig(config.read(), standalone);
+        boolean overridden = before.isPresent()
+                ? before.get().overridden
+                : startIgnoredGuard
+                        || (config.predatesProcess()
+                                && text.isOverriddenIn(config.server().bootSettings()));
+        boolean changeable = config.isWritable() && text.hasPort(config.server().port());
+        String wanted = (managed || text.isMarked()) && changeable
+                ? text.withGuard()
+                : text.config().text();
+        if (!wanted.equals(text.config().text())) {
+            config.replace(text.config().text(), wanted);
+            LOG.info("Added the boot guard to {}", config.server().configFile());
+        }
+        return new FileState(
+                config.server().runId(),
+                version,
+                changeable || text.hasGuard(),
+                before.map(FileState::hadGuard).orElseGet(text::hasGuard),
+                overridden,
+                text.requiredReplicas(),
+                config.withoutProcess());
+    }
+
+    /** Runs after all earlier accesses. A path is trusted only once the server's process has shown it to be the server's file. */
+    private <T> Future<T> access(ServerProcess server, Access<T> access) {
+        if (server.configFile().isEmpty()) {
+            return Future.failedFuture(new IOException("the server was started without one"));
+        }
+        Future<T> result = lastAccess.transform(ended -> {
+            Optional<ConfigFile> lasting = file.flatMap(FileState::lasting);
+            return node.state().mayBeDown() && lasting.isPresent()
+                    ? vertx.executeBlocking(() -> access.run(lasting.get()), false)
+                    : node.process().inspect(server.runId(), files -> access.run(ConfigFile.of(server, files)));
+        });
+        lastAccess = result;
+        return result;
+    }
+
+    private Future<Void> limited(Future<?> access) {
+        return TimeLimit.within(vertx, TIMEOUT_MILLIS, access).<Void>mapEmpty().otherwiseEmpty();
+    }
+
+    private boolean isStandalone() {
+        return node.state().nodeState().filter(ReportedNodeState::isStandalone).isPresent();
+    }
+
+    private void logProblem(ServerProcess server, String action, Throwable failure) {
+        if (server.bootGuard() != BootGuard.PRESENT
+                && marker.guard() != BootGuard.PRESENT
+                && !action.equals(loggedProblem)) {
+            loggedProblem = action;
+            LOG.warn("Cannot {} the server's config file {}: {}", action, server.configFile(), failure.toString());
+        }
+    }
+}
