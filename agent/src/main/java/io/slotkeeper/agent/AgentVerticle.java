@@ -121,7 +121,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 vertx,
                 condition -> heartbeats.onCondition(lostWrites.records().addTo(condition)),
                 options,
-                node,
+                driver,
                 settings,
                 this::identity,
                 declared,

@@ -14,6 +14,7 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,6 +62,11 @@ public interface NodeDriver {
 
     /** Returns the port on which other servers connect to the node; 0 if the node has none or has not replied yet. */
     int busPort();
+
+    /** Returns whether the server can save a change of its role, if its mode needs that. A server that cannot would exit. */
+    default Future<Boolean> canSaveRole() {
+        return Future.succeededFuture(true);
+    }
 
     /** Returns the steps that make the node a primary. */
     Promotion promotion();

@@ -45,9 +45,6 @@ final class ConditionQueries {
     static final List<Request> LOCAL_CONFIG =
             List.of(NodeRequests.of("ACL", "LIST"), NodeRequests.of("FUNCTION", "LIST", "WITHCODE"));
 
-    /** Unlike the save that follows a change of roles, this one does not make the server exit if it fails. */
-    static final List<Request> SAVE_CLUSTER_CONFIG = List.of(NodeRequests.of("CLUSTER", "SAVECONFIG"));
-
     /** Long enough to distinguish two versions, and too short to recover a password. */
     private static final int DIGEST_BYTES = 3;
 
@@ -90,11 +87,6 @@ final class ConditionQueries {
                                 memory.text("maxmemory_policy"), replies.get(6).text())
                 ? Optional.of(WriteObstacle.MEMORY_FULL)
                 : Optional.empty();
-    }
-
-    /** Returns whether the reply to {@link #SAVE_CLUSTER_CONFIG} reports a disk error, as opposed to a denied command. */
-    static boolean cannotSaveClusterConfig(List<NodeReply> replies) {
-        return replies.get(0).isError() && replies.get(0).error().contains("saving the cluster");
     }
 
     /** Returns whether the node has keys that it may evict. A volatile policy evicts only keys with a TTL. */

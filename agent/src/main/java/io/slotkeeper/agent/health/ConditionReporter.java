@@ -3,6 +3,7 @@ package io.slotkeeper.agent.health;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.boot.BootGuardKeeper;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
+import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -39,6 +40,7 @@ public final class ConditionReporter {
 
     private final Vertx vertx;
     private final Consumer<NodeCondition> listener;
+    private final NodeDriver driver;
     private final NodeWatch node;
     private final SideConnection side;
     private final AdmissionProbe admission;
@@ -64,7 +66,7 @@ public final class ConditionReporter {
             Vertx vertx,
             Consumer<NodeCondition> listener,
             AgentOptions options,
-            NodeWatch node,
+            NodeDriver driver,
             NodeSettings settings,
             Supplier<AgentIdentity> identity,
             DeclaredReconciler declared,
@@ -74,7 +76,8 @@ public final class ConditionReporter {
         this.host = options.host();
         this.vertx = vertx;
         this.listener = listener;
-        this.node = node;
+        this.driver = driver;
+        this.node = driver.node();
         this.side = new SideConnection(vertx, options);
         this.admission = new AdmissionProbe(vertx, options);
         this.pause = new PauseProbe(side);
@@ -148,15 +151,10 @@ public final class ConditionReporter {
     /** Returns the obstacle that the server itself reports. */
     private Future<Optional<WriteObstacle>> ownObstacle(List<NodeReply> replies) {
         Optional<WriteObstacle> found = ConditionQueries.obstacle(replies);
-        boolean clustered =
-                node.state().nodeState().filter(state -> !state.isStandalone()).isPresent();
-        if (!clustered || found.filter(WriteObstacle::isDiskError).isEmpty()) {
+        if (found.filter(WriteObstacle::isDiskError).isEmpty()) {
             return Future.succeededFuture(found);
         }
-        return node.run(ConditionQueries.SAVE_CLUSTER_CONFIG)
-                .map(saved -> ConditionQueries.cannotSaveClusterConfig(saved)
-                        ? Optional.of(WriteObstacle.CLUSTER_CONFIG_FAILS)
-                        : found);
+        return driver.canSaveRole().map(saved -> saved ? found : Optional.of(WriteObstacle.CLUSTER_CONFIG_FAILS));
     }
 
     private Optional<WriteObstacle> obstacle(

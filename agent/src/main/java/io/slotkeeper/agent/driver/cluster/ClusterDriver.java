@@ -9,6 +9,7 @@ import io.slotkeeper.agent.driver.ProbeAddressHandler;
 import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.NodeCommands;
+import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
@@ -36,6 +37,7 @@ import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
@@ -105,6 +107,13 @@ public final class ClusterDriver implements NodeDriver {
     @Override
     public int busPort() {
         return node.clusterNodes().map(nodes -> nodes.myself().busPort()).orElse(0);
+    }
+
+    /** Unlike the save that follows a change of roles, {@code SAVECONFIG} does not make the server exit if it fails. */
+    @Override
+    public Future<Boolean> canSaveRole() {
+        return node.run(NodeRequests.of("CLUSTER", "SAVECONFIG"))
+                .map(reply -> !reply.isError() || !reply.error().contains("saving the cluster"));
     }
 
     @Override
