@@ -170,7 +170,7 @@ public final class FakeCoordinators implements CoordinatorApi {
                         !silent.contains(agent),
                         true,
                         1,
-                        Optional.empty())));
+                        Optional.of(new CoordinatorsView.Memory(1 << 20, 0)))));
                 spares.removeAll(agents);
             });
         }
@@ -306,7 +306,7 @@ public final class FakeCoordinators implements CoordinatorApi {
         hasLeader = yes;
     }
 
-    /** Returns the mutable set of voters.  While it is empty, the group is unknown. */
+    /** Returns the mutable set of voters. While it is empty, the group is unknown. */
     public SortedSet<String> voters() {
         return voters;
     }

@@ -206,6 +206,7 @@ class GroupReconcilerTest extends ReconcilerFixture {
 
     private void settleGroup(int rounds) {
         for (int i = 0; i < rounds; i++) {
+            startNewServers();
             ClusterReconciler shared = new ClusterReconciler(
                     IMAGES,
                     (running, token) -> running.isEmpty() ? Optional.empty() : Optional.of(ofGroup),

@@ -94,7 +94,7 @@ abstract class ReconcilerFixture {
     }
 
     /** Gives the servers of new pods the current passwords of the Secret. */
-    private void startNewServers() {
+    void startNewServers() {
         new Applier(api.client())
                 .secret("ns", "pw")
                 .ifPresent(secret -> servers.started(redisPods(), new PasswordSecret(secret)));

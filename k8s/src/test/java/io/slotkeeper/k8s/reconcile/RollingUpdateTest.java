@@ -50,6 +50,14 @@ class RollingUpdateTest extends ReconcilerFixture {
             assertThat(missingPods()).as("number of missing pods").isLessThanOrEqualTo(1);
             pods.run();
         }
+        // The mock has no rolling update of StatefulSets.
+        api.client()
+                .pods()
+                .inNamespace("ns")
+                .withLabel("app.kubernetes.io/component", "coordinator")
+                .delete();
+        pods.run();
+        settle();
 
         assertThat(status("Progressing")).isEqualTo("False AsExpected");
         assertThat(status("Degraded")).startsWith("False");
