@@ -238,16 +238,17 @@ class GroupTransferIT {
         Path backup = backUp();
         assertThat(restore(backup, Flag.REPLACE, Flag.DRY_RUN).problems()).isEmpty();
         coordinator.declarations = "{}";
-        assertThatThrownBy(() -> restore(backup, Flag.FORCE))
-                .hasMessageContaining("'maxclients' would also change old");
         assertThat(restore(backup, Flag.SKIP_MANAGED).restored()).isEqualTo(3);
         assertThat(coordinator.declared).isEmpty();
+        restore(backup, Flag.RESUME, Flag.FORCE);
+        assertThat(coordinator.declared).singleElement().asString().contains("maxclients", "\"group\"");
+        coordinator.declared.clear();
         restore(backup, Flag.RESUME, Flag.FORCE, Flag.CHANGE_OTHER_GROUPS);
         assertThat(coordinator.declared)
                 .singleElement()
                 .asString()
                 .contains("maxclients")
-                .doesNotContain("force");
+                .doesNotContain("force", "\"group\"");
     }
 
     @Test

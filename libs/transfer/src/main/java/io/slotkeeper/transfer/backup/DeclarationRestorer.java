@@ -44,7 +44,7 @@ record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String
         }
     }
 
-    /** Creates a restorer that leaves other groups alone, unless the user asks otherwise . */
+    /** Creates a restorer that leaves other groups alone, unless the user asks otherwise. */
     static DeclarationRestorer of(DataSet data, RestoreOptions options, Consumer<String> listener) {
         Optional<String> group = data.group()
                 .filter(name -> !options.has(RestoreOptions.Flag.CHANGE_OTHER_GROUPS))

@@ -66,7 +66,7 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
         return new Declarations(users, declared.settings, declared.functions);
     }
 
-    /** Asks for the entries that apply to a cluster or group.  */
+    /** Asks for the entries that apply to a cluster or group. */
     static String query(DataSet data) {
         return data.client()
                 .get(PATH + data.group().map(group -> "?group=" + group).orElse(""));

@@ -145,16 +145,10 @@ final class RestorePlanner {
         return wanted;
     }
 
-    /** Returns the entries that would change anything. They apply to every group, so the user must ask for that. */
+    /** Returns the entries that would change anything, so that the other groups keep as much as possible. */
     private Declarations changesToAllGroups(Declarations wanted) throws IOException {
-        Declarations changes = wanted.differingFrom(target.withRetries(
+        return wanted.differingFrom(target.withRetries(
                 () -> Declarations.of(data, target.shards().get(0).primary(), target.access(), warning -> {})));
-        if (!changes.equals(Declarations.NONE) && !options.has(Flag.CHANGE_OTHER_GROUPS)) {
-            throw new RestoreFailure("managed values apply to all groups, so the backup's "
-                    + DeclarationRestorer.names(changes) + " would also change " + String.join(", ", data.otherGroups())
-                    + ". Add --skip-managed to leave them out, or --change-other-groups to apply them");
-        }
-        return changes;
     }
 
     private void checkMemory(MemoryCheck memoryCheck, Declarations declarations)
