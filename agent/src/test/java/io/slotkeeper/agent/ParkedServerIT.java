@@ -87,8 +87,11 @@ class ParkedServerIT {
             harness.await(2, report -> report.process() == ProcessState.GONE);
 
             for (int i = 0; i < 3; i++) {
-                harness.execute(i, new AgentCommand.Release(NodeConfig.DEFAULTS));
-                assertThat(file(group, i)).doesNotContain("Slotkeeper", "min-replicas", "sync-delay", "127.0.0.1 0");
+                String reply = harness.execute(i, new AgentCommand.Release(NodeConfig.DEFAULTS))
+                        .text();
+                assertThat(file(group, i))
+                        .as("node %d: %s", i, reply)
+                        .doesNotContain("Slotkeeper", "min-replicas", "sync-delay", "127.0.0.1 0");
             }
 
             String role = "replicaof 127.0.0.1 " + harness.endpoint(0).port() + "\n";

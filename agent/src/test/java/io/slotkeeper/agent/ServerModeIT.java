@@ -59,8 +59,9 @@ class ServerModeIT {
             RedisServer standalone = harness.redis.server(0);
             standalone.kill9();
 
-            try (RedisServer cluster =
-                    new RedisServer(RedisBinary.find(), standalone.options().withLine("cluster-enabled yes"))) {
+            try (RedisServer cluster = new RedisServer(
+                    RedisBinary.find(),
+                    standalone.options().withBootGuard(false).withLine("cluster-enabled yes"))) {
                 cluster.start();
                 harness.awaitState(0, state -> !state.isStandalone());
                 assertThat(harness.lastReport(0).identity().busPort()).isEqualTo(standalone.port() + 10_000);

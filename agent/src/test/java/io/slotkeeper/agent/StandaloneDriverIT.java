@@ -132,7 +132,7 @@ class StandaloneDriverIT {
             assertThat(harness.promote(1, promote).text()).contains("only because it has restarted");
             assertThat(harness.promote(1, harness.state(0).runId()).text()).contains("only because it has restarted");
             assertThat(harness.execute(1, new AgentCommand.Unfence()).text()).contains("stays fenced");
-            assertThatThrownBy(() -> group.client(1).command("SET", "a", "1")).hasMessageStartingWith("NOREPLICAS");
+            assertThatThrownBy(() -> group.client(1).command("SET", "a", "1")).hasMessageStartingWith("READONLY");
             harness.awaitCondition(1, condition -> condition.bootGuard() == BootGuard.PRESENT || binary.major() < 7);
         }
     }

@@ -103,7 +103,7 @@ final class CommandDispatcher implements NodeDriver.Registry {
         on(CommandType.RELEASE, AgentCommand.Release.class, (command, validity) -> {
             declared.clear();
             // The pause of a standalone server does not expire, and nothing would end it after the release.
-            return driver.isStandalone()
+            return driver.isStandalone() && !node.state().mayBeDown()
                     ? pause.resume(new AgentCommand.ResumeWrites(false), validity)
                             .compose(resumed -> release.handle(command, validity))
                     : release.handle(command, validity);

@@ -69,9 +69,7 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
                         return node.refresh().map(read -> outcomeAfterRejectedInfo());
                     }
                     // The outcome is unknown, so that the leader judges the new data and tries again.
-                    return last.isPrimary()
-                                    || last.isParked()
-                                    || command.acceptsReplicationId(last.text("master_replid"))
+                    return followsNoPrimary(last) || command.acceptsReplicationId(last.text("master_replid"))
                             ? takeOverIfStillValid(command, validity)
                             : Future.succeededFuture(Outcome.unknown("the node has synced since it was chosen"));
                 });
@@ -112,9 +110,10 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
     /** Promotes the node in a switchover, once it has reached the required offset. */
     private Future<Outcome> promoteAtOffset(AgentCommand.Promote command, Validity validity) {
         return poller.until(
-                        info -> info.isPrimary() || hasReceived(info, command), validity.remainingNanos(MAX_WAIT_NANOS))
+                        info -> followsNoPrimary(info) || hasReceived(info, command),
+                        validity.remainingNanos(MAX_WAIT_NANOS))
                 .compose(info -> {
-                    if (!info.isPrimary() && !hasReceived(info, command)) {
+                    if (!followsNoPrimary(info) && !hasReceived(info, command)) {
                         return Future.succeededFuture(Outcome.failed("the node reached replication offset "
                                 + info.offset() + " with the link to its primary " + (info.linkUp() ? "up" : "down")
                                 + ", but needed offset " + command.minOffset() + " of replication ID "
@@ -150,6 +149,10 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
 
     private static Future<Outcome> refusedForPeerLease(String leaseConflict) {
         return Future.succeededFuture(new Outcome(Result.REFUSED_PROMISED, leaseConflict, -1, true));
+    }
+
+    private static boolean followsNoPrimary(InfoReply info) {
+        return info.isPrimary() || info.isParked();
     }
 
     private static boolean hasReceived(InfoReply info, AgentCommand.Promote command) {

@@ -312,7 +312,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return count(ADVISED_BACKLOG);
     }
 
-    /** Returns whether the agent saves lost writes.  */
+    /** Returns whether the agent saves lost writes. */
     public boolean savesLostWrites() {
         return facts.containsKey(LOST_WRITES);
     }
