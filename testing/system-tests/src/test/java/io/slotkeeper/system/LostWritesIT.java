@@ -14,12 +14,16 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
@@ -27,6 +31,9 @@ import redis.clients.jedis.HostAndPort;
 /** A replica misses writes and is promoted. The writes come back, except where the successor has newer data. */
 @ExtendWith(PrintLogs.class)
 class LostWritesIT implements PrintLogs.Source {
+    @TempDir
+    Path directory;
+
     private SystemCluster cluster;
     private ShardFixture shard;
 
@@ -161,17 +168,26 @@ class LostWritesIT implements PrintLogs.Source {
         HostAndPort address = cluster.server(agent).address();
         try (Socket server = new Socket(address.getHost(), address.getPort())) {
             server.setSoTimeout((int) SOON.toMillis());
+            String login =
+                    cluster.password().map(secret -> "AUTH " + secret + "\r\n").orElse("");
+            server.getOutputStream().write(login.getBytes(StandardCharsets.US_ASCII));
             export.getInputStream().transferTo(server.getOutputStream());
             assertThat(export.onExit().join().exitValue()).isZero();
-            String replies = "+OK\r\n+OK\r\n";
+            String replies = "+OK\r\n".repeat(login.isEmpty() ? 2 : 3);
             assertThat(server.getInputStream().readNBytes(replies.length()))
                     .asString(StandardCharsets.US_ASCII)
                     .isEqualTo(replies);
         }
     }
 
-    private CommandResult lostWrites(String command, String... flags) {
-        return cluster.cli(Stream.concat(Stream.of("lost-writes", command, "--latest"), Stream.of(flags))
-                .toArray(String[]::new));
+    private CommandResult lostWrites(String command, String... flags) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("lost-writes", command, "--latest"));
+        arguments.addAll(List.of(flags));
+        if (command.equals("apply") && cluster.password().isPresent()) {
+            arguments.add("--redis-password-file="
+                    + Files.writeString(
+                            directory.resolve("password"), cluster.password().get()));
+        }
+        return cluster.cli(arguments.toArray(String[]::new));
     }
 }

@@ -183,8 +183,9 @@ class StandaloneIT implements PrintLogs.Source {
         restartEmpty(former);
 
         try (RedisProbe probe = cluster.probe(former)) {
-            Await.asserted(
-                    SOON, () -> assertThat(probe.info("connected_slaves")).isEqualTo("2"));
+            Await.asserted(SOON, () -> assertThat((String) probe.command("INFO", "errorstats"))
+                    .as("refused sync requests")
+                    .containsPattern("NOMASTERLINK:count=([2-9]|[0-9]{2})"));
             assertKeepData(digests);
             assertThat(probe.config("repl-diskless-sync-delay"))
                     .isEqualTo(Integer.toString(RedisConf.SYNC_GUARD_SECONDS));
@@ -375,7 +376,7 @@ class StandaloneIT implements PrintLogs.Source {
 
     private void assertRejectsWrites(String agent) {
         try (RedisProbe probe = cluster.probe(agent)) {
-            assertThatThrownBy(() -> probe.command("SET", "key", "value")).hasMessageContaining("NOREPLICAS");
+            assertThatThrownBy(() -> probe.command("SET", "key", "value")).hasMessageContaining("READONLY");
         }
     }
 
