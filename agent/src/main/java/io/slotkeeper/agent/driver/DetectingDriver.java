@@ -123,6 +123,11 @@ public final class DetectingDriver implements NodeDriver, ServerMode {
     }
 
     @Override
+    public Future<Boolean> canSaveRole() {
+        return selected().canSaveRole();
+    }
+
+    @Override
     public Promotion promotion() {
         Promotion ofCluster = cluster.promotion();
         Promotion ofStandalone = standalone.promotion();

@@ -64,9 +64,7 @@ public interface NodeDriver {
     int busPort();
 
     /** Returns whether the server can save a change of its role, if its mode needs that. A server that cannot would exit. */
-    default Future<Boolean> canSaveRole() {
-        return Future.succeededFuture(true);
-    }
+    Future<Boolean> canSaveRole();
 
     /** Returns the steps that make the node a primary. */
     Promotion promotion();

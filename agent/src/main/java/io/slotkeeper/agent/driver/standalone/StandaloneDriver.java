@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.driver.standalone;
 
+import io.vertx.core.Future;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
@@ -119,6 +120,11 @@ public final class StandaloneDriver implements NodeDriver {
     @Override
     public int busPort() {
         return 0;
+    }
+
+    @Override
+    public Future<Boolean> canSaveRole() {
+        return Future.succeededFuture(true);
     }
 
     @Override
