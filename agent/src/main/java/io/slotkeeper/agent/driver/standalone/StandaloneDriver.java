@@ -1,6 +1,5 @@
 package io.slotkeeper.agent.driver.standalone;
 
-import io.vertx.core.Future;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.driver.ClientPause;
 import io.slotkeeper.agent.driver.NodeDriver;
@@ -27,6 +26,7 @@ import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Presence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ public enum Exclusion {
     DRAINED("it is drained for a restart; `drain --undo` makes it eligible again"),
     FORMER_HOLDS_MORE(
             "a former primary may have newer data and is about to rejoin as a replica; the node with the most data is promoted after that"),
-    JOINING("it has just joined, and the primary's agent has not acknowledged it yet"),
+    JOINING("it has just joined or has diverged, and the primary's agent has not acknowledged it yet"),
     STANDBY("it has priority 0, so it is promoted only by a request that names it"),
     MAY_LACK_CONFIRMED_WRITES("it may lack confirmed writes"),
     DIVERGED("it has failed to apply commands of its primary"),

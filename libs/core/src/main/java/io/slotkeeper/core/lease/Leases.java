@@ -299,7 +299,7 @@ public final class Leases {
     }
 
     private List<LeasePeer> peersOf(Shard shard) {
-        return context.state().maintenance().replicaRoles().promotable(shard).stream()
+        return context.state().maintenance().replicaRoles().leasePeers(shard).stream()
                 .map(this::peerOf)
                 .toList();
     }

@@ -117,7 +117,7 @@ public final class ShortLeases {
     }
 
     private boolean arePeersReady(ShardView view) {
-        List<Node> peers = context.state().maintenance().replicaRoles().promotable(view.shard());
+        List<Node> peers = context.state().maintenance().replicaRoles().leasePeers(view.shard());
         return !peers.isEmpty()
                 && !view.anyReplica(replica -> peers.contains(replica.node())
                         && !(replica.isUp() && replica.follows(view.primary().id())));

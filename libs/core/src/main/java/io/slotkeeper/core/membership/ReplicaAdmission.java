@@ -5,6 +5,7 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.ViewDigest;
+import io.slotkeeper.core.raftlog.DataBoundsChanged;
 import io.slotkeeper.core.raftlog.ReplicasAdmitted;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.raftlog.StandbyChanged;
@@ -36,6 +37,9 @@ public final class ReplicaAdmission {
         if (record instanceof StandbyChanged changed) {
             joiningSinceNanos.remove(changed.node());
         }
+        if (record instanceof DataBoundsChanged changed) {
+            changed.bounds().diverged().forEach(joiningSinceNanos::remove);
+        }
     }
 
     public void reconcile(Shard shard) {
@@ -45,6 +49,11 @@ public final class ReplicaAdmission {
         List<NodeId> admitted = shard.replicas().stream()
                 .map(Node::id)
                 .filter(joining()::contains)
+                .filter(node -> !context.state()
+                        .maintenance()
+                        .replicaRoles()
+                        .diverged(shard.id())
+                        .contains(node))
                 .filter(node -> isAcknowledged(shard, node))
                 .toList();
         if (!admitted.isEmpty()) {
@@ -59,7 +68,7 @@ public final class ReplicaAdmission {
     private boolean isAcknowledged(Shard shard, NodeId node) {
         long sinceNanos =
                 joiningSinceNanos.computeIfAbsent(node, first -> context.now().nanos());
-        long expected = ViewDigest.ofNodes(context.state().maintenance().replicaRoles().promotable(shard).stream()
+        long expected = ViewDigest.ofNodes(context.state().maintenance().replicaRoles().leasePeers(shard).stream()
                 .map(Node::id)
                 .toList());
         return context.sessionOf(shard.primary())

@@ -28,13 +28,28 @@ public record ReplicaRoles(
         dataBounds = Collections.unmodifiableSortedMap(dataBounds);
     }
 
-    /** Returns the replicas that are not standbys. Only they grant peer leases and join the in-sync set. */
+    /** Returns the replicas that are not standbys. Only they join the in-sync set. */
     public List<Node> promotable(Shard shard) {
         return standbys.isEmpty()
                 ? shard.replicas()
                 : shard.replicas().stream()
                         .filter(node -> !standbys.contains(node.id()))
                         .toList();
+    }
+
+    /** Returns the replicas whose agents grant peer leases. A primary does not stop for a replica that cannot replace it. */
+    public List<Node> leasePeers(Shard shard) {
+        List<NodeId> diverged = diverged(shard.id());
+        return diverged.isEmpty()
+                ? promotable(shard)
+                : promotable(shard).stream()
+                        .filter(node -> !diverged.contains(node.id()))
+                        .toList();
+    }
+
+    /** Returns the nodes that may have writes which no primary of the shard has. */
+    public List<NodeId> diverged(String shard) {
+        return dataBounds.getOrDefault(shard, DataBounds.NONE).diverged();
     }
 
     ReplicaRoles withCheckpoint(String shard, Checkpoint checkpoint) {

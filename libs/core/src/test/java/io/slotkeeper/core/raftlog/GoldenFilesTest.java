@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -154,11 +155,9 @@ class GoldenFilesTest {
                         StateCodec::decode),
                 new Golden(
                         "state-data-bounds",
-                        Samples.after(
-                                Samples.formed(),
-                                new FeatureLevelRaised(4),
-                                GoldenSamples.dataSetChanged(),
-                                GoldenSamples.dataBoundsChanged()),
+                        Samples.after(Samples.formed(), new FeatureLevelRaised(4), GoldenSamples.dataSetChanged())
+                                .withDataBounds(new TreeMap<>(Map.of(
+                                        "s1", GoldenSamples.dataBoundsChanged().bounds()))),
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(

@@ -160,6 +160,23 @@ class DataBoundsScenarioTest {
     }
 
     @Test
+    void aPrimaryNeedsNoPeerLeaseFromADivergedNodeUntilItHasRejoined() {
+        diverge();
+        cluster.isolate(primary);
+        cluster.run(6000);
+        assertThat(cluster.acceptsWrites(primary)).as(cluster::trace).isTrue();
+
+        cluster.healNetwork();
+        cluster.restartUnnoticed(replica, true);
+        awaitAllHold(150);
+        cluster.run(LONG_WAIT_MILLIS);
+        cluster.isolate(primary);
+
+        await(() -> cluster.acceptsWrites(replica));
+        assertThat(cluster.acceptsWrites(primary)).isFalse();
+    }
+
+    @Test
     void onlyAForcedFailoverPromotesADivergedNodeWhosePrimaryIsLost() {
         diverge();
         cluster.crash(primary);
