@@ -40,7 +40,9 @@ public enum BootGuard {
     public static String remedy(int requiredReplicas, boolean standalone) {
         Map<String, String> directives = directives(requiredReplicas, standalone);
         return "let the agent write the server's own config file (docs/adopt.md), or append these lines to a file that it can read: "
-                + join(directives, "`", "`, ") + "`; or restart the server with `" + join(directives, "--", " ") + "`";
+                + join(directives, "`", "`, ")
+                + "`; if it has no such file, or its command line sets one of these, restart the server with `"
+                + join(directives, "--", " ") + "`";
     }
 
     private static String join(Map<String, String> directives, String prefix, String separator) {
