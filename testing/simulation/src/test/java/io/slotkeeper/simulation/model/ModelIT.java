@@ -40,7 +40,7 @@ class ModelIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"leases.pml", "data.pml", "succession.pml", "overwrite.pml"})
+    @ValueSource(strings = {"leases.pml", "data.pml", "succession.pml", "overwrite.pml", "timers.pml"})
     void noStateViolatesAnInvariant(String model) throws Exception {
         assertThat(spin.verify(model, "0")).contains("errors: 0").doesNotContain("not completed", "depth too small");
     }
@@ -71,6 +71,15 @@ class ModelIT {
         "overwrite.pml, BOUND_TO_PROCESS",
         "overwrite.pml, SILENCE_IS_UNKNOWN",
         "overwrite.pml, NO_LATE_ATTACH",
+        "timers.pml, CONSENT",
+        "timers.pml, CONSENT_VOIDS",
+        "timers.pml, RESTART_FORGETS",
+        "timers.pml, DROP_COMMITTED",
+        "timers.pml, ARM_AFTER_RETURN",
+        "timers.pml, NO_LATE_CONSENT",
+        "timers.pml, PROMPT_RESUME",
+        "timers.pml, NO_LATE_BATCH",
+        "timers.pml, HOLDER_SURVIVES",
     })
     void eachAssumptionIsNeeded(String model, String assumption) throws Exception {
         assertThat(spin.verify(model, assumption)).contains("assertion violated");

@@ -35,7 +35,7 @@ record Spin(Path directory) {
     String verify(String model, String without) throws IOException, InterruptedException {
         run("spin", "-DWITHOUT=" + without, "-a", model);
         run("gcc", "-O1", "-w", "-DSAFETY", "-DCOLLAPSE", "-o", "pan", "pan.c");
-        return run("./pan", "-E", "-n");
+        return run("./pan", "-E", "-n", "-m100000");
     }
 
     /** Runs a model once, and returns what it prints. */
