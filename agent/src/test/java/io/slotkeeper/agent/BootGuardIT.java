@@ -76,6 +76,7 @@ class BootGuardIT {
 
     @Test
     void aFileThatOtherServersMayShareIsLeftAlone() throws IOException {
+        assumeTrue(binary.major() >= 7, "Redis 6.2 does not show how a managed process has started");
         assumeTrue(Files.exists(Path.of("/proc/self/root")), "needs /proc");
         try (AgentHarness harness = AgentHarness.of(binary, 1)) {
             harness.awaitCondition(0, condition -> condition.bootGuard() == BootGuard.IN_CONFIG_FILE);
