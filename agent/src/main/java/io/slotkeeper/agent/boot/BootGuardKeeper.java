@@ -105,13 +105,13 @@ public final class BootGuardKeeper {
         return node.server()
                 .map(server -> limited(marker.check(server)))
                 .orElseGet(Future::succeededFuture)
-                .compose(marked -> lastAccess.isComplete() ? checkFile(managed) : Future.succeededFuture());
+                .compose(marked -> lastAccess.isComplete() ? checkFile() : Future.succeededFuture());
     }
 
     /** Checks the file as soon as the process is lost, because a restart often follows {@code CONFIG REWRITE}. */
     public void onStateRead(ProcessState process) {
         if (wasUp && process == ProcessState.GONE) {
-            checkFile(false).onComplete(done -> LOG.debug("Checked the config file of the exited server"));
+            checkFile().onComplete(done -> LOG.debug("Checked the config file of the exited server"));
         }
         wasUp = process == ProcessState.UP || (wasUp && process != ProcessState.GONE);
     }
@@ -119,7 +119,7 @@ public final class BootGuardKeeper {
     /** Adds the guard to the file, now that a leader manages the node. Never fails, because {@link #guard} reports the result. */
     public Future<Void> manage() {
         managed = true;
-        return checkFile(true);
+        return checkFile();
     }
 
     /**
@@ -152,14 +152,15 @@ public final class BootGuardKeeper {
                 .onFailure(e -> logProblem(server, "remove the boot guard from", e)));
     }
 
-    /** @param keep whether a file without the marker gets the guard too */
-    private Future<Void> checkFile(boolean keep) {
+    /** Reads the file only if it has changed, because the check after a crash competes with the failover. */
+    private Future<Void> checkFile() {
         if (node.server().isEmpty()) {
             return Future.succeededFuture();
         }
         ServerProcess server = node.server().get();
         Optional<FileState> before = file.filter(known -> known.runId.equals(server.runId()));
         boolean standalone = isStandalone();
+        boolean keep = managed;
         boolean startIgnoredGuard = managed
                 && server.bootGuard() == BootGuard.MISSING
                 && file.filter(FileState::guarded).isPresent();
