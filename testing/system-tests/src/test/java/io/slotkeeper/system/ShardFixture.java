@@ -72,7 +72,7 @@ final class ShardFixture {
     /** Disconnects a replica from its primary, and gives it a login that the primary rejects. */
     void dropLink(String replica) {
         // The agent would repair a wrong password of its own user.
-        command(replica, "CONFIG", "SET", "masteruser", "nobody");
+        command(replica, "CONFIG", "SET", "masteruser", "no-such-user");
         command(replica, "CONFIG", "SET", "masterauth", "not-the-password");
         command(replica, "CLIENT", "KILL", "TYPE", "master");
     }
