@@ -9,6 +9,7 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.ReplicationPosition;
+import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.safety.ReplicationHistory;
@@ -142,6 +143,7 @@ class ReplicationHistoryIT {
                     .isTrue();
 
             harness.redis.server(0).kill9();
+            harness.await(0, report -> report.process() == ProcessState.GONE);
             harness.execute(0, new AgentCommand.Release(NodeConfig.DEFAULTS));
             assertThat(firstStateAfterRestart(harness).fullSyncBlocked())
                     .as("after the release")
