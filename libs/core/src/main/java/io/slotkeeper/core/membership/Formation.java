@@ -155,8 +155,18 @@ public final class Formation {
      * that is down, so their view is not checked in that case. The cluster can therefore grow while a primary is down.
      */
     private boolean isFormed(ShardView view) {
-        return isConfigured(view)
-                && (view.shard().isStandalone() || knowsAllOwners(view) || (!ownersUp.get() && !areOwnersUp(context)));
+        if (!isConfigured(view)) {
+            return false;
+        }
+        return view.shard().isStandalone()
+                || knowsAllOwners(view)
+                || (ownsItsSlots(view) && !ownersUp.get() && !areOwnersUp(context));
+    }
+
+    /** Slots are assigned only while a shard is forming. */
+    private static boolean ownsItsSlots(ShardView view) {
+        return reports(
+                view.primary(), state -> state.slots().containsAll(view.shard().slots()));
     }
 
     private static boolean isConfigured(ShardView view) {

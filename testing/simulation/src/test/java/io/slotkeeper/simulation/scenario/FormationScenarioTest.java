@@ -10,10 +10,13 @@ import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Grouping;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +78,30 @@ class FormationScenarioTest {
         cluster.run(3000);
 
         assertThat(cluster.shard("s1").nodes().map(Node::agent)).containsExactly("demo-shard-0-0", "demo-shard-0-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, agent", "0, server", "0, network", "1, agent", "1, server", "1, network"})
+    void aShardGetsItsSlotsEvenIfAnotherPrimaryIsAbsentMeanwhile(int replicas, String fault) {
+        StagedCluster cluster = StagedCluster.unformed(2, replicas);
+        assertThat(cluster.runUntil(() -> !cluster.map().shards().isEmpty(), 2500))
+                .isTrue();
+        FakeAgent absent = cluster.primaryOf("s1");
+        FakeAgent slow = cluster.primaryOf("s2");
+        IntStream.range(0, 3).forEach(attempt -> slow.scheduleReaction(CommandType.ASSIGN_SLOTS, Reaction.LOST));
+        switch (fault) {
+            case "agent" -> absent.process().pause(4000);
+            case "server" -> cluster.hang(absent, true);
+            default -> cluster.isolateFromCoordinators(absent);
+        }
+        cluster.run(4000);
+        cluster.hang(absent, false);
+        cluster.healNetwork();
+
+        cluster.run(30_000);
+
+        assertThat(cluster.acceptsWrites(slow)).as(cluster::trace).isTrue();
+        assertThat(cluster.leader().loop().overview(cluster.now()).phase()).isEqualTo("active");
     }
 
     @Test
