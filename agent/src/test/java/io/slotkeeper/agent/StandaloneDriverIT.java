@@ -190,6 +190,7 @@ class StandaloneDriverIT {
             harness.grantingLeases = false;
             String before = harness.state(1).runId();
 
+            harness.redis.server(1).killAndAwaitConfigCheck();
             harness.restart(1);
 
             assertThat(harness.awaitState(1, state -> !state.runId().equals(before)))

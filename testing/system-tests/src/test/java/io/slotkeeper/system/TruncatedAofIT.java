@@ -106,6 +106,7 @@ class TruncatedAofIT implements PrintLogs.Source {
 
     /** Kills the primary and disables its boot guard. With the guard, the node would wait for a leader in any case. */
     private RedisServer killPrimary() {
+        cluster.server(primary).killAndAwaitConfigCheck();
         return cluster.agents().reconfigure(primary, options -> options.withBootGuard(false));
     }
 

@@ -5,8 +5,13 @@ import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisDirectory;
 import io.slotkeeper.local.RedisProcessException;
 import io.slotkeeper.local.RedisServerOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -80,6 +85,28 @@ public final class RedisServer extends LocalServer {
         killAndWait();
         RedisDirectory.deleteData(options().directory());
         return start();
+    }
+
+    /**
+     * Kills a managed server, and waits until its agent has checked the config file. A later check could add the boot guard to the file
+     * that the next start generates.
+     */
+    public synchronized void killAndAwaitConfigCheck() {
+        Path file = options().directory().resolve("redis.conf");
+        String unguarded = "port " + port() + "\n";
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        try {
+            Files.writeString(file, unguarded);
+            killAndWait();
+            while (Files.readString(file).equals(unguarded)) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new RedisProcessException("No agent has restored the boot guard in " + file + ".");
+                }
+                LockSupport.parkNanos(1_000_000);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
