@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
 /**
@@ -336,16 +335,11 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
         options.hostLayout().network().ifPresent(TestNetwork::close);
     }
 
+    /** Several test JVMs run at once. If they shared a log, one would take the other's coordinator for its own. */
     private static Path newDirectory(String name) {
         try {
-            Path directory = LOGS.resolve(String.format("%02d-%s", COUNT.incrementAndGet(), name));
-            Files.createDirectories(directory);
-            try (Stream<Path> earlier = Files.list(directory)) {
-                for (Path old : earlier.toList()) {
-                    Files.delete(old);
-                }
-            }
-            return directory;
+            String prefix = String.format("%02d-%s-", COUNT.incrementAndGet(), name);
+            return Files.createTempDirectory(Files.createDirectories(LOGS), prefix);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create the log directory", e);
         }
