@@ -94,12 +94,13 @@ class BadInputIT implements PrintLogs.Source {
         assertProblem("alone", alone, "CLUSTER_DISABLED", "cluster-enabled yes");
         assertProblem("full", full, "DATA_WITHOUT_SLOTS", "FLUSHALL");
         assertProblem("locked", locked, "WRONG_PASSWORD", "--redis-password-file");
-        assertThat(cluster.rest()
+        // The leader expects a cluster only while the heartbeats of a cluster node's agent are on time.
+        Await.asserted(SystemCluster.SOON, () -> assertThat(cluster.rest()
                         .exchange("/health/ready")
                         .body()
                         .path("detail")
                         .asText())
-                .contains("0 of 2 nodes");
+                .contains("0 of 2 nodes"));
     }
 
     @Test
