@@ -124,8 +124,11 @@ class PipelineIT {
 
     private <T> T withPipeline(Function<Pipeline, Future<T>> action) throws TimeoutException {
         RedisAddress address = RedisAddress.tcp("127.0.0.1", redis.server(0).port());
-        return sockets.connect(address)
+        Promise<T> result = Promise.promise();
+        // A pipeline belongs to the thread that creates it. A callback on a completed future would run on this one.
+        vertx.runOnContext(onEventLoop -> sockets.connect(address)
                 .compose(socket -> action.apply(new Pipeline(socket, address, RenamedCommands.NONE)))
-                .await(30, TimeUnit.SECONDS);
+                .onComplete(result));
+        return result.future().await(30, TimeUnit.SECONDS);
     }
 }
