@@ -7,14 +7,14 @@
  */
 
 /* Rules */
-#define CONSENT          1 /* The primary's agent ends a pause only with the consent of all its peers. */
-#define CONSENT_VOIDS    2 /* A holder that consents no longer relies on its earlier timers. */
-#define RESTART_FORGETS  3 /* Nor does a restarted holder, because its exit may have cancelled its timer. */
-#define DROP_COMMITTED   4 /* A peer is dropped in the Raft log first. */
-#define ARM_AFTER_RETURN 5 /* A peer that returns relies only on a timer that it armed after its admission. */
-#define NO_LATE_CONSENT  6 /* No holder consents after a promotion. */
+#define CONSENT          1 /* The primary's agent ends a pause only with the consent of all listed holders. */
+#define TIMER_RUNS       2 /* A holder does not consent while the timer that it relies on may have expired. */
+#define RECOUNT          3 /* The agent forgets all consent when another timer has expired. */
+#define RESTART_FORGETS  4 /* A restarted holder relies on no timer, because its exit may have cancelled it. */
+#define DROP_COMMITTED   5 /* A peer is dropped in the Raft log first. */
+#define ARM_AFTER_RETURN 6 /* A peer is admitted only if its timer still runs after the primary's agent has listed it. */
+#define NO_LATE_CONSENT  7 /* No holder consents after a promotion. */
 /* Assumptions */
-#define PROMPT_RESUME    7 /* The server ends the pause before the consent expires, or not at all. */
 #define NO_LATE_BATCH    8 /* A server that has stalled runs its timers before it replies to a write. */
 #define HOLDER_SURVIVES  9 /* After a promotion, no holder exits while the stalled server can still receive its close. */
 #ifndef WITHOUT
@@ -22,39 +22,40 @@
 #endif
 #define HOLDS(rule) (WITHOUT != (rule))
 
-#define TIMER_TICKS   2
-#define CONSENT_TICKS 1
+#define TIMER_TICKS 2
 
 typedef Holder {
     bit armed;     /* On the server: the holder's connection has a timer, */
     byte due;      /* which expires in so many ticks. */
     bit relies;    /* In the holder: the server has confirmed a timer, */
     byte wait;     /* which has certainly expired after so many ticks. */
-    byte consent;  /* In the primary's agent: how long the holder's consent lasts, */
-    bit listed;    /* and whether it is needed. */
+    bit consent;   /* In the primary's agent: whether the holder has consented, */
+    bit listed;    /* and whether that is needed. */
     bit peer       /* In the Raft log */
 };
 Holder holder[2];
 
 bit paused;
+bit uncounted;     /* A timer has expired since the agent last read the count. */
 bit stalled;
 bit promoted;
 bit lateWrite;
 
 #define EXPIRED(h) (holder[h].armed && holder[h].due == 0)
-#define AGREES(h) (!holder[h].listed || holder[h].consent > 0 || !HOLDS(CONSENT))
+#define IS_CURRENT(h) (!holder[h].relies || holder[h].wait > 0)
+#define AGREES(h) (!holder[h].listed || holder[h].consent || !HOLDS(CONSENT))
 #define COUNT_DOWN(timer) timer = (timer > 0 -> timer - 1 : 0)
 
 inline runTimers() {
     paused = paused || EXPIRED(0) || EXPIRED(1);
+    uncounted = uncounted || EXPIRED(0) || EXPIRED(1);
     holder[0].armed = holder[0].armed && !EXPIRED(0);
     holder[1].armed = holder[1].armed && !EXPIRED(1)
 }
 
 inline age(h) {
     COUNT_DOWN(holder[h].due);
-    COUNT_DOWN(holder[h].wait);
-    holder[h].consent = (HOLDS(PROMPT_RESUME) && holder[h].consent > 0 -> holder[h].consent - 1 : holder[h].consent)
+    COUNT_DOWN(holder[h].wait)
 }
 
 inline holderStep(h) {
@@ -65,9 +66,7 @@ inline holderStep(h) {
             holder[h].due = TIMER_TICKS;
             holder[h].relies = 1;
             holder[h].wait = TIMER_TICKS }
-    :: d_step { !promoted || !HOLDS(NO_LATE_CONSENT) ->
-            holder[h].consent = CONSENT_TICKS;
-            holder[h].relies = holder[h].relies && !HOLDS(CONSENT_VOIDS) }
+    :: d_step { (IS_CURRENT(h) || !HOLDS(TIMER_RUNS)) && (!promoted || !HOLDS(NO_LATE_CONSENT)) -> holder[h].consent = 1 }
     /* The holder exits. Its close is lost, or cancels the timer. */
     :: d_step { holder[h].relies = holder[h].relies && !HOLDS(RESTART_FORGETS) }
     :: d_step { !(promoted && stalled && HOLDS(HOLDER_SURVIVES)) ->
@@ -82,9 +81,7 @@ inline peerStep(h) {
     :: d_step { !promoted -> holder[h].peer = 0 }
     :: d_step { !holder[h].peer || !HOLDS(DROP_COMMITTED) -> holder[h].listed = 0 }
     :: d_step { holder[h].listed = 1 }
-    :: d_step { !promoted && !holder[h].peer && holder[h].listed ->
-            holder[h].peer = 1;
-            holder[h].relies = holder[h].relies && !HOLDS(ARM_AFTER_RETURN) }
+    :: d_step { !promoted && holder[h].listed && (IS_CURRENT(h) || !HOLDS(ARM_AFTER_RETURN)) -> holder[h].peer = 1 }
     fi
 }
 
@@ -96,8 +93,13 @@ inline step() {
             stalled = 0;
             lateWrite = promoted && !paused && !HOLDS(NO_LATE_BATCH);
             runTimers() }
-    :: d_step { paused && !stalled && AGREES(0) && AGREES(1) -> paused = 0 }
-    /* The primary's agent restarts, and needs the consent of everyone until a leader lists its peers. */
+    :: d_step { uncounted && !stalled ->
+            uncounted = 0;
+            holder[0].consent = holder[0].consent && !HOLDS(RECOUNT);
+            holder[1].consent = holder[1].consent && !HOLDS(RECOUNT) }
+    /* The agent reads the count just before it ends the pause. */
+    :: d_step { paused && !uncounted && !stalled && AGREES(0) && AGREES(1) -> paused = 0 }
+    /* The primary's agent restarts, and ends no pause until a leader lists the holders. */
     :: d_step { holder[0].consent = 0; holder[1].consent = 0; holder[0].listed = 1; holder[1].listed = 1 }
     :: holderStep(0)
     :: holderStep(1)

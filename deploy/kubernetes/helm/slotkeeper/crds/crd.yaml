@@ -658,7 +658,7 @@ spec:
                   rule: "!has(self.enabled) || self.enabled || !(self.api || has(self.caSecretName))"
               failover:
                 default:
-                  leaseMillis: 1000
+                  leaseMillis: 150
                   minIntervalMillis: 1000
                   promotePartitioned: false
                   writeSafety: "Lease"
@@ -677,14 +677,13 @@ spec:
                     minimum: 1.0
                     type: "integer"
                   leaseMillis:
-                    default: 1000
+                    default: 150
                     description: "How long a primary may accept writes without a lease\
                       \ renewal, in milliseconds. The primary of a lost host is replaced\
-                      \ after 1.3 s with 1000, and after 0.4 s with 250. A value below\
-                      \ 500 applies only while renewals are prompt, and 1000 applies\
-                      \ otherwise. Default: 1000."
+                      \ about 100 ms after that. Leases lengthen while renewals are\
+                      \ late, and last at least 1000 ms with TLS. Default: 150."
                     maximum: 60000.0
-                    minimum: 250.0
+                    minimum: 50.0
                     type: "integer"
                   minIntervalMillis:
                     default: 1000
@@ -2461,7 +2460,7 @@ spec:
                   rule: "!has(self.enabled) || self.enabled || !(self.api || has(self.caSecretName))"
               failover:
                 default:
-                  leaseMillis: 1000
+                  leaseMillis: 150
                   minIntervalMillis: 1000
                   promotePartitioned: false
                   writeSafety: "Lease"
@@ -2480,14 +2479,13 @@ spec:
                     minimum: 1.0
                     type: "integer"
                   leaseMillis:
-                    default: 1000
+                    default: 150
                     description: "How long a primary may accept writes without a lease\
                       \ renewal, in milliseconds. The primary of a lost host is replaced\
-                      \ after 1.3 s with 1000, and after 0.4 s with 250. A value below\
-                      \ 500 applies only while renewals are prompt, and 1000 applies\
-                      \ otherwise. Default: 1000."
+                      \ about 100 ms after that. Leases lengthen while renewals are\
+                      \ late, and last at least 1000 ms with TLS. Default: 150."
                     maximum: 60000.0
-                    minimum: 250.0
+                    minimum: 50.0
                     type: "integer"
                   minIntervalMillis:
                     default: 1000
@@ -3865,7 +3863,7 @@ spec:
                   rule: "!has(self.enabled) || self.enabled || !(self.api || has(self.caSecretName))"
               failover:
                 default:
-                  leaseMillis: 1000
+                  leaseMillis: 150
                   minIntervalMillis: 1000
                   promotePartitioned: false
                   writeSafety: "Lease"
@@ -3884,14 +3882,13 @@ spec:
                     minimum: 1.0
                     type: "integer"
                   leaseMillis:
-                    default: 1000
+                    default: 150
                     description: "How long a primary may accept writes without a lease\
                       \ renewal, in milliseconds. The primary of a lost host is replaced\
-                      \ after 1.3 s with 1000, and after 0.4 s with 250. A value below\
-                      \ 500 applies only while renewals are prompt, and 1000 applies\
-                      \ otherwise. Default: 1000."
+                      \ about 100 ms after that. Leases lengthen while renewals are\
+                      \ late, and last at least 1000 ms with TLS. Default: 150."
                     maximum: 60000.0
-                    minimum: 250.0
+                    minimum: 50.0
                     type: "integer"
                   minIntervalMillis:
                     default: 1000

@@ -107,8 +107,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         data = new ReplicationHistoryWatch(vertx, options, node, settings, report -> heartbeats.onData(report));
         acks = new ReplicaAckRequester(new SideConnection(vertx, options), settings);
         firstAck = new InitialSyncAck(new SideConnection(vertx, options));
-        guard = new LeaseGuard(vertx, options.endpoints(), driver, settings, data.dataTracker());
-        lostWrites = new LostWritesSaver(vertx, options, node, this::isConfirmedPrimary);
+        guard = new LeaseGuard(vertx, options, driver, settings, data.dataTracker(), () -> heartbeats.report());
+        lostWrites = new LostWritesSaver(vertx, options, node, guard.decisions());
         metrics.trackLostWrites(lostWrites.records()::unreviewedWrites);
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guardStatus);
@@ -137,6 +137,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                         reporter,
                         metrics,
                         guard.decisions(),
+                        guard.stallGuard(),
                         declared,
                         inherited,
                         lostWrites,
@@ -205,7 +206,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         }
         declared.onStateRead(lastState);
         data.onStateRead(lastState);
-        guard.decisions().onStateRead();
+        guard.onStateRead();
         heartbeats.onStateRead();
         conditions.onStateRead(lastState);
         executor.onStateRead();
@@ -232,9 +233,15 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         return guard.decisions().isConfirmedPrimary();
     }
 
+    @Override
+    public boolean hasTimerExpired() {
+        return guard.decisions().hasTimerExpired();
+    }
+
     private void onCommand(GuardedCommand command) {
         data.onCommand(command);
         inherited.onCommand(command);
+        guard.decisions().onCommand(command.command());
     }
 
     /** Every change of the node's state causes a heartbeat, and the periodic ones reveal an expired lease. */

@@ -89,7 +89,6 @@ final class HeartbeatSender {
     }
 
     void start() {
-        guard.onCpuLimitChange(this::report);
         ticker = Optional.of(PeriodicTimer.start(
                 vertx,
                 () -> schedule.intervalMillis(guard.decisions().timing(), System.nanoTime()),
@@ -155,20 +154,19 @@ final class HeartbeatSender {
 
     private void probeAndSend() {
         Future<Void> answered = node.tick();
-        schedule.probeTimeoutMillis(guard.decisions().timing(), System.nanoTime())
-                .ifPresent(millis -> {
-                    long timer = vertx.setTimer(millis, unanswered -> report());
-                    answered.onComplete(done -> vertx.cancelTimer(timer));
-                });
+        schedule.probeTimeoutMillis(System.nanoTime()).ifPresent(millis -> {
+            long timer = vertx.setTimer(millis, unanswered -> report());
+            answered.onComplete(done -> vertx.cancelTimer(timer));
+        });
         answered.onComplete(done -> {
             report();
             long lateMillis = ticker.map(PeriodicTimer::lateMillis).orElse(0L);
             schedule.onHeartbeatSent(lateMillis, System.nanoTime());
-            guard.onHeartbeatSent(lateMillis);
         });
     }
 
-    private void report() {
+    /** Sends a heartbeat now. */
+    void report() {
         if (stopped) {
             return;
         }
@@ -207,6 +205,7 @@ final class HeartbeatSender {
                 .map(facts -> driver.needsPrimaryAddress() ? facts.withPrimaryAddressNeeded() : facts)
                 .map(facts -> facts.withShardSettings(shardSettings, shortfall))
                 .map(soleProcess::addTo)
+                .map(guard.decisions()::addTimers)
                 .map(this::withKnownNodes)
                 .or(() -> condition);
         return loss == ContactLoss.NONE

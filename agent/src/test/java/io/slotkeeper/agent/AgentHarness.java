@@ -67,6 +67,9 @@ final class AgentHarness implements AutoCloseable {
 
     volatile LeaseTiming lease = LeaseTiming.defaults();
 
+    /** Whether leases list all peers as holders of timers, which also starts the stall guard. */
+    volatile boolean listingHolders;
+
     AgentHarness(RedisBinary binary, int nodes, UnaryOperator<RedisServerOptions> change) {
         redis = LocalRedisGroup.start(binary, nodes, change);
         listen();
@@ -131,7 +134,15 @@ final class AgentHarness implements AutoCloseable {
                         other.guardStatus().port()))
                 .toList();
         LeaseGrant grant = new LeaseGrant(
-                term, "s1", report.sentNanos(), report.nodeState().get().runId(), lease, peers);
+                term,
+                "s1",
+                report.sentNanos(),
+                report.nodeState().get().runId(),
+                lease,
+                peers,
+                Optional.of(new LeaseGrant.Timers(
+                                peers.stream().map(LeasePeer::node).toList(), 180, false))
+                        .filter(timers -> listingHolders));
         transport.send(report.identity().leaseAddress(), grant.encode());
     }
 

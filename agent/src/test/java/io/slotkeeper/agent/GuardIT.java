@@ -59,7 +59,7 @@ class GuardIT {
             long start = System.nanoTime();
             harness.awaitState(0, ReportedNodeState::fenced);
 
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(8));
             assertThat(harness.execute(0, new AgentCommand.Unfence()).result()).isEqualTo(Result.FAILED);
             harness.grantingLeases = true;
             harness.awaitState(0, state -> !state.fenced());
@@ -108,7 +108,7 @@ class GuardIT {
             CommandReply refused = harness.execute(1, command);
 
             assertThat(refused.result()).isEqualTo(Result.REFUSED_PROMISED);
-            harness.awaitState(0, ReportedNodeState::fenced);
+            harness.awaitState(0, state -> state.syncGuard() == SyncGuard.FENCED);
             assertThat(harness.promote(1, "").result()).isEqualTo(Result.DONE);
             assertThat(harness.awaitState(1, state -> state.role() == NodeRole.PRIMARY)
                             .resumePoint())

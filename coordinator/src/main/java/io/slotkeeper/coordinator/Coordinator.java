@@ -117,8 +117,7 @@ public final class Coordinator {
         options.identity().ifPresent(this::watchCertificates);
         Future<ClusterBus> joining = HazelcastBus.start(busOptions()).onSuccess(bus -> parts.add(bus::close));
         boolean bootstrapsAlone = alone && KnownGroup.size(options.dataDir()).isEmpty();
-        boolean shortLeases = options.control().leaseSetting().isShort();
-        WarmUp warmUp = WarmUp.start(options.control().warmUpRounds(), bootstrapsAlone && !shortLeases);
+        WarmUp warmUp = WarmUp.start(options.control().warmUpRounds(), bootstrapsAlone);
         Future<ClusterBus> ready = Future.join(joining, warmUp.beforeServing())
                 .compose(v -> Access.open(joining.result().vertx(), options.access()))
                 .onSuccess(this::useAccess)

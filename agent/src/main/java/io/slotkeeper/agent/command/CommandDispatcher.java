@@ -5,6 +5,7 @@ import io.slotkeeper.agent.Dismissal;
 import io.slotkeeper.agent.declare.DeclaredReconciler;
 import io.slotkeeper.agent.driver.Handlers;
 import io.slotkeeper.agent.driver.NodeDriver;
+import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
@@ -79,7 +80,7 @@ final class CommandDispatcher implements NodeDriver.Registry {
         ReplicaBarHandler bar = new ReplicaBarHandler(vertx, node, new SideConnection(vertx, options));
         on(CommandType.BAR_REPLICAS, AgentCommand.BarReplicas.class, bar::bar);
         on(CommandType.LIFT_BAR, AgentCommand.LiftBar.class, bar::lift);
-        on(CommandType.PAUSE_WRITES, AgentCommand.PauseWrites.class, pause::pause);
+        on(CommandType.PAUSE_WRITES, AgentCommand.PauseWrites.class, pause::pauseForSwitchover);
         on(CommandType.RESUME_WRITES, AgentCommand.ResumeWrites.class, pause::resume);
         lostWrites = dependencies.lostWrites();
         on(CommandType.FENCE, AgentCommand.Fence.class, (command, validity) -> fence.fence(command, validity)
@@ -97,7 +98,14 @@ final class CommandDispatcher implements NodeDriver.Registry {
                 CommandType.DISMISS,
                 AgentCommand.Dismiss.class,
                 (command, validity) -> dismiss(command, dependencies.dismissed()));
-        on(CommandType.KILL_NODE, AgentCommand.KillNode.class, new KillNodeHandler(node, node.process()));
+        on(
+                CommandType.KILL_NODE,
+                AgentCommand.KillNode.class,
+                new KillNodeHandler(node, nodeGuard, dependencies.stallGuard()));
+        TimerHandlers timers = new TimerHandlers(nodeGuard.timer(), new PeerConnections(vertx, options));
+        on(CommandType.HOLD_TIMER, AgentCommand.HoldTimer.class, timers::hold);
+        on(CommandType.EXPIRE_TIMER, AgentCommand.ExpireTimer.class, timers::expire);
+        on(CommandType.RESUME_PRIMARY, AgentCommand.ResumePrimary.class, timers::resumePrimary);
         DeclaredReconciler declared = dependencies.declared();
         ReleaseHandler release = new ReleaseHandler(node, settings, nodeGuard, configure, dependencies.bootGuard());
         on(CommandType.RELEASE, AgentCommand.Release.class, (command, validity) -> {

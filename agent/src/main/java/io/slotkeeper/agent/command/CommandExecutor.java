@@ -14,6 +14,7 @@ import io.slotkeeper.agent.lostwrites.LostWritesSaver;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.StallGuard;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.TimeLimit;
 import io.slotkeeper.core.agent.NodeGuard;
@@ -53,7 +54,11 @@ public final class CommandExecutor {
 
     /** Frequent commands that change nothing on the node, or log their own changes. */
     private static final Set<CommandType> UNLOGGED = Set.of(
-            CommandType.REPORT, CommandType.INHERIT, CommandType.SETTLE_LOST_WRITES, CommandType.ACCESS_LOST_WRITES);
+            CommandType.REPORT,
+            CommandType.INHERIT,
+            CommandType.HOLD_TIMER,
+            CommandType.SETTLE_LOST_WRITES,
+            CommandType.ACCESS_LOST_WRITES);
 
     private final Vertx vertx;
     private final AgentOptions options;
@@ -78,6 +83,7 @@ public final class CommandExecutor {
             Reporter reporter,
             AgentMetrics metrics,
             NodeGuard nodeGuard,
+            StallGuard stallGuard,
             DeclaredReconciler declared,
             InheritedSettings inherited,
             LostWritesSaver lostWrites,

@@ -4,7 +4,8 @@ import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.process.NodeProcess;
+import io.slotkeeper.agent.node.StallGuard;
+import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -12,16 +13,18 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /**
- * Kills an unresponsive node's process, as the fence of last resort. A process that responds again is not killed. No
- * outcome triggers a refresh, because the node would not reply.
+ * Stops an unresponsive node for a failover. The process is killed only if its {@link StallGuard} does not keep it from acknowledging writes. A
+ * process that responds again is not killed. No outcome triggers a refresh, because the node would not reply.
  */
 final class KillNodeHandler implements CommandHandler<AgentCommand.KillNode> {
     private final NodeWatch node;
-    private final NodeProcess process;
+    private final NodeGuard nodeGuard;
+    private final StallGuard stallGuard;
 
-    KillNodeHandler(NodeWatch node, NodeProcess process) {
+    KillNodeHandler(NodeWatch node, NodeGuard nodeGuard, StallGuard stallGuard) {
         this.node = node;
-        this.process = process;
+        this.nodeGuard = nodeGuard;
+        this.stallGuard = stallGuard;
     }
 
     @Override
@@ -40,8 +43,20 @@ final class KillNodeHandler implements CommandHandler<AgentCommand.KillNode> {
             return Future.succeededFuture(Outcome.failed("the node is responding again; it can be fenced instead")
                     .markFresh());
         }
-        return process.kill(command.runId())
-                .map(killed -> Outcome.DONE.markFresh())
-                .otherwise(e -> Outcome.failed(String.valueOf(e.getMessage())).markFresh());
+        return switch (stallGuard.proof()) {
+            case STOPPED -> {
+                nodeGuard.fenceLater(validity.epoch());
+                yield Future.succeededFuture(Outcome.DONE.markFresh());
+            }
+            case PENDING ->
+                Future.succeededFuture(Outcome.unknown("the node's stall guard has not expired yet")
+                        .markFresh());
+            case NONE ->
+                node.process()
+                        .kill(command.runId())
+                        .map(killed -> Outcome.DONE.markFresh())
+                        .otherwise(e ->
+                                Outcome.failed(String.valueOf(e.getMessage())).markFresh());
+        };
     }
 }

@@ -7,6 +7,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.TimerRequests;
 import io.slotkeeper.core.agent.PauseKeeper;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.SyncGuard;
@@ -36,13 +37,22 @@ final class WritePause implements ClientPause {
      */
     @Override
     public Future<Outcome> pause(AgentCommand.PauseWrites command, Validity validity) {
-        long deadlineNanos = System.nanoTime() + validity.remainingNanos(command.millis() * 1_000_000);
-        long generation = pauses.beginCommand();
-        return pause(command, generation, deadlineNanos).andThen(ended -> pauses.endCommand(generation));
+        return pause(command, false, validity);
     }
 
-    private Future<Outcome> pause(AgentCommand.PauseWrites command, long generation, long deadlineNanos) {
-        PauseKeeper.Attempt attempt = pauses.attempt(generation, command.millis());
+    Future<Outcome> pauseForSwitchover(AgentCommand.PauseWrites command, Validity validity) {
+        return pause(command, true, validity);
+    }
+
+    private Future<Outcome> pause(AgentCommand.PauseWrites command, boolean switchover, Validity validity) {
+        long deadlineNanos = System.nanoTime() + validity.remainingNanos(command.millis() * 1_000_000);
+        long generation = pauses.beginCommand();
+        return pause(command, switchover, generation, deadlineNanos).andThen(ended -> pauses.endCommand(generation));
+    }
+
+    private Future<Outcome> pause(
+            AgentCommand.PauseWrites command, boolean switchover, long generation, long deadlineNanos) {
+        PauseKeeper.Attempt attempt = pauses.attempt(generation, command.millis(), switchover);
         List<Request> requests = new ArrayList<>(List.of(
                 NodeRequests.of("CLIENT", "PAUSE", Long.toString(attempt.serverMillis()), "WRITE"),
                 NodeRequests.INFO_REPLICATION));
@@ -63,7 +73,9 @@ final class WritePause implements ClientPause {
                     Future.succeededFuture(Outcome.doneAt(info.offset()).markFresh());
                 case SUPERSEDED -> failed("writes were resumed before the node had confirmed the pause");
                 case LATE ->
-                    System.nanoTime() - deadlineNanos < 0 ? pause(command, generation, deadlineNanos) : failTooLate();
+                    System.nanoTime() - deadlineNanos < 0
+                            ? pause(command, switchover, generation, deadlineNanos)
+                            : failTooLate();
             };
         });
     }
@@ -103,11 +115,16 @@ final class WritePause implements ClientPause {
                         : unpause());
     }
 
+    /** {@code CLIENT UNPAUSE} would also end the pause of an expired lease timer, so the agent's guard resumes writes after one. */
     private Future<Outcome> unpause() {
         Runnable onFailure = pauses.resume();
-        return node.runAndRefresh(List.of(NodeRequests.UNPAUSE))
+        return node.run(TimerRequests.STATISTICS)
+                .compose(statistics -> node.runAndRefresh(
+                        TimerRequests.expiredIn(statistics) == 0 && !pauses.isActive()
+                                ? List.of(NodeRequests.UNPAUSE)
+                                : List.of()))
                 .andThen(result -> {
-                    if (result.failed() || result.result().get(0).isError("BUSY")) {
+                    if (result.failed() || result.result().stream().anyMatch(reply -> reply.isError("BUSY"))) {
                         onFailure.run();
                     }
                 })

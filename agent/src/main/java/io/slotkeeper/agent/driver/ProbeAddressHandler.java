@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.TimerRequests;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.FenceValue;
@@ -22,8 +23,8 @@ import java.util.function.Function;
 
 /** Checks which server replies at another node's address, and whether that server accepts writes. */
 public final class ProbeAddressHandler implements CommandHandler<AgentCommand.ProbeNode> {
-    private static final List<Request> WRITE_STATE =
-            List.of(NodeRequests.INFO_REPLICATION, NodeRequests.configGet(FenceValue.SETTING));
+    private static final List<Request> WRITE_STATE = List.of(
+            NodeRequests.INFO_REPLICATION, NodeRequests.configGet(FenceValue.SETTING), TimerRequests.STATISTICS);
 
     private final PeerConnections peers;
     private final Function<AgentCommand.ProbeNode, Future<Presence>> identify;
@@ -60,7 +61,10 @@ public final class ProbeAddressHandler implements CommandHandler<AgentCommand.Pr
         }
         InfoReply replication = InfoReply.parse(replies.get(0).text());
         boolean fenced = FenceValue.isFence(replies.get(1).fields().getOrDefault(FenceValue.SETTING, ""));
-        return Optional.of(new ObservedWrites(fenced || replication.isParked(), replication.responsiveReplicas()))
+        return Optional.of(new ObservedWrites(
+                        fenced || replication.isParked(),
+                        TimerRequests.expiredIn(replies.get(2)) != 0,
+                        replication.responsiveReplicas()))
                 .filter(writes -> replication.isPrimary() || replication.isParked());
     }
 

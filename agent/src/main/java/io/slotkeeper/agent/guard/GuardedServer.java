@@ -5,7 +5,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.core.agent.CpuTimes;
+import io.slotkeeper.agent.node.TimerRequests;
 import io.slotkeeper.core.agent.GuardedNode;
 import io.slotkeeper.core.agent.LeaseEffect;
 import io.slotkeeper.core.agent.NodeState;
@@ -17,6 +17,7 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +29,13 @@ final class GuardedServer implements GuardedNode {
     private final NodeWatch node;
     private final NodeSettings settings;
     private final PeerLeaseTransport peers;
+    private final Runnable sendHeartbeat;
 
-    GuardedServer(NodeDriver driver, NodeSettings settings, PeerLeaseTransport peers) {
+    /** Whether the agent's user may not deduct expired timers. No holder can arm one then, so someone else has raised the count. */
+    private boolean countDenied;
+
+    GuardedServer(NodeDriver driver, NodeSettings settings, PeerLeaseTransport peers, Runnable sendHeartbeat) {
+        this.sendHeartbeat = sendHeartbeat;
         this.driver = driver;
         this.node = driver.node();
         this.settings = settings;
@@ -98,16 +104,51 @@ final class GuardedServer implements GuardedNode {
     }
 
     @Override
-    public void measureCpuWait(String runId, Consumer<CpuTimes> onResult) {
-        node.process().cpuTimes(runId).onSuccess(onResult::accept);
+    public long expiredTimers() {
+        return countDenied ? 0 : node.expiredTimers();
     }
 
     @Override
-    public void kill(LeaseEffect.Kill kill) {
-        LOG.warn("Killing the node: {}", kill.reason().text());
-        node.process()
-                .kill(kill.runId())
-                .onFailure(e -> LOG.error("The node could neither be fenced nor killed: {}", e.getMessage()));
+    public void pauseWrites(boolean counted) {
+        node.runAndRefresh(counted ? List.of(TimerRequests.PAUSE, TimerRequests.COUNT) : List.of(TimerRequests.PAUSE));
+    }
+
+    @Override
+    public void resumeWrites(LongPredicate test, Consumer<Boolean> onResult) {
+        node.run(TimerRequests.STATISTICS)
+                .compose(statistics -> {
+                    long count = countDenied ? 0 : TimerRequests.expiredIn(statistics);
+                    return !statistics.isError() && test.test(count) ? resume(count) : Future.succeededFuture(false);
+                })
+                .otherwise(false)
+                .onSuccess(resumed -> {
+                    onResult.accept(resumed);
+                    if (resumed) {
+                        LOG.info("Writes have resumed after a late renewal of the lease");
+                        node.refresh();
+                    }
+                });
+    }
+
+    private Future<Boolean> resume(long count) {
+        return node.run(TimerRequests.resume(count)).map(replies -> {
+            countDenied |= replies.stream().anyMatch(reply -> reply.isError("NOPERM"));
+            return !replies.get(0).isError();
+        });
+    }
+
+    @Override
+    public void dismissClients() {
+        LOG.info("The node has lost its lease; disconnecting its clients, so that they look up the primary");
+        node.run(List.of(
+                TimerRequests.DISCONNECT_CLIENTS,
+                NodeRequests.of("CLIENT", "KILL", "TYPE", "pubsub"),
+                NodeRequests.UNPAUSE));
+    }
+
+    @Override
+    public void onTimersChanged() {
+        sendHeartbeat.run();
     }
 
     @Override
@@ -124,9 +165,11 @@ final class GuardedServer implements GuardedNode {
 
     @Override
     public void onDecision(LeaseEffect decision) {
-        if (decision instanceof LeaseEffect.Fence) {
+        if (decision instanceof LeaseEffect.Pause) {
             LOG.warn(
-                    "Fencing the node: it has neither a lease from the leader nor peer leases from the agents of all its replicas");
+                    "Pausing writes: the node has neither a lease from the leader nor peer leases from the agents of all its replicas");
+        } else if (decision instanceof LeaseEffect.Fence) {
+            LOG.warn("Fencing the node: another node may be serving its slots");
         } else if (decision instanceof LeaseEffect.Refence) {
             LOG.warn(
                     "The node's fence was lifted externally. Fencing it again, because another node may be serving its slots");

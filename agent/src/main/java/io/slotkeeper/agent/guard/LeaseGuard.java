@@ -1,10 +1,11 @@
 package io.slotkeeper.agent.guard;
 
-import io.slotkeeper.agent.AgentEndpoints;
+import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.process.CpuLimitWatch;
+import io.slotkeeper.agent.node.PrimaryTimers;
+import io.slotkeeper.agent.node.StallGuard;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.core.agent.DataTracker;
 import io.slotkeeper.core.agent.NodeGuard;
@@ -25,28 +26,37 @@ import org.slf4j.LoggerFactory;
 /** Connects the core's {@link NodeGuard} to the leader's leases and to the other agents. Runs on the agent's event loop. */
 public final class LeaseGuard {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseGuard.class);
-    private static final long LATE_HEARTBEAT_MILLIS = 20;
 
     private final NodeWatch node;
     private final PeerLeaseTransport peers;
-    private final CpuLimitWatch cpuLimit;
+    private final StallGuard stallGuard;
     private final NodeGuard guard;
     private Optional<MessageTransport.Registration> leases = Optional.empty();
-    private Runnable cpuLimitChanged = () -> {};
+    private boolean stopped;
     private AgentIdentity identity;
 
     /**
      * Creates the guard, which is inactive until {@link #start}.
      *
-     * @param endpoints the address at which other agents reach this agent
+     * @param sendHeartbeat called when the leader must learn of a change at once
      */
     public LeaseGuard(
-            Vertx vertx, AgentEndpoints endpoints, NodeDriver driver, NodeSettings settings, DataTracker data) {
+            Vertx vertx,
+            AgentOptions options,
+            NodeDriver driver,
+            NodeSettings settings,
+            DataTracker data,
+            Runnable sendHeartbeat) {
         this.node = driver.node();
-        this.peers = new PeerLeaseTransport(vertx, endpoints);
-        this.cpuLimit = new CpuLimitWatch(vertx, () -> cpuLimitChanged.run());
+        this.peers = new PeerLeaseTransport(vertx, options.endpoints());
         this.guard = new NodeGuard(
-                new GuardedServer(driver, settings, peers), new EventLoopClock(vertx), data, System.nanoTime());
+                new GuardedServer(driver, settings, peers, sendHeartbeat),
+                new PrimaryTimers(vertx, options),
+                new EventLoopClock(vertx),
+                data,
+                System.nanoTime());
+        this.stallGuard =
+                new StallGuard(vertx, options, node, () -> guard.timerMillis().filter(millis -> !stopped));
     }
 
     /** Starts receiving leases for this agent process and serving peer lease requests. */
@@ -58,6 +68,7 @@ public final class LeaseGuard {
 
     /** Stops guarding, without changing the node. */
     public Future<Void> stop() {
+        stopped = true;
         guard.stop();
         leases.ifPresent(MessageTransport.Registration::cancel);
         return peers.stop();
@@ -80,16 +91,17 @@ public final class LeaseGuard {
 
     /** Returns the agent's own status for the heartbeat that is being sent. */
     public AgentLeaseStatus leaseStatus() {
-        return guard.takeLeaseStatus(identity, cpuLimit.millicores());
+        return guard.takeLeaseStatus(identity);
     }
 
-    /** Called after each periodic heartbeat, with the milliseconds by which it was late. */
-    public void onHeartbeatSent(long lateMillis) {
-        cpuLimit.checkIfDue(lateMillis >= LATE_HEARTBEAT_MILLIS);
+    /** Called when the node's state may have changed. */
+    public void onStateRead() {
+        guard.onStateRead();
+        stallGuard.onStateRead();
     }
 
-    public void onCpuLimitChange(Runnable listener) {
-        cpuLimitChanged = listener;
+    public StallGuard stallGuard() {
+        return stallGuard;
     }
 
     private void onLeaseMessage(byte[] message) {

@@ -121,11 +121,11 @@ final class PeerLeaseTransport {
         }
         // A later reply would grant a lease that has already expired.
         long timeout = request.timing().leaseMillis();
-        // Requests for a short lease are so frequent that their sockets would pile up during a partition.
+        // Requests are so frequent that their sockets would pile up during a partition.
         ConnectOptions target = new ConnectOptions()
                 .setSsl(clientOptions.isSsl())
                 .setSslOptions(clientOptions.getSslOptions())
-                .setTimeout(request.timing().isShort() ? (int) timeout : CONNECT_TIMEOUT_MILLIS);
+                .setTimeout((int) timeout);
         return HostNames.SYSTEM
                 .resolve(vertx, SocketAddress.inetSocketAddress(peer.port(), peer.host()))
                 .compose(remote -> client.connect(target.setRemoteAddress(remote)))

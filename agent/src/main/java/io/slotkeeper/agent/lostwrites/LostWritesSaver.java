@@ -8,6 +8,7 @@ import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.ProcessFiles;
 import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * the node                                                              action
  * serves as a primary                                                   note its stream, and drop any capture
- * has served, and is fenced                                             copy the backlog; see {@link BacklogTail}
+ * has served, and is fenced or stays paused                             copy the backlog; see {@link BacklogTail}
  * has served, and has restarted                                         copy the end of the AOF; see {@link AofTail}
  * is a replica or is about to become one, or its replicas lag           read the values; see {@link EntryWriter}
  * has a successor, says the leader                                      keep what that lacks; see {@link Settlement}
@@ -52,7 +53,7 @@ public final class LostWritesSaver {
     private final Context loop;
     private final AgentOptions options;
     private final NodeWatch node;
-    private final BooleanSupplier leased;
+    private final NodeGuard guard;
     private final Records records;
 
     private Optional<String> served = Optional.empty();
@@ -65,12 +66,11 @@ public final class LostWritesSaver {
     private Optional<Future<Outcome>> settlement = Optional.empty();
     private boolean opening;
 
-    /** Creates the saver, which asks {@code leased} whether the node has a lease. */
-    public LostWritesSaver(Vertx vertx, AgentOptions options, NodeWatch node, BooleanSupplier leased) {
+    public LostWritesSaver(Vertx vertx, AgentOptions options, NodeWatch node, NodeGuard guard) {
         this.loop = vertx.getOrCreateContext();
         this.options = options;
         this.node = node;
-        this.leased = leased;
+        this.guard = guard;
         this.records = new Records(vertx, options);
     }
 
@@ -97,7 +97,7 @@ public final class LostWritesSaver {
     private void onView(ReportedNodeState view) {
         boolean primary = view.role() == NodeRole.PRIMARY;
         boolean sameStream = served.equals(Optional.of(view.replicationId()));
-        if (primary && !view.fenced() && !view.slots().isEmpty() && (sameStream || leased.getAsBoolean())) {
+        if (primary && !isStopped(view) && !view.slots().isEmpty() && (sameStream || guard.isConfirmedPrimary())) {
             if (capture.isPresent() || !sameStream) {
                 reset(Optional.of(view.replicationId()));
             }
@@ -113,12 +113,16 @@ public final class LostWritesSaver {
         }
     }
 
+    private boolean isStopped(ReportedNodeState view) {
+        return view.fenced() || guard.isTimerPauseOverdue();
+    }
+
     private Optional<Capture> begin(ReportedNodeState view, String stream) {
         if (view.replicationId().equals(stream)) {
             servedRunId = view.runId();
             return Optional.of(view)
-                    .filter(fenced -> view.role() == NodeRole.PRIMARY && view.fenced())
-                    .map(fenced -> copy(view, (server, store) -> BacklogTail.copy(server, store, stream)));
+                    .filter(stopped -> view.role() == NodeRole.PRIMARY && isStopped(view))
+                    .map(stopped -> copy(view, (server, store) -> BacklogTail.copy(server, store, stream)));
         }
         if (view.runId().equals(servedRunId) || view.synced()) {
             return Optional.empty();

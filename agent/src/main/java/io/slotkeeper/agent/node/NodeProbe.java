@@ -25,7 +25,7 @@ import java.util.Optional;
 public final class NodeProbe {
     /** The amount of state that a probe reads. */
     public enum Depth {
-        /** Reads the role, offset and key count, and sends the driver's light requests. Used for every heartbeat. */
+        /** Reads the role, offset, key count and expired timers, and sends the driver's light requests. Used for every heartbeat. */
         LIGHT,
         /**
          * Also reads the topology and the settings. Used when they may have changed, after commands, and once per
@@ -46,6 +46,7 @@ public final class NodeProbe {
     private Optional<ServerProcess> process = Optional.empty();
     private Optional<NodeProblem> unusable = Optional.empty();
     private long keys;
+    private long expiredTimers;
     private NodeConfig config = NodeConfig.DEFAULTS;
     private boolean fenced;
     private boolean syncHeld;
@@ -220,6 +221,10 @@ public final class NodeProbe {
                 replication.primaryAddress());
     }
 
+    long expiredTimers() {
+        return expiredTimers;
+    }
+
     int applyErrors() {
         return replication.isReplica() ? applyErrors.count() : 0;
     }
@@ -314,6 +319,7 @@ public final class NodeProbe {
         }
         holdsStartupData &= !replication.hasReplicatedData();
         keys = Keyspace.parse(replies.get(1).text()).keys();
+        expiredTimers = TimerRequests.expiredIn(replies.get(2));
         topology.readLight(requests.lightTopology(replies), replication);
         Map<String, String> reportedSettings = new HashMap<>();
         if (!details.isEmpty() || isFull(replies)) {

@@ -34,7 +34,8 @@ public final class NodeSockets {
 
     /** Creates the instance with the given connect timeout. Opens no connection. */
     public NodeSockets(Vertx vertx, Optional<RedisTls> tls, int connectMillis) {
-        NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(connectMillis);
+        NetClientOptions options =
+                new NetClientOptions().setTcpNoDelay(true).setTcpKeepAlive(true).setConnectTimeout(connectMillis);
         // Discard unsent data on close. Otherwise the kernel keeps retransmitting, and a recovered network could
         // deliver a minute-old EXEC.
         options.setSoLinger(0);

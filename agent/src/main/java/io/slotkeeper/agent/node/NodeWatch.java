@@ -43,6 +43,9 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
         /** Returns whether the node, if it is a primary, has a lease and is not being switched over. */
         boolean isConfirmedPrimary();
+
+        /** Returns whether an expired lease timer has paused the node's writes. */
+        boolean hasTimerExpired();
     }
 
     private final AgentOptions options;
@@ -81,8 +84,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.settings = settings;
         this.mode = mode;
         this.schedule = new ProbeSchedule(vertx, timing, this::tick);
-        this.syncGuard = new SyncGuardKeeper(
-                this, options.redis(), mode::fence, listener::isConfirmedPrimary, settings::isManaged);
+        this.syncGuard = new SyncGuardKeeper(this, options.redis(), mode::fence, listener, settings::isManaged);
         this.osProcess = new NodeProcess(vertx, options.timing(), this::onExitAlarm);
         this.shutdown = new ShutdownFence(this, settings, mode::fence, osProcess, this::server);
         this.exitWatch = new ProcessExitWatch(vertx, shutdown::checkLiveness, this::onProcessExit);
@@ -344,6 +346,11 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     /** Returns {@link ReplicationFacts#applyErrors}, more cheaply. */
     public int applyErrors() {
         return probe.applyErrors();
+    }
+
+    /** Returns the count of {@link TimerRequests#expiredIn} at the last probe. */
+    public long expiredTimers() {
+        return probe.expiredTimers();
     }
 
     private void onExitAlarm(NodeProcess.LivenessCheck check) {

@@ -3,8 +3,10 @@ package io.slotkeeper.agent.node;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.RenamedCommands;
 import io.slotkeeper.resp.RespWriter;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -98,23 +100,48 @@ final class Pipeline implements NodeCommands {
         return batch.promise.future();
     }
 
+    /**
+     * Sends two batches with one write, on a connection without pending requests. The replies to the first prove that the server has also read
+     * the second, which may block.
+     *
+     * @param onSecond receives the replies to the second batch
+     */
+    Future<List<NodeReply>> runBoth(
+            List<Request> first, List<Request> second, Handler<AsyncResult<List<NodeReply>>> onSecond) {
+        if (terminated) {
+            return Future.failedFuture(NodeLostException.unconnected(address));
+        }
+        RespWriter out = new RespWriter();
+        Batch head = new Batch(first.size());
+        Batch tail = new Batch(second.size());
+        tail.promise.future().onComplete(onSecond);
+        append(head, first, out);
+        append(tail, second, out);
+        write(out);
+        return head.promise.future();
+    }
+
+    void close() {
+        terminate(null);
+    }
+
     private void sendHeld() {
         while (!held.isEmpty()
                 && (unanswered.isEmpty() || !held.peek().requests.get(0).isLogin())) {
             HeldBatch next = held.remove();
-            send(next.batch, next.requests);
+            RespWriter out = new RespWriter();
+            append(next.batch, next.requests, out);
+            write(out);
         }
     }
 
-    private void send(Batch batch, List<Request> requests) {
+    private void append(Batch batch, List<Request> requests, RespWriter out) {
         unanswered.add(batch);
-        RespWriter out = new RespWriter();
         int index = 0;
         for (Request request : requests) {
             batch.keptBytes[index++] = request.keptBytes();
             append(request.as(renamed), out);
         }
-        write(out);
     }
 
     /** Appends a request in chunks, because the key names of one command may take megabytes. */

@@ -4,17 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The requests of a probe, and the positions of their replies. The order is: role and keys, the driver's light requests,
+ * The requests of a probe, and the positions of their replies. The order is: role, keys and command statistics, the driver's light requests,
  * its full requests, the statistics, the settings, and the process details. Each depth is a prefix of that list. Immutable.
  */
 final class ProbeRequests {
-    private static final List<Request> LIGHT = List.of(NodeRequests.INFO_REPLICATION, NodeRequests.INFO_KEYSPACE);
+    private static final List<Request> LIGHT =
+            List.of(NodeRequests.INFO_REPLICATION, NodeRequests.INFO_KEYSPACE, TimerRequests.STATISTICS);
     private static final Request STATS = NodeRequests.of("INFO", "stats");
     private static final List<Request> SETTINGS =
             List.of(NodeRequests.configGet("min-replicas-*"), NodeRequests.configGet("repl*"));
     private static final List<Request> PROCESS = List.of(
             NodeRequests.of("INFO", "server"),
-            NodeRequests.of("INFO", "commandstats"),
+            TimerRequests.STATISTICS,
             NodeRequests.configGet("logfile"),
             NodeRequests.configGet("dir"));
 

@@ -24,7 +24,7 @@ final class SyncGuardKeeper {
     private final NodeCommands node;
     private final RedisAddress address;
     private final Supplier<List<Request>> fence;
-    private final BooleanSupplier confirmedPrimary;
+    private final NodeWatch.Listener leases;
     private final BooleanSupplier managed;
     private final SyncGuardPolicy policy = new SyncGuardPolicy();
     private boolean changing;
@@ -36,13 +36,13 @@ final class SyncGuardKeeper {
             NodeCommands node,
             RedisAddress address,
             Supplier<List<Request>> fence,
-            BooleanSupplier confirmedPrimary,
+            NodeWatch.Listener leases,
             BooleanSupplier managed) {
         this.managed = managed;
         this.node = node;
         this.address = address;
         this.fence = fence;
-        this.confirmedPrimary = confirmedPrimary;
+        this.leases = leases;
     }
 
     /** Sets the parts of the boot guard that the probe has found missing. Called after every complete probe. */
@@ -104,9 +104,9 @@ final class SyncGuardKeeper {
 
     /** Applies the transition that a fresh view of the node calls for, if any. */
     void onView(ReportedNodeState nodeState, NodeProbe probe) {
-        boolean leased = confirmedPrimary.getAsBoolean();
-        SyncGuard next = policy.next(
-                new SyncGuardPolicy.View(nodeState, probe.isSyncRequested(), probe.hasPreviousStream(), leased));
+        boolean leased = leases.isConfirmedPrimary();
+        SyncGuard next = policy.next(new SyncGuardPolicy.View(
+                nodeState, probe.isSyncRequested(), probe.hasPreviousStream(), leased, leases.hasTimerExpired()));
         if (next != nodeState.syncGuard()) {
             change(
                     nodeState,
@@ -115,7 +115,7 @@ final class SyncGuardKeeper {
                             && info.isPrimary() == (nodeState.role() == NodeRole.PRIMARY)
                             && info.linkUp() == nodeState.linkUp()
                             && info.text("master_replid").equals(nodeState.replicationId())
-                            && leased == confirmedPrimary.getAsBoolean()
+                            && leased == leases.isConfirmedPrimary()
                             && (!nodeState.isStandalone() || managed.getAsBoolean()));
         }
     }

@@ -1,6 +1,5 @@
 package io.slotkeeper.agent.process;
 
-import io.slotkeeper.core.agent.CpuTimes;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import java.util.OptionalLong;

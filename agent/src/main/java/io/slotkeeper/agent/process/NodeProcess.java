@@ -1,7 +1,6 @@
 package io.slotkeeper.agent.process;
 
 import io.slotkeeper.agent.AgentTiming;
-import io.slotkeeper.core.agent.CpuTimes;
 import io.slotkeeper.core.detect.ProcessEvidence;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.vertx.core.Context;
@@ -216,6 +215,15 @@ public final class NodeProcess {
                 .otherwise(ProcessLiveness.RUNNING);
     }
 
+    /** Returns whether a signal or a debugger has stopped the process; false if that cannot be determined. Never fails. */
+    public Future<Boolean> isStopped(String runId) {
+        return processOf(runId)
+                .compose(process -> procWorkers.executeBlocking(() -> stat(process), false))
+                .map(stat -> stat.filter(seen -> Character.toUpperCase(seen.state()) == 'T')
+                        .isPresent())
+                .otherwise(false);
+    }
+
     private static ProcessLiveness livenessOf(IdentifiedProcess process) {
         try {
             return stat(process).map(ProcessStat::liveness).orElse(ProcessLiveness.EXITED);
@@ -230,12 +238,11 @@ public final class NodeProcess {
     }
 
     /** Returns the times of the process's main thread, which reads the commands, or {@link CpuTimes#UNKNOWN}. Never fails. */
-    public Future<CpuTimes> cpuTimes(String runId) {
+    private Future<CpuTimes> cpuTimes(String runId) {
         return processOf(runId)
                 .compose(process -> procWorkers
                         .executeBlocking(() -> readSchedStat(process), false)
-                        .map(sample ->
-                                new CpuTimes(sample.ranNanos(), process.waiting.update(sample), sample.runnable())))
+                        .map(sample -> new CpuTimes(sample.ranNanos(), process.waiting.update(sample))))
                 .otherwise(CpuTimes.UNKNOWN);
     }
 

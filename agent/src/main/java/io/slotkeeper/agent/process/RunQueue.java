@@ -20,7 +20,7 @@ record RunQueue(Path root) {
 
     /**
      * Returns the runnable threads per core; 0 if the values cannot be read, or if this process has raised priority and
-     * so runs first. Blocks.
+     * so runs first.
      */
     double runnablePerCore() {
         try {

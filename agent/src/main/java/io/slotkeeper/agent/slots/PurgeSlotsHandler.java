@@ -50,7 +50,11 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
      */
     private static final long REDIRECT_WAIT_MILLIS = 1100;
 
-    private static final Request INFO_CLIENTS = NodeRequests.of("INFO", "clients");
+    /** The agents' own blocked connections are lease timers. */
+    private static final Pattern BLOCKED_CLIENT =
+            Pattern.compile(" name=(?!slotkeeper-agent )[^\\n]* flags=[A-Za-z]*b");
+
+    private static final Request CLIENT_LIST = NodeRequests.of("CLIENT", "LIST", "TYPE", "normal");
 
     private final Vertx vertx;
     private final NodeCommands node;
@@ -72,7 +76,7 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
     @Override
     public Future<Outcome> handle(SlotCommand.PurgeSlots command, Validity validity) {
         long deadlineNanos = System.nanoTime() + command.maxMillis() * 1_000_000;
-        return node.run(NodeRequests.of("CLIENT", "LIST", "TYPE", "normal"))
+        return node.run(CLIENT_LIST)
                 .compose(clients -> killCopyConnections(clients.text(), command.slots()))
                 .compose(ended -> countAndPurge(command, validity, deadlineNanos))
                 .recover(Outcome::fromFailure);
@@ -140,8 +144,8 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
                     SlotSet.of(nonEmpty.stream()
                             .map(slot -> SlotRange.of(slot.slot()))
                             .toList()));
-            return node.run(INFO_CLIENTS)
-                    .compose(clients -> InfoReply.parse(clients.text()).number("blocked_clients", 0) > 0
+            return node.run(CLIENT_LIST)
+                    .compose(clients -> BLOCKED_CLIENT.matcher(clients.text()).find()
                             ? vertx.timer(REDIRECT_WAIT_MILLIS).<Void>mapEmpty()
                             : Future.<Void>succeededFuture())
                     .compose(waited -> validity.requireValid())

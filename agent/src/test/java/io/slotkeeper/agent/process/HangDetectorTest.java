@@ -2,7 +2,6 @@ package io.slotkeeper.agent.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.agent.CpuTimes;
 import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -110,7 +109,7 @@ class HangDetectorTest {
     private void sample(char state, long ticks, long millis) {
         detector.sample(
                 Optional.of(new ProcessStat(state, ProcessLiveness.RUNNING, ticks, 1)),
-                new CpuTimes(nanos(ranMillis), nanos(waitedMillis), state == 'R'),
+                new CpuTimes(nanos(ranMillis), nanos(waitedMillis)),
                 nanos(millis));
     }
 

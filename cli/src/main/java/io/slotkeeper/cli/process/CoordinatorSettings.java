@@ -4,6 +4,7 @@ import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.coordinator.Replacement;
 import io.slotkeeper.coordinator.notify.NotifyOptions;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
+import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.DisposableData;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.MigrationOptions;
@@ -135,7 +136,8 @@ public record CoordinatorSettings(
             Duration lease, boolean promotePartitioned, WriteSafety writeSafety, boolean uncleanRecovery) {
         /** Returns the flags' defaults, with the given write safety. */
         public static FencingSettings defaults(WriteSafety writeSafety) {
-            return new FencingSettings(Duration.ofSeconds(1), false, writeSafety, false);
+            return new FencingSettings(
+                    Duration.ofMillis(ControlOptions.DEFAULT_LEASE_MILLIS), false, writeSafety, false);
         }
     }
 }

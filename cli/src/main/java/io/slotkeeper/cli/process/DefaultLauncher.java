@@ -9,7 +9,6 @@ import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.options.ShardLoss;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -72,7 +71,7 @@ public final class DefaultLauncher implements ProcessLauncher {
                         cluster.backupMaxAge().toMillis(),
                         cluster.shardLoss().disposable()))
                 .withMigration(cluster.migration())
-                .withLeases(LeaseTiming.ofLease(cluster.fencing().lease().toMillis()));
+                .withLeaseMillis(cluster.fencing().lease().toMillis());
         return new CoordinatorOptions(
                 settings.id(),
                 settings.membership().host(),

@@ -11,6 +11,7 @@ import io.slotkeeper.cli.process.StartingServer;
 import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.coordinator.Replacement;
+import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.options.DisposableData;
 import io.slotkeeper.core.options.ForeignChangePolicy;
 import io.slotkeeper.core.options.SparePolicy;
@@ -156,12 +157,11 @@ public final class RunCoordinatorCommand extends ServerCommand {
     @Option(
             names = "--lease",
             paramLabel = "DURATION",
-            defaultValue = "1s",
+            defaultValue = ControlOptions.DEFAULT_LEASE_MILLIS + "ms",
             converter = DurationConverter.class,
-            description = "How long a primary may accept writes without a renewal, 250ms to 60s; use the same"
-                    + " value on all coordinators. An unreachable host fails over after about 1.3 leases. A value below"
-                    + " 500ms applies while a primary's renewals are prompt, and 1s applies otherwise."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description = "How long a primary may accept writes without a renewal, 50ms to 60s; use the same"
+                    + " value on all coordinators. An unreachable host fails over about 100ms after that. Leases lengthen"
+                    + " while renewals are late, and last at least 1s on servers with TLS. Default: ${DEFAULT-VALUE}.")
     Duration lease;
 
     @Option(

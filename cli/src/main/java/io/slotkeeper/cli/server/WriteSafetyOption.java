@@ -11,11 +11,12 @@ public final class WriteSafetyOption {
             paramLabel = "lease|strict|confirmed",
             defaultValue = "lease",
             converter = Converter.class,
-            description = "How writes are protected; use the same value on all coordinators. lease: the agent fences"
-                    + " an isolated primary; strict: also min-replicas-to-write, which acts after about 2 s even"
-                    + " without the agent, but pauses writes briefly if the only replica is lost; confirmed: like"
-                    + " lease, and writes that WAIT has confirmed survive every automatic failover."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description =
+                    "How writes are protected; use the same value on all coordinators. lease: an isolated primary stops"
+                            + " when its lease expires; strict: also min-replicas-to-write, which acts after about 2 s even"
+                            + " without a lease timer, but pauses writes briefly if the only replica is lost; confirmed: like"
+                            + " lease, and writes that WAIT has confirmed survive every automatic failover."
+                            + " Default: ${DEFAULT-VALUE}.")
     WriteSafety value;
 
     /** Returns the selected mode. */

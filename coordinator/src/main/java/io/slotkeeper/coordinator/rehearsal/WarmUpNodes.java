@@ -6,15 +6,11 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentIdentity;
-import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
-import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.GuardedCommand;
-import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -71,22 +67,6 @@ final class WarmUpNodes {
                 NodeProblem.NONE,
                 GuardStatus.NONE,
                 Optional.of(nodeState(index)));
-    }
-
-    /** Returns the heartbeat of the primary's agent under the lowest CPU limit. */
-    Heartbeat cpuLimitedHeartbeat(long nanos) {
-        AgentIdentity agent = identity(primary);
-        AgentLeaseStatus leaseStatus =
-                new AgentLeaseStatus(agent.name(), agent.instance(), 0, "", KillReason.NONE, 0, 1, Optional.empty());
-        return new Heartbeat(
-                FeatureLevel.LATEST,
-                report(primary, ProcessState.UP, nanos),
-                Optional.of(leaseStatus),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
     }
 
     /** Simulates the visible effect of a command, and returns the agent's reply. */

@@ -66,7 +66,6 @@ public final class WarmUpScenario {
             scenario.failover();
             scenario.switchover(round);
         }
-        scenario.simulateCpuLimit();
         return Math.toIntExact(scenario.state.map().shard("s1").orElseThrow().epoch() - 1);
     }
 
@@ -91,15 +90,6 @@ public final class WarmUpScenario {
                 round,
                 new PromotionRequest(
                         ElectionKind.SWITCHOVER, "s1", Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS)));
-    }
-
-    /**
-     * Exercises the code that extends leases under a CPU limit. In production that code runs when there is the least
-     * time for a slow first execution.
-     */
-    private void simulateCpuLimit() {
-        reportBoth();
-        receive(cluster.cpuLimitedHeartbeat(nanos));
     }
 
     private void reportBoth() {

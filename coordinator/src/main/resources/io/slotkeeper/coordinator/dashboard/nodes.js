@@ -25,6 +25,10 @@ const priority = (node) => (node?.priority ?? DEFAULT_PRIORITY) !== DEFAULT_PRIO
 const fullness = ({ memoryBytes, memoryLimitBytes }) =>
   memoryLimitBytes > 0 ? `${bytes(memoryBytes)} of ${bytes(memoryLimitBytes)} (${Math.floor((100 * memoryBytes) / memoryLimitBytes)} %)` : `${bytes(memoryBytes)} (no maxmemory limit)`;
 
+export const leaseText = ({ leaseMillis, silenceMillis }) => (silenceMillis < 0
+  ? "No replica's agent holds a lease timer on the primary. If its host becomes unreachable, it needs a forced failover."
+  : `The primary accepts writes for ${duration(leaseMillis)} without a lease renewal. If its host becomes unreachable, it is replaced after ${duration(silenceMillis)}.`);
+
 /** Everything that is known of a node. */
 function Details({ agent }) {
   const node = model.status.nodes.find((each) => each.agent === agent);
@@ -44,7 +48,7 @@ function Details({ agent }) {
     ['Keys', number(node.keys)],
     node.sentinels?.length > 0 && ['Sentinels', node.sentinels.join(', ')],
     role === 'replica' && ['Replication', lag(node)],
-    role === 'primary' && state?.leaseMillis > 0 && model.shards.some((each) => each.id === shard && managed(each)) && ['Lease', `The primary accepts writes for ${duration(state.leaseMillis)} without a lease renewal. If its host becomes unreachable, it is replaced after ${duration(state.silenceMillis)}.`],
+    role === 'primary' && state?.leaseMillis > 0 && model.shards.some((each) => each.id === shard && managed(each)) && ['Lease', leaseText(state)],
     ['Node ID', h('code', null, node.id)]];
   return h('dl', null, rows.filter(Boolean).map(([name, value]) => [h('dt', null, name), h('dd', null, value)]));
 }

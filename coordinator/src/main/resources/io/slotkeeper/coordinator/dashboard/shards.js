@@ -5,7 +5,7 @@ import { counted, duration, size, sum } from './format.js';
 import { show } from './dialog.js';
 import { advice, Button, Menu } from './menu.js';
 import { managed, model, standalone, unit, unitTitle } from './model.js';
-import { Node, Spare } from './nodes.js';
+import { leaseText, Node, Spare } from './nodes.js';
 import { colour } from './slots.js';
 import { ReasonCode } from './troubleshooting.js';
 import { custody, failover, pause, reassign, resume, switchover } from './actions.js';
@@ -70,7 +70,7 @@ function Card({ shard, index }) {
       h('h3', null, shard.id),
       h('span', { class: `badge ${mood}` }, word),
       !standalone() && h('span', { class: 'quiet' }, counted(size(shard.slots), 'slot')),
-      state?.leaseMillis > 0 && managed(shard) && model.status.phase !== 'observing' && h('span', { class: 'quiet', title: `The primary accepts writes for ${duration(state.leaseMillis)} without a lease renewal. If its host becomes unreachable, it is replaced after ${duration(state.silenceMillis)}.` }, `lease ${duration(state.leaseMillis)}`),
+      state?.leaseMillis > 0 && managed(shard) && model.status.phase !== 'observing' && h('span', { class: 'quiet', title: leaseText(state) }, `lease ${duration(state.leaseMillis)}`),
       shard.acks > 0 && h('span', { class: shard.inSync.length < shard.acks ? 'badge bad' : 'quiet', title: `A write is confirmed when WAIT ${shard.acks} returns at least ${shard.acks}.` }, `acks ${shard.acks}, ${shard.inSync.length} in sync`),
       paused && h('span', { class: 'badge busy' }, 'failovers paused'),
       h('span', { class: 'push' }),

@@ -51,6 +51,9 @@ class ReasonCodeCatalogTest {
             + " MIGRATION_STARTED SLOTS_MOVED MIGRATION_TAKEN_BACK SHARD_ADDED REPLICA_ADDED REPLICA_REMOVED"
             + " NODE_FORGOTTEN NODE_DOWN NODE_UP");
 
+    /** Codes that only a stored history of an earlier release has. */
+    private static final Set<String> STORED_ONLY = words("PRIMARY_KILLED LEASE_LONGER LEASE_SHORTER");
+
     /** The refusals that a failed automatic switchover records, in addition to those of an {@link AbortCode}. */
     private static final Set<RefusalCode> RECORDED_REFUSALS =
             Set.of(RefusalCode.NO_ELIGIBLE_REPLICA, RefusalCode.OPERATION_IN_PROGRESS, RefusalCode.OUTCOME_UNKNOWN);
@@ -59,6 +62,7 @@ class ReasonCodeCatalogTest {
     void catalogHasExactlyTheHistoryCodesOfTheSources() throws IOException {
         Set<String> codes = literals(CORE);
         codes.removeAll(NOT_IN_HISTORY);
+        codes.addAll(STORED_ONLY);
         codes.addAll(names(
                 AnalysisCode.values(),
                 SkipReason.values(),

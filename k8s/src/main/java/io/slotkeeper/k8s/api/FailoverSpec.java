@@ -11,7 +11,7 @@ import java.util.Objects;
 /**
  * The settings for failure detection and failover.
  *
- * @param leaseMillis how long a primary may accept writes without a lease renewal, 250 to 60000
+ * @param leaseMillis how long a primary may accept writes without a lease renewal, 50 to 60000
  * @param minIntervalMillis the minimum time between two failovers of the same shard, 0 to 3600000
  * @param promotePartitioned whether to fail over an unreachable primary although one of its replicas still reaches it
  * @param writeSafety how acknowledged writes are protected
@@ -24,11 +24,11 @@ import java.util.Objects;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FailoverSpec(
         @JsonPropertyDescription("How long a primary may accept writes without a lease renewal, in milliseconds."
-                + " The primary of a lost host is replaced after 1.3 s with 1000, and after 0.4 s with 250."
-                + " A value below 500 applies only while renewals are prompt, and 1000 applies otherwise.")
-        @Min(250)
+                + " The primary of a lost host is replaced about 100 ms after that."
+                + " Leases lengthen while renewals are late, and last at least 1000 ms with TLS.")
+        @Min(50)
         @Max(60_000)
-        @Default("1000")
+        @Default("150")
         Integer leaseMillis,
 
         @JsonPropertyDescription("Minimum time between two failovers of the same shard, in milliseconds.")
@@ -80,7 +80,7 @@ public record FailoverSpec(
     }
 
     public FailoverSpec {
-        leaseMillis = Objects.requireNonNullElse(leaseMillis, 1000);
+        leaseMillis = Objects.requireNonNullElse(leaseMillis, 150);
         minIntervalMillis = Objects.requireNonNullElse(minIntervalMillis, 1000);
         promotePartitioned = Objects.requireNonNullElse(promotePartitioned, false);
         writeSafety = Objects.requireNonNullElse(writeSafety, WriteSafety.Lease);

@@ -208,7 +208,7 @@ class InstallFilesTest {
                 refused("{storage: {storageClassName: fast}}", "$.spec.storage"),
                 refused("{auth: {}}", "$.spec.auth"),
                 refused("{whenDeleted: Keep}", "$.spec.whenDeleted"),
-                refused("{failover: {leaseMillis: 100}}", "$.spec.failover.leaseMillis"),
+                refused("{failover: {leaseMillis: 40}}", "$.spec.failover.leaseMillis"),
                 refused("{maintenanceWindows: [{start: '24:00', minutes: 5}]}", "$.spec.maintenanceWindows[0].start"),
                 refused("{shardz: 3}", "$.spec"),
                 refused("{migration: {keysPerSecond: 3000000000}}", "$.spec.migration.keysPerSecond"),

@@ -12,7 +12,6 @@ import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
@@ -33,8 +32,7 @@ import org.junit.jupiter.api.Test;
 /** Tests heartbeats between agents and coordinators  over real connections. */
 class HeartbeatsTest {
     private static final AgentIdentity AGENT = new AgentIdentity("a1", "i1", "", "127.0.0.1", 7000, 17_000);
-    private static final AgentLeaseStatus LEASE_STATUS =
-            new AgentLeaseStatus("a1", "i1", 1000, "", KillReason.NONE, 7, 0, Optional.empty());
+    private static final AgentLeaseStatus LEASE_STATUS = new AgentLeaseStatus("a1", "i1", 1000, 7, Optional.empty());
     private static final DataReport DATA = new DataReport("a1", "run", "history", Optional.empty(), 60, -1, 0, "");
     private static final NodeCondition CONDITION =
             NodeCondition.of("a1", "i1", Optional.empty(), Optional.empty(), Optional.empty());

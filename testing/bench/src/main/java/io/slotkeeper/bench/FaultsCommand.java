@@ -40,8 +40,8 @@ final class FaultsCommand implements Callable<Integer> {
             split = ",",
             converter = VariantConverter.class,
             description =
-                    "Systems to measure. slotkeeper-fast uses --lease 250ms, the other -fast variants a 1000 ms timeout, and"
-                            + " the rest their default. Default: slotkeeper,slotkeeper-fast,native-fast,native,sentinel-fast,sentinel.")
+                    "Systems to measure. slotkeeper-fast uses --lease 100ms and hz 100, native-fastest a 200 ms timeout, the other -fast variants a 1000 ms timeout, and"
+                            + " the rest their default. Default: slotkeeper,slotkeeper-fast,native-fastest,native-fast,native,sentinel-fast,sentinel.")
     List<Contender> variants;
 
     @Option(
@@ -64,7 +64,8 @@ final class FaultsCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "3",
             converter = Bounded.Rounds.class,
-            description = "Number of faults of each kind for native-fast and sentinel-fast. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Number of faults of each kind for the other systems with a short timeout. Default: ${DEFAULT-VALUE}.")
     int fastRounds;
 
     @Option(

@@ -10,7 +10,8 @@ import io.slotkeeper.bench.soak.CpuStress;
 import io.slotkeeper.bench.soak.SoakBench;
 import io.slotkeeper.bench.soak.SoakOutcome;
 import io.slotkeeper.commandline.DurationConverter;
-import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.options.ControlOptions;
+import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.testkit.net.Impairment;
 import io.slotkeeper.testkit.net.NetworkException;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class SoakCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             converter = DurationConverter.class,
             description = "The coordinators' --lease. The run begins when the leases have settled at this value. Needs"
-                    + " --mode processes, --delay or --loss. Default: 1s.")
+                    + " --mode processes, --delay or --loss. Default: 150ms.")
     Duration lease;
 
     @Option(
@@ -103,7 +104,7 @@ final class SoakCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--cpu-limit needs processes to limit: add --mode processes.");
         }
-        LeaseTiming timing = checked(this::timing);
+        long leaseMillis = checked(this::leaseMillis);
         Optional<Impairment> impairment = checked(this::impairment);
         if (lease != null && options.mode != LoadOptions.Mode.PROCESSES && impairment.isEmpty()) {
             throw new ParameterException(
@@ -113,11 +114,12 @@ final class SoakCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--cpu-limit cannot be combined with --delay or --loss.");
         }
         return options.output.measure(
-                (session, progress) -> run(session, options.layout().withLease(timing), impairment, progress));
+                (session, progress) -> run(session, options.layout().withLease(leaseMillis), impairment, progress));
     }
 
-    private LeaseTiming timing() {
-        return lease == null ? LeaseTiming.defaults() : LeaseTiming.ofLease(lease.toMillis());
+    private long leaseMillis() {
+        ControlOptions defaults = ControlOptions.of(new ClusterSettings(1, 1));
+        return (lease == null ? defaults : defaults.withLeaseMillis(lease.toMillis())).leaseMillis();
     }
 
     private Optional<Impairment> impairment() {
@@ -138,7 +140,7 @@ final class SoakCommand implements Callable<Integer> {
             BenchSession session, BenchSetup layout, Optional<Impairment> impairment, Consumer<String> progress) {
         int busy = burners == null ? 2 * Runtime.getRuntime().availableProcessors() : burners;
         OptionalDouble limit = cpuLimit == null ? OptionalDouble.empty() : OptionalDouble.of(cpuLimit);
-        Optional<LeaseTiming> settleAt = Optional.ofNullable(lease).map(given -> layout.lease());
+        Optional<Long> settleAt = Optional.ofNullable(lease).map(given -> layout.leaseMillis());
         SoakBench soak = new SoakBench(options.load(), new CpuStress(time, busy, limit), settleAt, progress);
         if (impairment.isPresent()) {
             progress.accept("creating hosts with " + impairment.get());

@@ -74,7 +74,7 @@ class BenchOptionsTest {
         "clients,--node-modules=missing,run npm install",
         "clients,--redisson=missing.jar,pass the jars",
         "soak,--for=0,use 1s or more",
-        "soak,--lease=100ms,it must be 250 to 60000 ms",
+        "soak,--lease=40ms,it must be 50 to 60000 ms",
         "soak,--lease=250ms,add --mode processes",
         "soak,--loss=51,use 0 to 50",
         "soak,--burners=257,use 0 to 256"

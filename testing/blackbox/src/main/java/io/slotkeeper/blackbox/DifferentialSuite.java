@@ -51,7 +51,7 @@ final class DifferentialSuite {
               --list              prints the selected incidents, and runs nothing
               --table             prints the results file as Markdown tables, and runs nothing
 
-            The exit code is 0 if each selected comparison has passed or is a known failure, 1 if not, and 2 if the suite
+            The exit code is 0 if each selected comparison has passed, 1 if not, and 2 if the suite
             could not start. Without slotkeeper in --manager, it is 0 if all selected runs could be measured.
             """;
 
@@ -104,9 +104,7 @@ final class DifferentialSuite {
             return runs.stream().map(measurements::of).allMatch(Measurement::measured);
         }
         out.println("\n" + new Report(comparisons()).summary());
-        return comparisons().stream()
-                .map(Comparison::result)
-                .allMatch(Set.of(Result.PASSED, Result.KNOWN_FAILURE)::contains);
+        return comparisons().stream().map(Comparison::result).allMatch(Result.PASSED::equals);
     }
 
     private boolean isPending(Run run) {

@@ -66,7 +66,9 @@ final class Program implements AutoCloseable {
         await("'" + text + "' in " + log)
                 .atMost(TIMEOUT)
                 .until(() -> !process.isAlive() || output().indexOf(text, from) >= 0);
-        assertThat(output().substring(from)).as(log.toString()).contains(text);
+        assertThat(output().substring(from))
+                .as("the end of %s, which has%n%s", log, output())
+                .contains(text);
     }
 
     int awaitExit(Duration timeout) {

@@ -11,6 +11,7 @@ import io.slotkeeper.client.jedis.JedisAdapter;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.testkit.RedisProbe;
+import io.slotkeeper.testkit.RedisServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -142,14 +143,20 @@ class ApplicationsIT {
         }
     }
 
-    /** Every thread with a command on the frozen primary blocks until the agent kills the process. */
+    /** Every thread with a command on the frozen primary blocks until the primary is replaced. */
     @Test
     void applicationsSeeNoErrorWhenAPrimaryHangs(SystemCluster cluster) {
         try (Applications applications = Applications.start(cluster)) {
             applications.assertTolerates("SIGSTOP of a primary", MAX_OUTAGE.multipliedBy(2), () -> {
                 long entries = cluster.historyEnd();
-                cluster.server(cluster.primary("s2")).sigstop();
-                cluster.awaitHistory(entries, "s2", "PRIMARY_ACTIVATED", "PRIMARY_HUNG");
+                RedisServer primary = cluster.server(cluster.primary("s2"));
+                primary.sigstop();
+                try {
+                    cluster.awaitHistory(entries, "s2", "PRIMARY_ACTIVATED", "PRIMARY_HUNG");
+                    applications.awaitReplies();
+                } finally {
+                    primary.sigcontUnlessKilled();
+                }
                 cluster.heal();
             });
         }

@@ -1,9 +1,11 @@
 package io.slotkeeper.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,20 +21,23 @@ class ClockStepIT {
     @TempDir
     Path directory;
 
+    /** To a server, a step forwards looks like a paused machine. The stall guard may disconnect both writers at each of the two. */
     @Test
-    void nothingIsDecidedByTheWallClock() {
+    void noFailoverIsDecidedByTheWallClock() {
         Optional<WallClock> found = WallClock.in(directory);
         assumeThat(found).as("libfaketime; install the package faketime").isPresent();
         WallClock clock = found.orElseThrow();
         SystemOptions options =
                 SystemOptions.of("clock", 1, 1).withBinary(clock.redis()).inOneJvm();
         try (SystemCluster cluster = SystemCluster.start(options)) {
-            ClusterChecks.assertUndisturbed(cluster, () -> {
+            Map<String, Long> errors = ClusterChecks.errorsWithoutChange(cluster, () -> {
                 for (Duration ahead : new Duration[] {STEP, STEP.negated(), Duration.ZERO}) {
                     clock.set(ahead);
                     Await.sleepUntilElapsed(System.nanoTime(), OBSERVATION_TIME);
                 }
             });
+
+            assertThat(errors).isIn(Map.of(), Map.of("connection", 2L), Map.of("connection", 4L));
         }
     }
 }

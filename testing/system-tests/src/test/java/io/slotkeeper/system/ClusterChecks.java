@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.HostAndPort;
 
@@ -43,6 +44,12 @@ final class ClusterChecks {
      * not change.
      */
     static void assertUndisturbed(SystemCluster cluster, Runnable disturbance) {
+        assertThat(errorsWithoutChange(cluster, disturbance)).isEmpty();
+    }
+
+    /** Runs a disturbance with two writers, checks that no write is lost and the topology stays, and returns their errors by kind. */
+    static Map<String, Long> errorsWithoutChange(SystemCluster cluster, Runnable disturbance) {
+        Map<String, Long> errors;
         cluster.awaitIdle();
         long version = agreedVersion(cluster);
         long history = cluster.historyEnd();
@@ -51,15 +58,16 @@ final class ClusterChecks {
             disturbance.run();
             load.awaitMore(200, SystemCluster.SOON);
             History writes = load.stop();
-            assertThat(writes.errors()).isEmpty();
+            errors = writes.errors();
             assertThat(new HistoryChecker(cluster.addresses()).check(writes).clean())
                     .isTrue();
         }
         assertThat(cluster.version()).isEqualTo(version);
         assertThat(cluster.history(history))
-                .as("history events; a slow machine may lengthen leases and record decisions not to act")
+                .as("history events; a slow machine may record decisions not to act")
                 .extracting(entry -> entry.path("event").asText())
-                .isSubsetOf("DECISION_NOTED", "LEASE_CHANGED");
+                .isSubsetOf("DECISION_NOTED");
+        return errors;
     }
 
     /** Returns the leader's slot map version once all running coordinators have it. A follower can lag briefly. */

@@ -169,15 +169,8 @@ class CoordinatorGroupIT {
                         LongStream.rangeClosed(version + 1, last).boxed().toList());
         assertThat(cluster.history(history))
                 .extracting(entry -> entry.path("code").asText())
-                .as(
-                        "a new primary may get full syncs enabled; a slow machine may lengthen leases and time out a switchover")
-                .isSubsetOf(
-                        "REQUESTED_BY",
-                        "SWITCHOVER_REQUESTED",
-                        "SWITCHOVER_TIMED_OUT",
-                        "SYNC_HELD",
-                        "LEASE_LONGER",
-                        "LEASE_SHORTER");
+                .as("a new primary may get full syncs enabled; a slow machine may time out a switchover")
+                .isSubsetOf("REQUESTED_BY", "SWITCHOVER_REQUESTED", "SWITCHOVER_TIMED_OUT", "SYNC_HELD");
     }
 
     /** The leader's reply can reach the follower before the log record that it refers to. */

@@ -53,10 +53,7 @@ final class HealthAssertions {
         });
     }
 
-    /**
-     * Checks that no node is fenced. A late lease renewal fences a node briefly. The nodes are queried directly,
-     * because heartbeats are late then too.
-     */
+    /** Checks that no node is fenced. The nodes are queried directly, because heartbeats may be late. */
     void assertNoneFenced() {
         for (String agent : cluster.agents().names()) {
             try (RedisProbe probe = cluster.probe(agent)) {

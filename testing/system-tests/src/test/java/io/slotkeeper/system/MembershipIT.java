@@ -119,7 +119,7 @@ class MembershipIT {
                         defaults.desiredSize(),
                         new DetectionSettings(HEARTBEAT_TIMEOUT_MILLIS, 0, 50),
                         defaults.failover(),
-                        defaults.leases(),
+                        ControlOptions.DEFAULT_LEASE_MILLIS,
                         defaults.policies(),
                         false,
                         0,

@@ -48,7 +48,7 @@ class ProcessFaultsIT {
         }
     }
 
-    /** The agent kills the frozen primary before a replica is promoted, so SIGCONT cannot wake it. */
+    /** The primary wakes up after its replacement, and must acknowledge none of the queued writes. */
     @FaultTest
     void aPrimaryIsFrozenWhileWritesOfManyClientsAreQueued(SystemCluster cluster) {
         try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica("s1")) {

@@ -92,14 +92,14 @@ class StandaloneIT implements PrintLogs.Source {
     }
 
     @Test
-    void aFrozenPrimaryIsKilledAndReplaced() {
+    void aFrozenPrimaryIsReplaced() {
         try (FaultWorkload workload = FaultWorkload.start(cluster).writeToReplica(GROUP)) {
             RedisServer primary = cluster.server(workload.primary(GROUP));
             long fault = System.nanoTime();
             primary.sigstop();
 
             workload.awaitReplicaWritable(GROUP, fault);
-            Await.until(SOON, () -> "the agent has killed the frozen primary", () -> !primary.isAlive());
+            primary.sigcontUnlessKilled();
             workload.allowLoss(GROUP, fault);
             workload.verify();
         }
@@ -144,7 +144,11 @@ class StandaloneIT implements PrintLogs.Source {
         Await.asserted(SOON, () -> {
             try (RedisProbe primary = cluster.probe(cluster.primary(GROUP))) {
                 assertThat(primary.command("PUBSUB", "NUMSUB", "news")).isEqualTo(List.of("news", 1L));
-                assertThat(primary.info("blocked_clients")).isEqualTo("1");
+                assertThat(((String) primary.command("CLIENT", "LIST")).lines())
+                        .filteredOn(client -> client.contains(" cmd=blpop "))
+                        .singleElement()
+                        .asString()
+                        .contains(" flags=b ");
             }
         });
     }

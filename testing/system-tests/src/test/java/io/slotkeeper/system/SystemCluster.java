@@ -280,10 +280,7 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
         }
     }
 
-    /**
-     * Restarts stopped processes, like a supervisor. Callers repeat this, because an agent kills a node whose fence is
-     * not confirmed in time, even a node that has just started.
-     */
+    /** Restarts stopped processes, like a supervisor. */
     void startMissing() {
         agents.startMissing();
         coordinators.startMissing();

@@ -15,7 +15,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -60,7 +59,7 @@ final class ConfirmingConnection extends Connection {
     private record Reply(Object value, boolean mayHaveWritten) {}
 
     private ConfirmingConnection(HostAndPort address, JedisClientConfig config, Settings settings) {
-        super(new DefaultJedisSocketFactory(address, config), config);
+        super(new KeepAliveSockets(address, config), config);
         this.address = address.toString();
         this.settings = settings;
     }

@@ -56,7 +56,7 @@ final class NodeConnectionFactory extends ConnectionFactory {
             JedisClientConfig config,
             Optional<ConfirmingConnection.Settings> confirming,
             Executor background) {
-        super(address, config);
+        super(new KeepAliveSockets(address, config), config);
         this.address = address;
         this.config = config;
         this.confirming = confirming;

@@ -48,6 +48,7 @@ final class ChannelHandlers implements NettyCustomizer {
 
     @Override
     public void afterChannelInitialized(Channel channel) {
+        ChannelTimeouts.applyTo(channel);
         delegate.afterChannelInitialized(channel);
         ChannelHandlerContext commands = channel.pipeline().context(CommandHandler.class);
         if (commands != null) {

@@ -3,9 +3,11 @@ package io.slotkeeper.client.vertx;
 import io.slotkeeper.client.Node;
 import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
+import io.slotkeeper.client.TcpTimeouts;
 import io.slotkeeper.net.UrlAuthority;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClientOptions;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisClientType;
 import io.vertx.redis.client.RedisOptions;
@@ -56,7 +58,7 @@ final class NodeClients {
     NodeClients(Vertx vertx, SlotMapSubscription slots, RedisOptions options, boolean selectsDatabase) {
         this.vertx = vertx;
         this.slots = slots;
-        this.options = new RedisOptions(options).setType(RedisClientType.STANDALONE);
+        this.options = withTcpTimeouts(options).setType(RedisClientType.STANDALONE);
         this.seedUri = URI.create(options.getEndpoint());
         this.database = selectsDatabase ? seedUri.getRawPath() : "";
         synchronized (this) {
@@ -116,6 +118,15 @@ final class NodeClients {
                         () -> new RedisStandaloneConnectOptions(optionsFor(
                                 UrlAuthority.connectable(URI.create(endpoint)).toString())),
                         false));
+    }
+
+    /** Returns a copy with keepalive and a TCP user timeout. Vert.x has no option for the keepalive's intervals. */
+    static RedisOptions withTcpTimeouts(RedisOptions options) {
+        NetClientOptions net = new NetClientOptions(options.getNetClientOptions()).setTcpKeepAlive(true);
+        if (net.getTcpUserTimeout() == 0) {
+            net.setTcpUserTimeout(TcpTimeouts.USER_TIMEOUT_MILLIS);
+        }
+        return new RedisOptions(options).setNetClientOptions(net);
     }
 
     private RedisOptions optionsFor(String endpoint) {

@@ -47,7 +47,8 @@ final class VertxClusterClient {
         this.slots = slots;
         this.seed = options.getEndpoint();
         this.cacheMillis = Math.max(1, options.getTopologyCacheTTL());
-        this.client = Redis.createClient(vertx, new RedisOptions(options).setType(RedisClientType.CLUSTER));
+        this.client =
+                Redis.createClient(vertx, NodeClients.withTcpTimeouts(options).setType(RedisClientType.CLUSTER));
     }
 
     /** Returns the client without touching its topology cache. */

@@ -6,6 +6,7 @@ import io.slotkeeper.core.protocol.PeerLeaseReply;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * What a {@link NodeGuard} needs from its server, the server's host and the other agents. The server executes requests
@@ -37,10 +38,27 @@ public interface GuardedNode {
     /** Ends the server's {@code CLIENT PAUSE}. */
     void unpause(Runnable onFailure);
 
-    /** Reports how long the process has run and has waited for a CPU, or {@link CpuTimes#UNKNOWN}. */
-    void measureCpuWait(String runId, Consumer<CpuTimes> onResult);
+    /** Returns how many lease timers had expired at the last probe, since writes last resumed. */
+    long expiredTimers();
 
-    void kill(LeaseEffect.Kill kill);
+    /**
+     * Pauses writes indefinitely.
+     *
+     * @param counted whether the server counts this as an expired timer
+     */
+    void pauseWrites(boolean counted);
+
+    /**
+     * Reads the count of expired timers again. If it passes the test, ends the pause and deducts that count. The server is probed after the
+     * result has been reported.
+     */
+    void resumeWrites(LongPredicate test, Consumer<Boolean> onResult);
+
+    /** Ends the pause of a fenced server, and closes all client connections. The count of expired timers stays. */
+    void dismissClients();
+
+    /** Called when the leader needs a heartbeat at once. */
+    void onTimersChanged();
 
     /** Asks another agent for a peer lease. There may be no reply. */
     void requestPeerLease(LeasePeer peer, PeerLeaseRequest request, Consumer<PeerLeaseReply> onReply);

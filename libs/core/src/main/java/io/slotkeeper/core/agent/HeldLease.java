@@ -3,6 +3,7 @@ package io.slotkeeper.core.agent;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +16,12 @@ import java.util.OptionalLong;
  *
  * <ul>
  *   <li>the agent sent a heartbeat that the leader acknowledged;
- *   <li>the agent sent a peer lease request that all replicas' agents granted;
+ *   <li>the agent sent a peer lease request that all peers granted;
  *   <li>the agent read the newest command to promote the node.
  * </ul>
+ *
+ * <p>A process that has had a grant needs peer leases only from the holders of its timers. Without a holder nothing can replace it, so its
+ * lease does not expire. A new process needs all replicas, because any of them may have data that it lacks.
  */
 final class HeldLease {
     private LeaseTiming timing;
@@ -30,6 +34,12 @@ final class HeldLease {
     private boolean hasLease;
     private long expiryNanos;
     private final PeerLeaseRequester peerLeases = new PeerLeaseRequester();
+    private List<LeasePeer> allPeers = List.of();
+    private Optional<LeaseGrant.Timers> timers = Optional.empty();
+
+    /** Whether the last grant came from a leader that knows no timers, and so relies on none. */
+    private boolean withoutTimers;
+
     private Optional<Guard> promotion = Optional.empty();
 
     HeldLease(LeaseTiming timing) {
@@ -46,8 +56,17 @@ final class HeldLease {
         term = grant.term();
         grantedSentNanos = grant.sentNanos();
         timing = grant.timing();
-        peerLeases.replicas(grant.peers());
-        extendLease(grant.sentNanos() + timing.leaseNanos());
+        allPeers = grant.peers();
+        timers = grant.timers();
+        withoutTimers = timers.isEmpty();
+        peerLeases.replicas(allPeers.stream()
+                .filter(peer -> timers.map(known -> known.holders().contains(peer.node()))
+                        .orElse(true))
+                .toList());
+        // Timers lengthen under load. No automatic failover precedes their expiry, so an earlier pause would only delay
+        // writes.
+        long timerNanos = timers.map(LeaseGrant.Timers::millis).orElse(0L) * 1_000_000;
+        extendLease(grant.sentNanos() + Math.max(timing.leaseNanos(), timerNanos));
         return true;
     }
 
@@ -58,6 +77,7 @@ final class HeldLease {
     void onRole(boolean primary, long now) {
         if (wasPrimary && !primary) {
             demotedNanos = OptionalLong.of(now);
+            timers = Optional.empty();
         }
         wasPrimary = primary;
     }
@@ -78,17 +98,17 @@ final class HeldLease {
         }
         promotion = Optional.of(guard);
         timing = promote.timing();
-        peerLeases.replicas(List.of());
+        allPeers = List.of();
+        timers = Optional.empty();
+        peerLeases.replicas(allPeers);
         extendLease(promote.readNanos() + timing.leaseNanos());
         return true;
     }
 
-    /** Returns a request for a peer lease if one is due, because the lease is about to expire or for a warm-up. */
+    /** Returns a request for a peer lease if one is due, because the lease is about to expire. */
     Optional<? extends LeaseEffect> requestPeerLeaseIfDue(NodeId node, String runId, long now) {
         boolean due = !hasLease || now - (expiryNanos - timing.askBeforeNanos()) >= 0;
-        return due || peerLeases.needsWarmUp(timing)
-                ? peerLeases.requestIfDue(node, runId, timing, now)
-                : Optional.empty();
+        return due ? peerLeases.requestIfDue(node, runId, timing, now) : Optional.empty();
     }
 
     void onPeerReply(LeaseEvent.PeerReplied reply) {
@@ -98,6 +118,8 @@ final class HeldLease {
     /** Drops the lease, because its process is down. */
     void drop() {
         hasLease = false;
+        timers = Optional.empty();
+        peerLeases.replicas(allPeers);
         peerLeases.reset();
     }
 
@@ -124,7 +146,22 @@ final class HeldLease {
     }
 
     boolean isValid(long now) {
-        return hasLease && now - expiryNanos < 0;
+        return isUnlimited() || (hasLease && now - expiryNanos < 0);
+    }
+
+    boolean isUnlimited() {
+        return timers.filter(known -> known.holders().isEmpty()).isPresent();
+    }
+
+    Optional<LeaseGrant.Timers> timers() {
+        return timers;
+    }
+
+    /** Returns the peers whose timers may justify a failover; empty if no leader has listed them. */
+    Optional<List<LeasePeer>> holders() {
+        return withoutTimers || isUnlimited()
+                ? Optional.of(List.of())
+                : Optional.of(peerLeases.peers()).filter(peers -> !peers.isEmpty());
     }
 
     long nextCheckNanos(long now) {

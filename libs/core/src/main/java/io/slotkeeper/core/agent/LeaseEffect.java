@@ -1,7 +1,6 @@
 package io.slotkeeper.core.agent;
 
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
@@ -16,8 +15,8 @@ public sealed interface LeaseEffect {
     record RequestPeerLease(long round, List<LeasePeer> peers, NodeId primary, String runId, LeaseTiming timing)
             implements LeaseEffect {
         /** Builds the request for one peer. */
-        public PeerLeaseRequest request(LeasePeer peer, boolean fenced, DataTracker data) {
-            return fenced
+        public PeerLeaseRequest request(LeasePeer peer, boolean stopped, DataTracker data) {
+            return stopped
                     ? new PeerLeaseRequest(
                             round,
                             peer.node(),
@@ -39,16 +38,8 @@ public sealed interface LeaseEffect {
      */
     record Refence() implements LeaseEffect {}
 
-    /** Measures how long the process has waited for a CPU. The result arrives as a {@link LeaseEvent.CpuWaitMeasured}. */
-    record MeasureCpuWait(String runId) implements LeaseEffect {}
-
-    /** Kills the process, because it has not confirmed its fence in time. */
-    record Kill(String runId, KillReason reason) implements LeaseEffect {}
-
-    /**
-     * Ends the server's {@code CLIENT PAUSE}, which a fence has replaced, unless the leader has requested a new pause.
-     */
-    record Unpause() implements LeaseEffect {}
+    /** Pauses writes as an expired lease timer does; see {@link TimerPause}. */
+    record Pause() implements LeaseEffect {}
 
     /** Lifts the fence, so that the node accepts writes again. */
     record Unfence(Permit<Facts.Reopen> permit) implements LeaseEffect {}

@@ -21,8 +21,10 @@ public sealed interface LeaseEvent {
      * @param primary whether the node is a primary that owns slots
      * @param fenced whether the node is fenced
      * @param empty whether the node has no keys, or may lack keys that its previous process had
+     * @param timerExpired whether the node has a {@link TimerPause}
      */
-    record NodeProbed(NodeId id, String runId, boolean primary, boolean fenced, boolean empty) implements LeaseEvent {}
+    record NodeProbed(NodeId id, String runId, boolean primary, boolean fenced, boolean empty, boolean timerExpired)
+            implements LeaseEvent {}
 
     /** The node's process is down. */
     record NodeDown() implements LeaseEvent {}
@@ -41,18 +43,11 @@ public sealed interface LeaseEvent {
      */
     record FenceCommanded(long epoch) implements LeaseEvent {}
 
-    /**
-     * The leader has paused writes on the node. If the leader has not ended the pause by {@code untilNanos}, the node
-     * must be fenced.
-     *
-     * @param graceNanos how much longer the server's own {@code CLIENT PAUSE} lasts; see
-     *     {@link LeaseKeeper#pauseGraceNanos}
-     */
-    record WritesPaused(long untilNanos, long graceNanos) implements LeaseEvent {
-        public WritesPaused(long untilNanos) {
-            this(untilNanos, 0);
-        }
-    }
+    /** Like {@link FenceCommanded}, but the node does not answer, so the keeper has to send the fence until it does. */
+    record FenceRequired(long epoch) implements LeaseEvent {}
+
+    /** The leader has paused writes on the node. If the leader has not ended the pause by {@code untilNanos}, the node must be fenced. */
+    record WritesPaused(long untilNanos) implements LeaseEvent {}
 
     /** The leader has ended the write pause. */
     record WritesResumed() implements LeaseEvent {}
@@ -68,7 +63,4 @@ public sealed interface LeaseEvent {
      * is unknown.
      */
     record FenceCompleted(boolean done) implements LeaseEvent {}
-
-    /** A {@link LeaseEffect.MeasureCpuWait} has completed. */
-    record CpuWaitMeasured(String runId, CpuTimes times) implements LeaseEvent {}
 }

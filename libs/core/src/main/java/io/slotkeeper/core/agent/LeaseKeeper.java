@@ -4,9 +4,11 @@ import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The agent's side of leases: decides whether the agent's node may accept writes. This is a state machine,
@@ -18,12 +20,11 @@ import java.util.List;
  * without replicas
  * primary with replicas        valid                          let the node serve
  *                              expires within ask-before      request a peer lease from all replicas' agents
- *                              expired                        fence the node; keep requesting peer leases
- *                              expired, fence not confirmed   kill the node after the fence timeout
- *                              expired, and noticed more      wait briefly for a lease, then fence: the agent
- *                              than fence-within too late     was stalled ("The gap" in docs/safety.md)
+ *                              expired                        pause writes; keep requesting peer leases
+ *                              expired for three seconds, or  fence the node
+ *                              the process never had one
  *                              valid again                    lift the keeper's own fence, never a leader's
- * primary that has not         expired                        fence and kill, as without the leader's command
+ * primary that has not         expired                        fence, as without the leader's command
  * confirmed a leader's fence
  * primary whose fence was      any                            restore the fence
  * lifted outside Slotkeeper
@@ -35,13 +36,23 @@ import java.util.List;
  * ended it                                                    have changed owner
  * </pre>
  *
- * <p>{@link FenceEscalation} describes the fence timeout. A restarted process has lost its write pause, or the fence
- * that replaced it, so its pause counts as expired at once.
+ * <p>A restarted process has lost its write pause, or the fence that replaced it,
+ * so its pause counts as expired at once.
  *
  * <p>{@link HeldLease} describes when a lease expires. The keeper starts to enforce leases with the first lease,
  * promote command or fence command. Until then it cannot know whether Slotkeeper manages the node.
  */
 public final class LeaseKeeper {
+    private static final long CHECK_INTERVAL_NANOS = 100_000_000;
+
+    /** Outlasts the election of a leader. Counted in checks, so that the time for which the agent itself stalls does not count. */
+    private static final int PAUSED_CHECKS = 30;
+
+    private enum Fencing {
+        NONE,
+        SENT,
+        CONFIRMED
+    }
 
     private final List<LeaseEffect> effects = new ArrayList<>();
     private final HeldLease lease;
@@ -55,8 +66,16 @@ public final class LeaseKeeper {
     /** Whether the shard has no replicas. */
     private boolean hasNoReplicas;
 
-    private final Fencing fencing = new Fencing();
-    private final StallTracker stalls = new StallTracker();
+    private Fencing fencing = Fencing.NONE;
+
+    /** Whether the node has a {@link TimerPause}. The keeper lifts no fence until the holders have consented to its end. */
+    private boolean timerExpired;
+
+    /** The number of checks for which an expired lease still only pauses writes. */
+    private int pausedChecksLeft;
+
+    private long nextCheckNanos;
+    private long probedNanos;
 
     private boolean fencedByLeader;
     /** Whether the node has not confirmed a leader's fence yet, and may still be using its lease. */
@@ -67,8 +86,6 @@ public final class LeaseKeeper {
     /** Whether the fence replaces a write pause that has expired. */
     private boolean fencedByPause;
 
-    private final LateExpiry lateExpiry = new LateExpiry(stalls);
-    private final FenceEscalation escalation = new FenceEscalation(fencing, stalls, lateExpiry, restarts, pause);
     private final LiftedFence lifted = new LiftedFence();
 
     /**
@@ -83,7 +100,6 @@ public final class LeaseKeeper {
     /** Processes one event and returns the effects to perform, in order. */
     public List<LeaseEffect> step(LeaseEvent event, long now) {
         effects.clear();
-        stalls.onRun(now);
         if (event instanceof LeaseEvent.Granted grant) {
             onGranted(grant.grant());
         } else if (event instanceof LeaseEvent.NodeProbed probe) {
@@ -94,19 +110,18 @@ public final class LeaseKeeper {
             onPromoted(promote, now);
         } else if (event instanceof LeaseEvent.FenceCommanded ordered) {
             onFenceCommand(ordered.epoch());
+        } else if (event instanceof LeaseEvent.FenceRequired required) {
+            onFenceCommand(required.epoch());
+            fence(now);
         } else if (event instanceof LeaseEvent.UnfenceCommanded) {
             forgetFence();
         } else if (event instanceof LeaseEvent.PeerReplied answer) {
             lease.onPeerReply(answer);
         } else if (event instanceof LeaseEvent.FenceCompleted ended) {
             if (ended.done()) {
-                fencing.onConfirmed();
+                fencing = fencing == Fencing.SENT ? Fencing.CONFIRMED : fencing;
                 leaderFencePending = false;
             }
-        } else if (event instanceof LeaseEvent.CpuWaitMeasured measurement) {
-            escalation
-                    .onCpuWaitMeasured(measurement, runId, lease.timing(), now)
-                    .ifPresent(effects::add);
         } else {
             onPauseEvent(event);
         }
@@ -117,23 +132,23 @@ public final class LeaseKeeper {
     private void onFenceCommand(long epoch) {
         // A leader manages this node, so the node's next process must not serve without a lease.
         enforcesLease = true;
-        leaderFencePending |= lease.exists() && !fencedByLeader && !fencing.isConfirmed();
+        leaderFencePending |= lease.exists() && !fencedByLeader && fencing != Fencing.CONFIRMED;
         fencedByLeader = true;
         fencedByPause = false;
         fenceEpoch = Math.max(fenceEpoch, epoch);
-        lateExpiry.reset();
+        pausedChecksLeft = 0;
     }
 
     private void forgetFence() {
         fencedByLeader = false;
         leaderFencePending = false;
         fencedByPause = false;
-        fencing.end();
+        fencing = Fencing.NONE;
     }
 
     private void onPauseEvent(LeaseEvent event) {
         if (event instanceof LeaseEvent.WritesPaused ordered) {
-            pause.begin(ordered.untilNanos(), ordered.graceNanos());
+            pause.begin(ordered.untilNanos());
         } else if (event instanceof LeaseEvent.WritesResumed) {
             pause.end();
             if (fencedByPause) {
@@ -141,7 +156,7 @@ public final class LeaseKeeper {
                 // lease lifts.
                 fencedByPause = false;
                 fencedByLeader = false;
-                fencing.markFenced();
+                fencing = Fencing.CONFIRMED;
             }
         }
     }
@@ -151,6 +166,7 @@ public final class LeaseKeeper {
      *
      * <ul>
      *   <li>The primary has replicas, and no valid lease.
+     *   <li>A lease timer has expired, and its holders have not consented yet.
      *   <li>The keeper has not received its first lease yet, because the command could come from a leader that was
      *       deposed long ago.
      *   <li>The command's shard epoch is not above the fence's. Such a command was sent before the fence, and was
@@ -160,7 +176,8 @@ public final class LeaseKeeper {
      * @param epoch the shard epoch of the command
      */
     public boolean mayUnfence(long epoch, long now) {
-        return !primary || (epoch > fenceEpoch && enforcesLease && (hasNoReplicas || lease.isValid(now)));
+        return !primary
+                || (epoch > fenceEpoch && enforcesLease && !timerExpired && (hasNoReplicas || lease.isValid(now)));
     }
 
     /**
@@ -177,14 +194,6 @@ public final class LeaseKeeper {
         return enforcesLease;
     }
 
-    /**
-     * Returns how much longer than usual the server's own {@code CLIENT PAUSE} should last. During that time the server
-     * is not killed for an unconfirmed fence. In return, writes wait that much longer if the agent crashes.
-     */
-    public long pauseGraceNanos() {
-        return hasNoReplicas ? AgentCommand.PauseWrites.GRACE_MILLIS * 1_000_000 : 0;
-    }
-
     /** Returns the lease timing that the keeper currently uses. */
     public LeaseTiming timing() {
         return lease.timing();
@@ -197,12 +206,35 @@ public final class LeaseKeeper {
 
     /** Returns whether the node is fenced or is being fenced, by this keeper or by a leader's command. */
     public boolean isFenced() {
-        return !fencing.isNone() || fencedByLeader;
+        return fencing != Fencing.NONE || fencedByLeader;
     }
 
     /** Returns whether the node is being fenced and has not confirmed the fence yet. */
     public boolean isFencing() {
-        return fencing.isPending();
+        return fencing == Fencing.SENT;
+    }
+
+    /** Returns the peers whose consent ends a {@link TimerPause}; empty while the node may not serve, or no leader has listed them. */
+    Optional<List<LeasePeer>> timerHolders(long now) {
+        boolean inCutover = lease.timers().filter(LeaseGrant.Timers::inCutover).isPresent();
+        return lease.holders()
+                .or(() -> Optional.of(List.<LeasePeer>of()).filter(none -> hasNoReplicas))
+                .filter(holders -> enforcesLease && !inCutover && !leaderFencePending && mayServe(now));
+    }
+
+    /** Returns whether a slot migration may rely on a write pause that an earlier agent process has begun. */
+    boolean mayBeInCutover(boolean standalone) {
+        return lease.timers().map(LeaseGrant.Timers::inCutover).orElse(!standalone);
+    }
+
+    /** Returns the length of the shortest lease timer; empty unless the node is a primary that could be replaced. */
+    Optional<Long> timerMillis() {
+        return lease.timers().filter(timers -> needsLease()).map(LeaseGrant.Timers::millis);
+    }
+
+    /** Returns a request that extends no lease, because no round has its number. */
+    LeaseEffect.RequestPeerLease consentRequest(LeasePeer holder) {
+        return new LeaseEffect.RequestPeerLease(0, List.of(holder), node, runId, lease.timing());
     }
 
     /** Returns whether the node, in its last known state, may accept writes. */
@@ -223,6 +255,10 @@ public final class LeaseKeeper {
             enforcesLease = true;
             restarts.onLeaderApproval();
             hasNoReplicas = grant.peers().isEmpty();
+            if (fencing == Fencing.NONE && !fencedByLeader && pausedChecksLeft == 0) {
+                // The first grant may be late too.
+                pausedChecksLeft = PAUSED_CHECKS;
+            }
         }
     }
 
@@ -237,14 +273,15 @@ public final class LeaseKeeper {
             restarts.onDataComplete();
         }
         leaderFencePending &= !probe.fenced();
+        probedNanos = now;
         node = probe.id();
         primary = probe.primary();
+        timerExpired = probe.timerExpired();
         lease.onRole(primary, now);
         if (!primary) {
-            endGrace(now);
             pause.clear();
         }
-        if (lifted.onProbe(probe.fenced(), fencedByLeader || fencing.isConfirmed(), now)) {
+        if (lifted.onProbe(probe.fenced(), fencedByLeader || fencing == Fencing.CONFIRMED, now)) {
             onFenceLifted();
         }
     }
@@ -280,8 +317,8 @@ public final class LeaseKeeper {
     private void onNodeDown() {
         lease.drop();
         leaderFencePending = false;
-        lateExpiry.reset();
-        fencing.end();
+        pausedChecksLeft = 0;
+        fencing = Fencing.NONE;
         primary = false;
         pause.onProcessDown();
     }
@@ -308,7 +345,7 @@ public final class LeaseKeeper {
             return;
         }
         if (needsLease() && leaderFencePending) {
-            if (lease.isValid(now)) {
+            if (lease.isValid(now) && !lease.isUnlimited()) {
                 wakeAt(lease.expiryNanos());
             } else {
                 fence(now);
@@ -323,17 +360,29 @@ public final class LeaseKeeper {
             lease.requestPeerLeaseIfDue(node, runId, now).ifPresent(effects::add);
         }
         if (lease.isValid(now)) {
-            lateExpiry.onValid();
+            pausedChecksLeft = PAUSED_CHECKS;
             unfence(now);
-            wakeAt(lease.nextCheckNanos(now));
-            return;
-        }
-        long waitNanos = lateExpiry.onExpired(lease.expiryNanos(), lease.timing(), now);
-        if (waitNanos > 0) {
-            wakeAt(now + waitNanos);
+            if (!lease.isUnlimited()) {
+                wakeAt(lease.nextCheckNanos(now));
+            }
+        } else if (pausedChecksLeft > 0) {
+            waitPaused(now);
         } else {
             fence(now);
         }
+    }
+
+    private void waitPaused(long now) {
+        if (pausedChecksLeft == PAUSED_CHECKS) {
+            effects.add(new LeaseEffect.Pause());
+            pausedChecksLeft--;
+            nextCheckNanos = now + CHECK_INTERVAL_NANOS;
+        } else if (now - nextCheckNanos >= 0) {
+            // The holders grant no peer lease while the server is busy.
+            pausedChecksLeft -= now - probedNanos < lease.timing().leaseNanos() ? 1 : 0;
+            nextCheckNanos = now + CHECK_INTERVAL_NANOS;
+        }
+        wakeAt(nextCheckNanos);
     }
 
     /**
@@ -341,25 +390,15 @@ public final class LeaseKeeper {
      * may let the node serve again.
      */
     private void onPauseExpired(long now) {
-        if (!fencing.isConfirmed() && !fencedByLeader) {
+        if (fencing != Fencing.CONFIRMED && !fencedByLeader) {
             fence(now);
             return;
         }
-        if (fencing.isConfirmed() || fencedByPause) {
-            endGrace(now);
-        }
         fencedByPause |= !fencedByLeader;
         fencedByLeader = true;
-        fencing.end();
+        fencing = Fencing.NONE;
         pause.clear();
-        lateExpiry.reset();
-    }
-
-    /** Ends the extended {@code CLIENT PAUSE} of a node that rejects writes anyway. */
-    private void endGrace(long now) {
-        if (pause.hasGrace(now)) {
-            effects.add(new LeaseEffect.Unpause());
-        }
+        pausedChecksLeft = 0;
     }
 
     private void wakeAt(long nanos) {
@@ -368,21 +407,23 @@ public final class LeaseKeeper {
     }
 
     private void wakeExactlyAt(long nanos) {
-        stalls.expectWakeUp(nanos);
         effects.add(new LeaseEffect.WakeAt(nanos));
     }
 
     private void fence(long now) {
-        effects.addAll(escalation.advance(runId, lease.timing(), now));
-        wakeExactlyAt(now + lease.timing().fenceWithinNanos() / 2);
+        if (fencing == Fencing.NONE) {
+            fencing = Fencing.SENT;
+            effects.add(new LeaseEffect.Fence());
+        }
+        wakeExactlyAt(now + CHECK_INTERVAL_NANOS);
     }
 
     private void unfence(long now) {
-        if (!fencing.isNone()) {
+        if (fencing != Fencing.NONE && !timerExpired) {
             LocalEvidence.unfence(node, runId, fencedByLeader, lease, pause, now)
                     .permit()
                     .ifPresent(permit -> {
-                        fencing.end();
+                        fencing = Fencing.NONE;
                         effects.add(new LeaseEffect.Unfence(permit));
                     });
         }

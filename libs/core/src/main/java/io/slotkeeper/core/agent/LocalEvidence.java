@@ -30,6 +30,6 @@ final class LocalEvidence {
                 new Subject(node.id().hex(), node.runId(), 0),
                 new Facts.Reopen(
                         !node.syncGuard().awaitsLeader() && node.syncGuard() != SyncGuard.BARRED,
-                        !node.fenced() && (view.leased() || !node.isStandalone())));
+                        !view.isStopped() && (view.leased() || !node.isStandalone())));
     }
 }

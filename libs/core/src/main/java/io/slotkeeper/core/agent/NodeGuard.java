@@ -6,9 +6,10 @@ import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.Guard;
-import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.PeerLeaseReply;
 import io.slotkeeper.core.protocol.PeerLeaseRequest;
@@ -21,24 +22,23 @@ import java.util.Optional;
 
 /**
  * Keeps a server from accepting writes without the right to do so. Passes leases, commands and the server's state to the
- * {@link LeaseKeeper} and the {@link PeerLeaseGranter}, and executes their decisions through its ports. An instance
+ * {@link LeaseKeeper}, the {@link TimerPause}, the {@link TimerHolder} and the {@link PeerLeaseGranter}, and
+ * executes their decisions through its ports. An instance
  * belongs to one agent process and runs on its thread.
  */
 public final class NodeGuard implements PromotionGuard {
     private static final long FENCE_RETRY_MILLIS = 20;
     private static final long UNFENCE_RETRY_MILLIS = 500;
-    /** If the agent was scheduled late, the reply to its fence may still be unread, because timers run first. */
-    private static final long KILL_DELAY_MILLIS = 10;
 
     private final GuardedNode node;
     private final AgentClock clock;
     private final DataTracker data;
     private final PeerLeaseGranter peerLeases;
     private final PauseKeeper pauses;
+    private final TimerPause timerPause;
+    private final TimerHolder timer;
     private final FenceTimer fences = new FenceTimer();
     private LeaseKeeper keeper = new LeaseKeeper(LeaseTiming.defaults());
-    /** The last process that this agent killed on its own initiative. */
-    private Optional<LeaseEffect.Kill> killed = Optional.empty();
 
     private long releasedNanos = Long.MIN_VALUE;
     /** The highest term, as a fencing token, of any accepted command or lease. */
@@ -51,17 +51,20 @@ public final class NodeGuard implements PromotionGuard {
      *
      * @param startedNanos when the agent process started; its predecessor may have granted peer leases until then
      */
-    public NodeGuard(GuardedNode node, AgentClock clock, DataTracker data, long startedNanos) {
+    public NodeGuard(GuardedNode node, TimerConnections timers, AgentClock clock, DataTracker data, long startedNanos) {
         this.node = node;
         this.clock = clock;
         this.data = data;
         this.peerLeases = new PeerLeaseGranter(startedNanos);
-        this.pauses = new PauseKeeper(node, clock, this::step, () -> keeper.pauseGraceNanos());
+        this.pauses = new PauseKeeper(node, clock, this::step);
+        this.timerPause = new TimerPause(node, clock, new Consent());
+        this.timer = new TimerHolder(timers, clock, node::onTimersChanged);
     }
 
-    /** Stops guarding, without changing the server. */
+    /** Stops guarding without changing the server, and cancels the agent's timer on its primary. */
     public void stop() {
         stopped = true;
+        timer.stop();
     }
 
     /** Called when the server's state may have changed. */
@@ -73,7 +76,9 @@ public final class NodeGuard implements PromotionGuard {
         } else if (state.process() == ProcessState.UP && node.isViewFresh()) {
             state.nodeState().ifPresent(nodeState -> {
                 onView(nodeState);
-                pauses.endLingeringPause(nodeState, isLeased());
+                if (!timerPause.isActive()) {
+                    pauses.endLingeringPause(nodeState, isLeased() && !keeper.mayBeInCutover(node.isStandalone()));
+                }
             });
         }
     }
@@ -83,8 +88,16 @@ public final class NodeGuard implements PromotionGuard {
                 nodeState.role() == NodeRole.PRIMARY && !nodeState.slots().isEmpty();
         fences.onView(nodeState, clock.nanos());
         boolean lacksData = nodeState.keys() == 0 || data.mayHaveLostData(nodeState.runId());
+        if (node.isManaged()) {
+            timerPause.onProbe(nodeState, primary);
+        }
         step(new LeaseEvent.NodeProbed(
-                node.idKnownToReplicas(nodeState), nodeState.runId(), primary, nodeState.fenced(), lacksData));
+                node.idKnownToReplicas(nodeState),
+                nodeState.runId(),
+                primary,
+                nodeState.fenced(),
+                lacksData,
+                timerPause.isActive()));
     }
 
     public void onLeaseGranted(LeaseGrant grant) {
@@ -98,13 +111,28 @@ public final class NodeGuard implements PromotionGuard {
         }
     }
 
+    /** Records a leader's command that is being executed. The leader sends no timer commands to a node that has left its shard. */
+    public void onCommand(AgentCommand command) {
+        if (command instanceof AgentCommand.Retire) {
+            timer.stop();
+        }
+    }
+
     /** Records the term of an accepted command, as a {@link FencingToken}. */
     public void onTermAccepted(long term) {
         highestTerm = Math.max(highestTerm, term);
     }
 
     public PeerLeaseReply answer(PeerLeaseRequest request) {
-        return peerLeases.answer(request, node.state().nodeState(), data, clock.nanos());
+        if (timer.objectsTo(request.runId())) {
+            return new PeerLeaseReply(
+                    request.round(), request.node(), false, "the lease timer on the primary may have expired");
+        }
+        PeerLeaseReply reply = peerLeases.answer(request, node.state().nodeState(), data, clock.nanos());
+        if (reply.granted()) {
+            timer.onPeerLease(request.runId());
+        }
+        return reply;
     }
 
     // --- commands ------------------------------------------------------------------------------------------------
@@ -122,6 +150,11 @@ public final class NodeGuard implements PromotionGuard {
     /** Records that a leader's fence is about to be sent to the server. Only a leader may lift that fence. */
     public void onFenceCommand(long epoch) {
         step(new LeaseEvent.FenceCommanded(epoch));
+    }
+
+    /** Fences a server that does not answer as soon as it does. Only a leader may lift that fence. */
+    public void fenceLater(long epoch) {
+        step(new LeaseEvent.FenceRequired(epoch));
     }
 
     /** Records that a leader's fence could not be set. An earlier fence stays in effect. */
@@ -179,6 +212,8 @@ public final class NodeGuard implements PromotionGuard {
             // The new keeper guards nothing, but it must detect a restart that happens before a repeated release.
             node.state().nodeState().ifPresent(this::onView);
             node.setManaged(false);
+            timer.stop();
+            timerPause.release();
         }
         // A process that has started since the check may be empty, and its original settings would let it overwrite
         // its replicas.
@@ -189,6 +224,10 @@ public final class NodeGuard implements PromotionGuard {
 
     public PauseKeeper pauses() {
         return pauses;
+    }
+
+    public TimerHolder timer() {
+        return timer;
     }
 
     // --- status --------------------------------------------------------------------------------------------------
@@ -213,6 +252,20 @@ public final class NodeGuard implements PromotionGuard {
         return isLeased() && !pauses.isActive();
     }
 
+    /** Returns whether an expired lease timer has paused the server's writes. */
+    public boolean hasTimerExpired() {
+        return timerPause.isActive();
+    }
+
+    /** Returns whether that pause lasts longer than a late renewal would explain, so that a failover may be under way. */
+    public boolean isTimerPauseOverdue() {
+        return timerPause.isOverdue();
+    }
+
+    private boolean isStopped() {
+        return keeper.isFenced() || timerPause.isActive();
+    }
+
     public LeaseTiming timing() {
         return keeper.timing();
     }
@@ -222,17 +275,20 @@ public final class NodeGuard implements PromotionGuard {
         return keeper.peerReplicas();
     }
 
+    /** Returns the length of the shortest lease timer; empty unless the server is a primary that could be replaced. */
+    public Optional<Long> timerMillis() {
+        return keeper.timerMillis();
+    }
+
+    /** Returns the condition with the agent's part in lease timers. */
+    public NodeCondition addTimers(NodeCondition condition) {
+        return condition.withTimers(timer.status(), timerPause.awaited());
+    }
+
     /** Returns the agent's own status for the heartbeat that is being sent. */
-    public AgentLeaseStatus takeLeaseStatus(AgentIdentity identity, long cpuLimitMillicores) {
+    public AgentLeaseStatus takeLeaseStatus(AgentIdentity identity) {
         return new AgentLeaseStatus(
-                identity.name(),
-                identity.instance(),
-                keeper.leaseMillis(),
-                killed.map(LeaseEffect.Kill::runId).orElse(""),
-                killed.map(LeaseEffect.Kill::reason).orElse(KillReason.NONE),
-                highestTerm,
-                cpuLimitMillicores,
-                fences.takeForHeartbeat());
+                identity.name(), identity.instance(), keeper.leaseMillis(), highestTerm, fences.takeForHeartbeat());
     }
 
     // --- effects -------------------------------------------------------------------------------------------------
@@ -240,6 +296,7 @@ public final class NodeGuard implements PromotionGuard {
     private void step(LeaseEvent event) {
         if (!stopped) {
             keeper.step(event, clock.nanos()).forEach(this::perform);
+            timerPause.advance();
         }
     }
 
@@ -251,7 +308,7 @@ public final class NodeGuard implements PromotionGuard {
             ask.peers()
                     .forEach(peer -> node.requestPeerLease(
                             peer,
-                            ask.request(peer, keeper.isFenced(), data),
+                            ask.request(peer, isStopped(), data),
                             reply -> step(new LeaseEvent.PeerReplied(reply.round(), reply.node(), reply.granted()))));
         } else if (effect instanceof LeaseEffect.Fence) {
             fences.onLeaseExpired();
@@ -261,27 +318,18 @@ public final class NodeGuard implements PromotionGuard {
             node.fence(confirmed -> {});
         } else if (effect instanceof LeaseEffect.Unfence unfence) {
             unfence(unfence.permit());
-        } else if (effect instanceof LeaseEffect.Unpause) {
-            pauses.endGrace();
-        } else if (effect instanceof LeaseEffect.MeasureCpuWait measure) {
-            node.measureCpuWait(measure.runId(), times -> step(new LeaseEvent.CpuWaitMeasured(measure.runId(), times)));
-        } else if (effect instanceof LeaseEffect.Kill kill) {
-            after(KILL_DELAY_MILLIS, () -> {
-                if (keeper.isFencing()) {
-                    killed = Optional.of(kill);
-                    node.kill(kill);
-                }
-            });
+        } else if (effect instanceof LeaseEffect.Pause) {
+            timerPause.begin();
         }
     }
 
-    /** Fences the server, and retries until it may serve again, is no longer guarded, or was killed. */
+    /** Fences the server, and retries until it may serve again or is no longer guarded. */
     private void fence() {
         node.fence(confirmed -> {
             step(new LeaseEvent.FenceCompleted(confirmed));
             if (!confirmed) {
                 after(FENCE_RETRY_MILLIS, () -> {
-                    if (!keeper.mayServe(clock.nanos())) {
+                    if (keeper.isFencing()) {
                         fence();
                     }
                 });
@@ -329,5 +377,26 @@ public final class NodeGuard implements PromotionGuard {
 
     private Optional<String> currentRunId() {
         return node.state().nodeState().map(ReportedNodeState::runId);
+    }
+
+    private final class Consent implements TimerPause.Leases {
+        @Override
+        public Optional<List<LeasePeer>> holders() {
+            return stopped || pauses.isActive() ? Optional.empty() : keeper.timerHolders(clock.nanos());
+        }
+
+        @Override
+        public void requestConsent(LeasePeer holder, Runnable onGranted) {
+            node.requestPeerLease(holder, keeper.consentRequest(holder).request(holder, isStopped(), data), reply -> {
+                if (reply.granted()) {
+                    onGranted.run();
+                }
+            });
+        }
+
+        @Override
+        public void onAwaitedChanged() {
+            node.onTimersChanged();
+        }
     }
 }

@@ -9,12 +9,10 @@ import java.util.OptionalLong;
 final class PauseDeadline {
     private boolean active;
     private long untilNanos;
-    private long graceNanos;
     /** Whether the node's previous process exited while its writes were paused. */
     private boolean lostInRestart;
 
-    void begin(long until, long grace) {
-        graceNanos = grace;
+    void begin(long until) {
         active = true;
         untilNanos = until;
     }
@@ -36,7 +34,6 @@ final class PauseDeadline {
     }
 
     void onProcessDown() {
-        graceNanos = 0;
         lostInRestart |= active;
         active = false;
     }
@@ -54,14 +51,6 @@ final class PauseDeadline {
 
     boolean isExpired(long now) {
         return active && now - untilNanos >= 0;
-    }
-
-    /**
-     * Returns whether the server's own {@code CLIENT PAUSE} still blocks writes, because it was extended beyond the
-     * deadline.
-     */
-    boolean hasGrace(long now) {
-        return active && graceNanos > 0 && now - untilNanos < graceNanos;
     }
 
     /** Returns when the pause expires; empty if there is no pause. */

@@ -6,14 +6,15 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
 import java.time.Duration;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * Tracks the write pauses that a leader requests, and ends those that nothing tracks. A pause counts only once the server
  * has confirmed it. The {@link LeaseKeeper} fences the server if it expires before the leader has ended it.
  */
 public final class PauseKeeper {
-    private static final long UNLIMITED_NANOS = Duration.ofDays(365).toNanos();
+    /** The length of a pause that must not end by itself. */
+    public static final long UNLIMITED_MILLIS = Duration.ofDays(365).toMillis();
+
     /** A reply that takes longer than the pause divided by this number leaves too little of the pause. */
     private static final long LATE_REPLY_DIVISOR = 4;
 
@@ -21,16 +22,11 @@ public final class PauseKeeper {
      * One {@code CLIENT PAUSE} for the server.
      *
      * @param generation identifies the leader's command
-     * @param graceNanos how much longer than the leader's pause the server's own pause lasts
+     * @param serverMillis the argument of {@code CLIENT PAUSE}
      * @param blocksFullSyncs whether the sync guard must be set too, because a standalone successor that restarts with a
      *     {@code replicaof} line asks its predecessor for a full sync
      */
-    public record Attempt(long generation, long sentNanos, long millis, long graceNanos, boolean blocksFullSyncs) {
-        /** Returns the argument of {@code CLIENT PAUSE}. */
-        public long serverMillis() {
-            return millis + graceNanos / 1_000_000 + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS;
-        }
-    }
+    public record Attempt(long generation, long sentNanos, long millis, long serverMillis, boolean blocksFullSyncs) {}
 
     /** What the server's confirmation of an {@link Attempt} is worth. */
     public enum Confirmation {
@@ -44,12 +40,10 @@ public final class PauseKeeper {
     private final GuardedNode node;
     private final AgentClock clock;
     private final Consumer<LeaseEvent> keeper;
-    private final LongSupplier graceNanos;
     private long endsNanos;
     /** Incremented by every pause and resume command, so that results of earlier commands can be ignored. */
     private long generation;
 
-    private long confirmedGeneration = -1;
     /** Whether a pause has been confirmed to the leader and not yet ended by a command. */
     private boolean confirmed;
     /** Whether the server may have a pause that nothing tracks: one from an earlier agent, or from a failed command. */
@@ -57,11 +51,10 @@ public final class PauseKeeper {
 
     private int runningCommands;
 
-    PauseKeeper(GuardedNode node, AgentClock clock, Consumer<LeaseEvent> keeper, LongSupplier graceNanos) {
+    PauseKeeper(GuardedNode node, AgentClock clock, Consumer<LeaseEvent> keeper) {
         this.node = node;
         this.clock = clock;
         this.keeper = keeper;
-        this.graceNanos = graceNanos;
         this.endsNanos = clock.nanos();
     }
 
@@ -77,10 +70,13 @@ public final class PauseKeeper {
         mayLinger |= commandGeneration == generation && !isActive();
     }
 
-    /** Returns what to send to the server now. */
-    public Attempt attempt(long commandGeneration, long millis) {
-        // No gossip demotes a standalone primary after a switchover, so its pause must not end while its agent is down.
-        long grace = node.isStandalone() ? UNLIMITED_NANOS : graceNanos.getAsLong();
+    /**
+     * Returns what to send to the server now.
+     *
+     * @param switchover whether a replica may be promoted, so that the pause must not end while the agent is down
+     */
+    public Attempt attempt(long commandGeneration, long millis, boolean switchover) {
+        long serverMillis = switchover ? UNLIMITED_MILLIS : millis + AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS;
         // The view must be fresh, or the new guard could replace that of a process which has just restarted.
         boolean blocksFullSyncs = node.isStandalone()
                 && node.isViewFresh()
@@ -88,7 +84,7 @@ public final class PauseKeeper {
                         .nodeState()
                         .filter(state -> !state.fullSyncBlocked() && state.syncGuard() != SyncGuard.BARRED)
                         .isPresent();
-        return new Attempt(commandGeneration, clock.nanos(), millis, grace, blocksFullSyncs);
+        return new Attempt(commandGeneration, clock.nanos(), millis, serverMillis, blocksFullSyncs);
     }
 
     /** Records that a primary has confirmed the attempt. */
@@ -102,8 +98,7 @@ public final class PauseKeeper {
         }
         endsNanos = attempt.sentNanos + nanos;
         confirmed = true;
-        confirmedGeneration = generation;
-        keeper.accept(new LeaseEvent.WritesPaused(endsNanos, attempt.graceNanos));
+        keeper.accept(new LeaseEvent.WritesPaused(endsNanos));
         return Confirmation.PAUSED;
     }
 
@@ -134,19 +129,12 @@ public final class PauseKeeper {
         return endsNanos;
     }
 
-    /** Ends the server's pause after a fence has replaced it, unless the leader has requested a new pause. */
-    void endGrace() {
-        if (confirmedGeneration == generation) {
-            node.unpause(onUnpauseFailure());
-        }
-    }
-
     /**
-     * Ends an untracked pause of a managed standalone server, which would never expire. A primary stays paused until it
+     * Ends an untracked pause of a managed server, which would expire late or never. A primary stays paused until it
      * is fenced or has a lease, because a replica may have been promoted.
      */
     void endLingeringPause(ReportedNodeState nodeState, boolean leased) {
-        if (!node.isStandalone() || !node.isManaged()) {
+        if (!node.isManaged()) {
             return;
         }
         if (confirmed && !isActive()) {

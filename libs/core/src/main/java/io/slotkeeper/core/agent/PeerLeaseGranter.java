@@ -29,8 +29,8 @@ import java.util.Optional;
  * command declares harmless. It also refuses right after its own start, because it may have forgotten a peer lease.
  * After a promote command, it grants no peer lease for the same length of time.
  *
- * <p>The refusal lasts fence-within longer than the peer lease itself, because a primary that hangs when its lease
- * expires is killed only after that.
+ * <p>The refusal lasts fence-within longer than the peer lease itself, because the primary's agent may need that
+ * time to stop its node.
  */
 public final class PeerLeaseGranter {
     private final Map<String, Long> expiryByRunId = new HashMap<>();

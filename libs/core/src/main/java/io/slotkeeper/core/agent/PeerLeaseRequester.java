@@ -19,12 +19,6 @@ final class PeerLeaseRequester {
     /** The number of rounds before the lease expires. */
     private static final int ATTEMPTS = 2;
 
-    /** A short lease expires before TCP retransmits a lost packet, so only another round can make up for it. */
-    private static final int SHORT_LEASE_ATTEMPTS = 3;
-
-    /** The number of rounds that fit into the first trial for a short lease. */
-    private static final int WARM_UP_ROUNDS = 10;
-
     private List<LeasePeer> peers = List.of();
     private List<NodeId> replicas = List.of();
     /**
@@ -66,6 +60,10 @@ final class PeerLeaseRequester {
                         .orElse(peer);
     }
 
+    List<LeasePeer> peers() {
+        return peers;
+    }
+
     /** Returns the replicas whose agents are asked. */
     List<NodeId> replicas() {
         return replicas;
@@ -75,14 +73,6 @@ final class PeerLeaseRequester {
     void reset() {
         asked = false;
         pending.clear();
-    }
-
-    /**
-     * Returns whether to request peer leases although the leader's renewals are on time. A JVM's first requests take
-     * longer than a short lease can wait, so they are made during its trial.
-     */
-    boolean needsWarmUp(LeaseTiming timing) {
-        return timing.isTrial() && round < WARM_UP_ROUNDS;
     }
 
     /** Starts a new round of requests to all peers, unless there are no peers or the last round is too recent. */
@@ -101,8 +91,7 @@ final class PeerLeaseRequester {
 
     /** Returns the earliest time for the next round; empty if there has been no round yet. */
     OptionalLong nextRequestNanos(LeaseTiming timing) {
-        int attempts = timing.isShort() ? SHORT_LEASE_ATTEMPTS : ATTEMPTS;
-        return asked ? OptionalLong.of(askedNanos + timing.askBeforeNanos() / attempts) : OptionalLong.empty();
+        return asked ? OptionalLong.of(askedNanos + timing.askBeforeNanos() / ATTEMPTS) : OptionalLong.empty();
     }
 
     /** Processes a peer's reply. Returns the new expiry time of the lease if all peers have granted the request. */

@@ -21,7 +21,7 @@ import java.util.Optional;
  * group replica      OPEN               no tool wants an RDB                       FENCED
  * </pre>
  *
- * <p>A fenced primary may have been replaced and still win through gossip. Its successor then becomes its replica, and must
+ * <p>An expired lease timer counts as a fence. A fenced primary may have been replaced and still win through gossip. Its successor then becomes its replica, and must
  * keep its data.
  */
 public final class SyncGuardPolicy {
@@ -35,8 +35,19 @@ public final class SyncGuardPolicy {
      * @param syncRequested whether a client that may have an RDB is waiting for one
      * @param hasPreviousStream whether the server reports a second replication ID, as it does after a promotion
      * @param leased whether the node has a lease, and its writes are not paused
+     * @param timerExpired whether the node has a {@link TimerPause}
      */
-    public record View(ReportedNodeState node, boolean syncRequested, boolean hasPreviousStream, boolean leased) {}
+    public record View(
+            ReportedNodeState node,
+            boolean syncRequested,
+            boolean hasPreviousStream,
+            boolean leased,
+            boolean timerExpired) {
+        /** Returns whether the node is stopped because it may have been replaced. */
+        boolean isStopped() {
+            return node.fenced() || timerExpired;
+        }
+    }
 
     /** Processes a probe, and returns the guard that the node should have. */
     public SyncGuard next(View view) {
@@ -69,7 +80,7 @@ public final class SyncGuardPolicy {
             return !node.isStandalone() || view.syncRequested ? SyncGuard.OPEN : SyncGuard.ON_DEMAND;
         }
         // The primary of a new group keeps its boot fence until its replicas have synced, and has no successor.
-        boolean mayHaveSuccessor = node.fenced() && (!node.isStandalone() || serving.isPresent());
+        boolean mayHaveSuccessor = view.isStopped() && (!node.isStandalone() || serving.isPresent());
         return mayHaveSuccessor && !node.syncGuard().awaitsLeader() && node.syncGuard() != SyncGuard.BARRED
                 ? SyncGuard.FENCED
                 : node.syncGuard();

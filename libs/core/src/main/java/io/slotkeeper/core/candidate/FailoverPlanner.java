@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * 1 ELECTION_OPEN        the shard is not active
  * 2 MAINTENANCE_PAUSE    the operator has paused failovers; does not apply to a primary that has lost its data
  * 3 only for a silent    LEADER_ISOLATED, LEADER_OVERLOADED, PARTITION_POLICY; then, while the old lease may
- *   primary              still be valid, MASS_SILENCE or LEASE_NOT_OVER
+ *   primary              still be valid, MASS_SILENCE or LEASE_NOT_OVER; NO_LEASE_TIMER if nothing ends it
  * 4 CANNOT_FENCE         the primary hangs, and its agent cannot kill it
  * 5 MIN_INTERVAL         the shard's last failover is too recent
  * 6 NO_ELIGIBLE_REPLICA  no replica can be promoted; REPLICAS_LAG if a replica is excluded only by its lag
@@ -116,8 +116,9 @@ public record FailoverPlanner(FailoverSettings settings) {
         if (finding.code() == AnalysisCode.PRIMARY_PARTITIONED && !settings.promotePartitioned()) {
             return Optional.of(SkipReason.PARTITION_POLICY);
         }
-        if (context.leaseLeftMillis() <= 0) {
-            return Optional.empty();
+        if (context.lease() != GuardContext.Lease.RUNNING) {
+            return Optional.of(SkipReason.NO_LEASE_TIMER)
+                    .filter(reason -> context.lease() == GuardContext.Lease.WITHOUT_TIMER);
         }
         return Optional.of(
                 context.leader().silentHosts() > settings.maxFailureRatio()
@@ -165,6 +166,9 @@ public record FailoverPlanner(FailoverSettings settings) {
                 (view.replicas().isEmpty() ? "" : failover + " promotes a replica despite the pause.")
                         + " `slotkeeper resume` ends a cluster-wide pause, and `slotkeeper resume --shard "
                         + view.shard().id() + "` ends a pause of this shard.";
+            case NO_LEASE_TIMER ->
+                " If the primary has stopped, run `slotkeeper failover "
+                        + view.shard().id() + " --force`.";
             case REPLICAS_LAG, REPLICA_AWAITED ->
                 failover + " promotes the best replica anyway; writes that it has not received are lost.";
             case CONFIRMED_WRITES_AT_RISK ->

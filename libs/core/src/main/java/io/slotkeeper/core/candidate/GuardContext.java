@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  *
  * @param sinceLastFailoverMillis the time since the shard's last failover; empty if there was none
  * @param leader the leader's own health, which determines whether it may act on missing heartbeats
- * @param leaseLeftMillis how long a silent primary may still accept writes; 0 if its lease has certainly expired
+ * @param lease what is known about the lease of a silent primary
  * @param primariesByZone the number of other shards' primaries in each zone
  * @param excluded replicas that must not be promoted although they are otherwise healthy
  * @param paused whether the operator has paused failovers for maintenance
@@ -17,10 +17,19 @@ import java.util.OptionalLong;
 public record GuardContext(
         OptionalLong sinceLastFailoverMillis,
         Leader leader,
-        long leaseLeftMillis,
+        Lease lease,
         Map<String, Integer> primariesByZone,
         Map<NodeId, Exclusion> excluded,
         boolean paused) {
+    /** The state of a silent primary's lease. */
+    public enum Lease {
+        RUNNING,
+        /** A timer has expired, or the primary gets no more leases and a timer can be left to expire. */
+        OVER,
+        /** No timer is known to be armed, so the primary may accept writes indefinitely. */
+        WITHOUT_TIMER
+    }
+
     /**
      * The leader's own health.
      *

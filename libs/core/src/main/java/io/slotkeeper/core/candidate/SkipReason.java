@@ -18,6 +18,8 @@ public enum SkipReason {
     REPLICA_AWAITED("waiting for another replica that may have newer data"),
     /** The old primary may still accept writes on the other side of a partition. */
     LEASE_NOT_OVER("the old primary may still accept writes until its lease has expired"),
+    /** Nothing shows that the old primary has stopped. */
+    NO_LEASE_TIMER("no replica's agent holds a lease timer on the old primary, so it may still accept writes"),
     /** By policy, a primary that part of the cluster can still reach is not replaced. */
     PARTITION_POLICY("a replica still reaches the primary, and promote-partitioned is off"),
     /** The old primary hangs and cannot be fenced. */

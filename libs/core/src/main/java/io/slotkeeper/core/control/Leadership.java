@@ -254,13 +254,13 @@ final class Leadership {
 
     /** Processes the optional sections of a heartbeat. */
     void onSections(Heartbeat heartbeat, Optional<Heartbeat> previous) {
-        heartbeat
-                .leaseStatus()
-                .ifPresent(leaseStatus -> leases.onLeaseStatus(
-                        leaseStatus, !heartbeat.leaseStatus().equals(previous.flatMap(Heartbeat::leaseStatus))));
+        boolean timerChanged = leases.onHeartbeat(heartbeat, previous);
         heartbeat.externalAddress().ifPresent(registration::onReport);
         if (!heartbeat.condition().equals(previous.flatMap(Heartbeat::condition))) {
             idleDetector.onNodeChanged(heartbeat.report());
+        }
+        if (timerChanged) {
+            context.shardOf(heartbeat.report()).ifPresent(failovers::reconcile);
         }
     }
 
@@ -301,6 +301,7 @@ final class Leadership {
         promotions.reconcile(shard);
         failovers.reconcile(shard);
         replicaDuties.reconcile(shard);
+        leases.reconcile(shard);
         if (context.isManaging(shard)) {
             failback.reconcile(shard);
             writeFailures.reconcile(shard);
@@ -333,7 +334,7 @@ final class Leadership {
         reconcileDecided(before);
         warmUp.onApplied(record);
         drills.onApplied(record);
-        leases.onApplied(record);
+        leases.onApplied(record, outcome);
         adoption.onApplied(record);
         pauses.onApplied(record);
         formation.onApplied(record, before);

@@ -3,21 +3,19 @@ package io.slotkeeper.core.control;
 import io.slotkeeper.core.lease.StrictWrites;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
-import io.slotkeeper.core.membership.ReplicaAdmission;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.replication.DataBoundsKeeper;
 import io.slotkeeper.core.replication.DataSets;
 import io.slotkeeper.core.replication.InSyncSets;
 import io.slotkeeper.core.replication.Standbys;
 
-/** Commits the identity of a shard's data, and which replicas its writes, its lease and its failovers rely on. */
+/** Commits the identity of a shard's data, and which replicas its writes and its failovers rely on. */
 final class ReplicaDuties {
     private final LoopContext context;
     private final InSyncSets inSyncSets;
     private final StrictWrites strictWrites;
     private final DataBoundsKeeper dataBounds;
     private final Standbys standbys;
-    private final ReplicaAdmission admission;
 
     ReplicaDuties(LoopContext context) {
         this.context = context;
@@ -25,12 +23,10 @@ final class ReplicaDuties {
         this.strictWrites = new StrictWrites(context);
         this.dataBounds = new DataBoundsKeeper(context);
         this.standbys = new Standbys(context);
-        this.admission = new ReplicaAdmission(context);
     }
 
     void onApplied(SlotMapRecord record) {
         inSyncSets.onApplied(record);
-        admission.onApplied(record);
     }
 
     void reconcile(Shard shard) {
@@ -40,7 +36,6 @@ final class ReplicaDuties {
             dataBounds.reconcile(shard);
             strictWrites.reconcile(shard);
             standbys.reconcile(shard);
-            admission.reconcile(shard);
         }
     }
 }

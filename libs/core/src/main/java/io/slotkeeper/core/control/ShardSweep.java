@@ -7,7 +7,6 @@ import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.DecisionRecorded;
 import io.slotkeeper.core.raftlog.DownNodesChanged;
 import io.slotkeeper.core.raftlog.LeaderNoOp;
-import io.slotkeeper.core.raftlog.LeaseChanged;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
 import io.slotkeeper.core.raftlog.PrimaryElected;
 import io.slotkeeper.core.raftlog.PublishTimed;
@@ -67,7 +66,6 @@ final class ShardSweep {
         return record instanceof PrimaryElected
                 || record instanceof PrimaryActivated
                 || record instanceof DownNodesChanged
-                || record instanceof LeaseChanged
                 || record instanceof DecisionRecorded
                 || record instanceof PublishTimed
                 || record instanceof LeaderNoOp;

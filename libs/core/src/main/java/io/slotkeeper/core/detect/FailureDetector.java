@@ -1,14 +1,12 @@
 package io.slotkeeper.core.detect;
 
 import io.slotkeeper.core.protocol.AgentReport;
-import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 
 /**
  * Stores the latest node report of every agent, and detects agents that have stopped sending heartbeats. This state is
@@ -34,9 +32,7 @@ public final class FailureDetector {
     private final DetectionSettings settings;
     private final Map<String, AgentSession> sessions = new LinkedHashMap<>();
     private final Map<String, Contender> contenders = new TreeMap<>();
-    private final Map<String, ShortLease> shortLeases = new HashMap<>();
-    /** Returns the factor by which an agent's silence timeout is multiplied. */
-    private ToLongFunction<String> silenceFactor = agent -> 1;
+    private final Map<String, Suspicion> suspicions = new HashMap<>();
 
     /**
      * A second process that uses an agent's name.
@@ -57,8 +53,8 @@ public final class FailureDetector {
         }
     }
 
-    /** A short lease that this coordinator has granted for the heartbeat that arrived at the given time. */
-    private record ShortLease(LeaseTiming timing, long heartbeatNanos) {}
+    /** An agent has been asked for a sign of life, and counts as lost if it gives none within the time. */
+    private record Suspicion(long sinceNanos, long millis) {}
 
     /** The detector's verdict on a report. */
     public enum Verdict {
@@ -85,6 +81,7 @@ public final class FailureDetector {
             if (!contenders.isEmpty()) {
                 contenders.computeIfPresent(name, (n, c) -> c.afterIncumbentReport(report));
             }
+            suspicions.remove(name);
             sessions.put(name, session(known, report, now));
             return Verdict.ACCEPTED;
         }
@@ -106,6 +103,7 @@ public final class FailureDetector {
         }
         if (incumbent.departed() || now.millisSince(incumbent.receivedNanos()) > TAKE_OVER_AFTER_MILLIS) {
             contenders.remove(name);
+            suspicions.remove(name);
             sessions.put(name, session(incumbent, report, now));
             return Verdict.ACCEPTED;
         }
@@ -113,29 +111,9 @@ public final class FailureDetector {
         return contender.incumbentAlive ? Verdict.IMPOSTOR : Verdict.IGNORED;
     }
 
-    /**
-     * Sets the factor by which each agent's silence timeout is multiplied, replacing the previous factors. Heartbeats
-     * arrive late on hosts that are short of CPU.
-     */
-    public void setSilenceFactors(ToLongFunction<String> factorByAgent) {
-        silenceFactor = factorByAgent;
-    }
-
-    /** Records a lease for the session's heartbeat. An agent counts as lost when its short lease has run out. */
-    public void onLeaseGranted(AgentSession session, LeaseTiming timing) {
-        String agent = session.report().identity().name();
-        if (timing.isShort()) {
-            shortLeases.put(agent, new ShortLease(timing, session.receivedNanos()));
-        } else {
-            shortLeases.remove(agent);
-        }
-    }
-
-    /** Returns the short lease from this coordinator that the agent held when its latest heartbeat arrived, if any. */
-    public Optional<LeaseTiming> shortLeaseOf(AgentSession session) {
-        return Optional.ofNullable(shortLeases.get(session.report().identity().name()))
-                .filter(lease -> session.receivedNanos() - lease.heartbeatNanos < lease.timing.leaseNanos())
-                .map(ShortLease::timing);
+    /** Shortens the silence timeout of an agent whose host has stopped answering another host, until the agent's next report. */
+    public void suspect(String agent, long millis, Moment now) {
+        suspicions.putIfAbsent(agent, new Suspicion(now.nanos(), millis));
     }
 
     /** Records that Hazelcast has seen the agent process leave. The agent's next report, if any, clears this state. */
@@ -159,24 +137,9 @@ public final class FailureDetector {
         if (session == null || session.departed()) {
             return false;
         }
-        long silentMillis = now.millisSince(session.receivedNanos());
-        if (!shortLeases.isEmpty() && hasShortLeaseRunOut(session, silentMillis)) {
-            return false;
-        }
-        return silentMillis <= settings.silenceAfterMillis()
-                || silentMillis <= settings.silenceAfterMillis() * silenceFactor.applyAsLong(agent);
-    }
-
-    /** Returns whether the agent has been silent for the configured timeout, although a longer one may apply to it. */
-    public boolean isOverdue(String agent, Moment now) {
-        AgentSession session = sessions.get(agent);
-        return session != null && now.millisSince(session.receivedNanos()) > settings.silenceAfterMillis();
-    }
-
-    private boolean hasShortLeaseRunOut(AgentSession session, long silentMillis) {
-        return shortLeaseOf(session)
-                .filter(lease -> silentMillis > lease.leaseMillis() + lease.fenceWithinMillis())
-                .isPresent();
+        Suspicion suspicion = suspicions.isEmpty() ? null : suspicions.get(agent);
+        return now.millisSince(session.receivedNanos()) <= settings.silenceAfterMillis()
+                && (suspicion == null || now.millisSince(suspicion.sinceNanos) < suspicion.millis);
     }
 
     /**
@@ -195,7 +158,7 @@ public final class FailureDetector {
     /** Removes an agent that is no longer part of the cluster. */
     public void forget(String agent) {
         sessions.remove(agent);
-        shortLeases.remove(agent);
+        suspicions.remove(agent);
         contenders.remove(agent);
     }
 }

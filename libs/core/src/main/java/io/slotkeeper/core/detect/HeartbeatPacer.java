@@ -2,8 +2,6 @@ package io.slotkeeper.core.detect;
 
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.LeaseTiming;
-import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -12,10 +10,7 @@ import java.util.OptionalLong;
  * while the node's state changes, and a longer one once the state is stable.
  *
  * <p>The longer interval still lets three heartbeats reach the leader before the agent would request peer leases.
- * Agents therefore use less CPU where leases have grown because CPU is scarce. Two heartbeats are enough when the agent
- * is idle: nothing has changed and no heartbeat was late for 30 s.
- *
- * <p>A primary with a short lease, or on trial for one, always uses the faster interval that its lease needs.
+ * Two heartbeats are enough when the agent is idle: nothing has changed and no heartbeat was late for 30 s.
  *
  * <p>This class reads no clock and does no I/O. An instance belongs to one agent.
  */
@@ -26,7 +21,7 @@ public final class HeartbeatPacer {
     /** How long the node's state must be unchanged, with no late heartbeat, before the agent counts as idle. */
     static final long IDLE_AFTER_MILLIS = 30_000;
 
-    /** The maximum interval between two heartbeats. The {@link FailureDetector} and the lease lengths rely on it. */
+    /** The maximum interval between two heartbeats. The {@link FailureDetector} relies on it. */
     public static final long MAX_INTERVAL_MILLIS = 300;
 
     private static final int REPORTS_PER_LEASE = 3;
@@ -73,25 +68,10 @@ public final class HeartbeatPacer {
     /**
      * Returns how many milliseconds a heartbeat may wait for the node's reply; empty means until the next heartbeat. An
      * idle agent cannot wait that long: its next heartbeat would renew the lease late, so a briefly busy node would
-     * cause a longer lease. The same applies to a short lease.
+     * cause peer lease requests.
      */
-    public OptionalLong probeTimeoutMillis(LeaseTiming lease, long now) {
-        if (needsFastHeartbeats(lease)) {
-            return OptionalLong.of(lease.heartbeatMillis() / 2);
-        }
+    public OptionalLong probeTimeoutMillis(long now) {
         return isIdle(now) ? OptionalLong.of(LATE_MILLIS) : OptionalLong.empty();
-    }
-
-    /** A former primary still has the timing of its last lease, but needs no renewals. */
-    private boolean needsFastHeartbeats(LeaseTiming lease) {
-        return lease.heartbeatMillis() < LeaseTiming.HEARTBEAT_MILLIS && holdsLease();
-    }
-
-    private boolean holdsLease() {
-        return last.filter(report -> report.process() != ProcessState.GONE)
-                .flatMap(AgentReport::nodeState)
-                .filter(nodeState -> nodeState.role() == NodeRole.PRIMARY)
-                .isPresent();
     }
 
     private boolean isIdle(long now) {
@@ -105,9 +85,6 @@ public final class HeartbeatPacer {
      * @param now the time on the agent's clock
      */
     public long intervalMillis(LeaseTiming lease, long now) {
-        if (needsFastHeartbeats(lease)) {
-            return Math.min(heartbeatMillis, lease.heartbeatMillis());
-        }
         if (last.isEmpty() || now - changedNanos < STABLE_AFTER_MILLIS * NANOS_PER_MILLI) {
             return heartbeatMillis;
         }

@@ -18,7 +18,6 @@ import java.util.function.Predicate;
  * <pre>
  * code                     condition                                                              action
  * SHARD_LOST               the agents report that every node is down                              alert
- * PRIMARY_KILLED           the primary is down because its agent killed it                        promote
  * PRIMARY_CRASHED          the primary is down, or a different node answers at its address        promote
  * PRIMARY_RESTARTED_EMPTY  the primary has foreign data, or less than a replica                   fence and promote
  * PRIMARY_LOADING          the primary is loading after a restart, and a replica has the data     fence and promote
@@ -46,9 +45,7 @@ import java.util.function.Predicate;
  */
 public enum AnalysisCode {
     SHARD_LOST(ALERT, ShardConditions::allDown, FindingMessages::shardLost),
-    PRIMARY_KILLED(PROMOTE, view -> view.primary().isKilled(), FindingMessages::primaryKilled),
-    PRIMARY_CRASHED(
-            PROMOTE, view -> view.primary().isDown() && !view.primary().isKilled(), FindingMessages::primaryCrashed),
+    PRIMARY_CRASHED(PROMOTE, view -> view.primary().isDown(), FindingMessages::primaryCrashed),
     PRIMARY_RESTARTED_EMPTY(FENCE_AND_PROMOTE, ShardConditions::primaryLacksData, DataMessages::primaryLacksData),
     PRIMARY_LOADING(FENCE_AND_PROMOTE, ShardConditions::loading, FindingMessages::primaryLoading),
     PRIMARY_HUNG(FENCE_AND_PROMOTE, view -> view.primary().isIn(ProcessState.HUNG), FindingMessages::primaryHung),

@@ -40,11 +40,6 @@ final class FindingMessages {
                                 : "its process has exited or is shutting down.");
     }
 
-    static String primaryKilled(ShardView view) {
-        return "Primary " + view.primary().name() + " was killed by its agent: "
-                + view.primary().killReason().text() + ".";
-    }
-
     /** Names the cause if it is known, and otherwise the most common causes. */
     static String replicaCutOff(ShardView view) {
         return view.replicas().stream()

@@ -6,13 +6,13 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.DataReport;
-import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ServerRelease;
+import io.slotkeeper.core.protocol.TimerStatus;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,7 +34,6 @@ import java.util.OptionalInt;
  * @param dataAwaited that report is about to arrive, because the agent has only just found the node or a new process of
  *     it
  * @param condition the agent's report on write obstacles and configuration; absent if there is none
- * @param killReason the reason why the agent killed the last known process, or {@link KillReason#NONE}
  * @param addressTaken this coordinator's last probe found a different server at the node's address
  * @param agentMoved the agent has moved to another address, where it finds a different node or none
  * @param crossCheck what other hosts have found out, if the agent cannot reach the node
@@ -50,7 +49,6 @@ public record ObservedNode(
         Optional<DataReport> data,
         boolean dataAwaited,
         Optional<NodeCondition> condition,
-        KillReason killReason,
         boolean addressTaken,
         boolean agentMoved,
         CrossCheck crossCheck) {
@@ -62,7 +60,6 @@ public record ObservedNode(
         Objects.requireNonNull(seesPrimary);
         Objects.requireNonNull(data);
         Objects.requireNonNull(condition);
-        Objects.requireNonNull(killReason);
     }
 
     /** Creates a snapshot without information about the node's data or condition. */
@@ -84,7 +81,6 @@ public record ObservedNode(
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                KillReason.NONE,
                 false,
                 false,
                 CrossCheck.NOT_NEEDED);
@@ -157,9 +153,9 @@ public record ObservedNode(
         return isUp() ? !isUpWithState() : !isPresumedDead();
     }
 
-    /** Returns whether the node is down because its agent has killed it. */
-    public boolean isKilled() {
-        return isDown() && killReason != KillReason.NONE;
+    /** Returns the lease timer that the node's agent holds on another node; empty if the agent does not support timers. */
+    public Optional<TimerStatus> timer() {
+        return condition.flatMap(NodeCondition::timer);
     }
 
     /**

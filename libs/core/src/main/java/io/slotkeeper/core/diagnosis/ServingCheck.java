@@ -26,17 +26,11 @@ public final class ServingCheck {
      * Returns the reason why a client could not read and write the shard's data, or empty if it could.
      *
      * @param managed whether Slotkeeper manages the nodes. If not, it neither verifies data nor lifts fences
-     * @param overdue whether the heartbeats of the primary's agent are overdue. An extended lease delays a failover, but
-     *     must not delay this check
      * @param continuity whether the primary has restarted; used only while the primary's agent is lost
      * @param observed what another agent has read from the primary; used only while its own cannot report
      */
     public static Optional<String> refusal(
-            ShardView view,
-            boolean managed,
-            boolean overdue,
-            ProcessContinuity continuity,
-            Optional<ObservedWrites> observed) {
+            ShardView view, boolean managed, ProcessContinuity continuity, Optional<ObservedWrites> observed) {
         if (view.shard().slots().isEmpty()) {
             return Optional.empty();
         }
@@ -46,7 +40,7 @@ public final class ServingCheck {
         }
         ObservedNode primary = view.primary();
         boolean unreported = primary.agentLost() || primary.isHidden();
-        if ((unreported || overdue) && primary.reachable().equals(Optional.of(false))) {
+        if (unreported && primary.reachable().equals(Optional.of(false))) {
             return Optional.of("Primary " + primary.name() + " is unreachable.");
         }
         if (unreported) {
@@ -55,7 +49,10 @@ public final class ServingCheck {
                             () -> observed.filter(ObservedWrites::fenced)
                                     .map(
                                             writes -> "Primary " + primary.name()
-                                                    + " is fenced: it rejects writes until its agent reaches both the server and the leader, or until you stop the server so that a replica takes over."));
+                                                    + " is fenced: it rejects writes until its agent reaches both the server and the leader, or until you stop the server so that a replica takes over."))
+                    .or(() -> observed.filter(ObservedWrites::paused)
+                            .map(writes -> "Primary " + primary.name()
+                                    + " has paused its writes, because its lease has expired."));
         }
         Optional<String> unavailability = unavailability(primary);
         return unavailability.isPresent() || !primary.isUp()

@@ -40,8 +40,14 @@ public final class WriteStop {
                 .orElse(NONE);
     }
 
+    /** Returns the write stop of a node whose lease timer has expired, according to the holder's reply to that command. */
+    public static WriteStop ofTimer(ObservedNode node, CommandOutcome outcome) {
+        return outcome.done() ? new WriteStop(Facts.OldPrimary.LEASE_EXPIRED, node.runId()) : NONE;
+    }
+
     /**
-     * Returns the write stop of a node whose agent is lost, and has fenced it by now.
+     * Returns the write stop of a silent node without a timer, which has no slots or which the operator has declared stopped. Its agent, if it
+     * runs, has paused it by now.
      *
      * @param leaseLeftMillis the time until every lease that a leader may have granted to it has expired
      */

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.failover;
 
 import io.slotkeeper.core.candidate.Exclusion;
+import io.slotkeeper.core.candidate.SkipReason;
 import io.slotkeeper.core.detect.Moment;
 import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.WriteStop;
@@ -28,7 +29,7 @@ import java.util.function.Consumer;
  * <pre>
  * phase      event or answer of the gate                   action                              next phase
  * Waiting    the old primary may write, and answers        send Fence, or KillNode if it hangs Fencing
- *            the old primary may write, and is silent      wait for its lease, or give up      Waiting, Checking
+ *            the old primary may write, and is silent      send ExpireTimer, or give up        Fencing, Checking
  *            another node accepts writes                   send Fence to that node             Fencing
  *            the leadership or a report is awaited                                             Waiting
  *            the candidate may lack confirmed writes       see {@link CandidateProof}          Waiting, Checking
@@ -36,6 +37,7 @@ import java.util.function.Consumer;
  *            a permit                                      send Promote                        Promoting
  * Fencing    any outcome                                   ask the gate again, or give up      Waiting, Checking
  * Promoting  success                                       activate the new primary
+ *            the old primary is back                       send Fence                          Promoting
  *            failure                                       abort, or give up                   Waiting, Checking
  *            unknown outcome, or a peer lease is in effect retry                               Waiting
  * Checking   the candidate reports its role                activate or abort
@@ -144,7 +146,21 @@ final class FailoverRun extends PromotionRun {
                     AbortCode.PROMOTION_FAILED,
                     candidate.address() + " does not answer, and another replica is available");
         } else if (context.now().millisSince(lastAttemptNanos) >= RETRY_AFTER_MILLIS) {
+            fenceIfBack();
             advance();
+        }
+    }
+
+    /** The old primary may return while a Promote is delayed, as a new process whose agent knows nothing of the failover. */
+    private void fenceIfBack() {
+        ObservedNode old = context.observed(oldPrimary);
+        if (phase instanceof Phase.Promoting && !fence.isFenced(old) && RequestChecks.canBeFenced(old)) {
+            lastAttemptNanos = context.now().nanos();
+            sendCommand(oldPrimary, new AgentCommand.Fence(), Long.MAX_VALUE, COMMAND_TIMEOUT_MILLIS, outcome -> {
+                if (outcome.done()) {
+                    fence.onFenced(WriteStop.ofReply(CommandType.FENCE, outcome));
+                }
+            });
         }
     }
 
@@ -204,7 +220,22 @@ final class FailoverRun extends PromotionRun {
             giveUp(AbortCode.FENCE_FAILED, "its agent has stopped sending heartbeats");
         } else if (!fence.isUnreachable()) {
             giveUpAfter(FENCE_WITHIN_MILLIS, "its agent has stopped sending heartbeats");
+        } else if (fence.nextTimerHolder().isPresent()) {
+            expireTimer(fence.nextTimerHolder().get(), old);
+        } else if (!fence.needsNoTimer()) {
+            giveUpAfter(FENCE_WITHIN_MILLIS, SkipReason.NO_LEASE_TIMER.text());
         }
+    }
+
+    private void expireTimer(ObservedNode holder, ObservedNode old) {
+        send(new Phase.Fencing(holder.node()), new AgentCommand.ExpireTimer(old.runId()), outcome -> {
+            if (outcome.done()) {
+                fence.onTimerExpired(old, outcome);
+                advance();
+            } else if (outcome.kind() == CommandOutcome.Kind.STALE) {
+                giveUp(AbortCode.FENCE_FAILED, outcome.text());
+            }
+        });
     }
 
     /** Sends a fence. Its outcome is dropped if the run has given up or is ending by then. */

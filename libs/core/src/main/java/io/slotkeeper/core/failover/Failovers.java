@@ -23,6 +23,7 @@ import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.observation.ClusterScan;
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.TimerStatus;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.ElectionAborted;
 import io.slotkeeper.core.raftlog.ElectionKind;
@@ -203,10 +204,33 @@ public final class Failovers {
                         context.view(shard).primary().agentAlive() ? 0 : silentHosts.get(),
                         context.lagMillis(),
                         leases.isLeadershipFresh()),
-                leases.leftMillis(shard.primary()),
+                lease(context.view(shard)),
                 shard.replicas().size() < 2 ? Map.of() : primariesByZone(shard),
                 excluded(shard),
                 context.state().maintenance().isPaused(shard.id()));
+    }
+
+    /** A shard without a candidate reports that instead of a missing timer. */
+    private GuardContext.Lease lease(ShardView view) {
+        if (view.primary().agentAlive()) {
+            return GuardContext.Lease.RUNNING;
+        }
+        List<TimerStatus> timers = context.eligibility()
+                .timerHolders(view)
+                .flatMap(holder -> holder.timer().stream())
+                .toList();
+        if (timers.stream().anyMatch(TimerStatus::expired)) {
+            return GuardContext.Lease.OVER;
+        }
+        if (!leases.isExpired(view.shard().primary())) {
+            return GuardContext.Lease.RUNNING;
+        }
+        boolean hasCandidate = view.anyReplica(replica -> replica.isUp()
+                && !context.eligibility().isStandby(replica)
+                && !view.data().isForeign(replica));
+        return context.eligibility().canStopWithoutAgent(view) || !hasCandidate
+                ? GuardContext.Lease.OVER
+                : GuardContext.Lease.WITHOUT_TIMER;
     }
 
     /** Counts the primaries of all other shards, which only breaks a tie between candidates. */

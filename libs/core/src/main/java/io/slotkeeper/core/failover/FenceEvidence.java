@@ -10,14 +10,19 @@ import io.slotkeeper.core.lease.Leases;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.observation.Eligibility;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.raftlog.Election;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
  * Decides for a {@link FailoverRun} whether the old primary may still accept writes. It accepts none if its process is
- * fenced or down, or if its lease has expired. This class sends no commands.
+ * fenced or down, or if a lease timer has expired. This class sends no commands.
  */
 final class FenceEvidence {
     /**
@@ -38,6 +43,11 @@ final class FenceEvidence {
     /** The latest evidence of a fence or an exit. */
     private WriteStop stopped;
 
+    private WriteStop timer = WriteStop.NONE;
+
+    /** The agent process that has let its timer expire. Its successor would consent to the end of the pause. */
+    private Optional<AgentIdentity> timerHolder = Optional.empty();
+
     /**
      * Starts to collect evidence.
      *
@@ -57,6 +67,36 @@ final class FenceEvidence {
     void onFenced(WriteStop stop) {
         fenced = stop;
         stopped = stop;
+    }
+
+    /** Returns the holder whose timer should expire next: preferably one that has expired already, and then the candidate. */
+    Optional<ObservedNode> nextTimerHolder() {
+        return hasTimerExpired(context.observed(oldPrimary))
+                ? Optional.empty()
+                : context.eligibility()
+                        .timerHolders(context.view(shard))
+                        .max(Comparator.comparing((ObservedNode holder) ->
+                                        holder.timer().orElseThrow().expired())
+                                .thenComparing(holder -> holder.id().equals(election.candidate())));
+    }
+
+    /** Records a holder's reply to {@link AgentCommand.ExpireTimer}. */
+    void onTimerExpired(ObservedNode old, CommandOutcome outcome) {
+        timer = WriteStop.ofTimer(old, outcome);
+        timerHolder = outcome.report().map(AgentReport::identity);
+    }
+
+    private boolean hasTimerExpired(ObservedNode old) {
+        return timer.holdsFor(old)
+                && timerHolder
+                        .flatMap(holder -> context.detector().session(holder.name()))
+                        .map(session -> session.report().identity())
+                        .equals(timerHolder);
+    }
+
+    /** Returns whether the old primary needs no timer: it has no slots, or the operator has declared it stopped. */
+    boolean needsNoTimer() {
+        return election.isForced() || Eligibility.needsNoTimer(shard);
     }
 
     String stoppedRunId() {
@@ -102,7 +142,11 @@ final class FenceEvidence {
     }
 
     private WriteStop leaseExpiry(ObservedNode old) {
-        WriteStop expiry = WriteStop.ofLeaseExpiry(old, leases.leftMillis(oldPrimary));
+        WriteStop expiry = hasTimerExpired(old)
+                ? timer
+                : needsNoTimer() && nextTimerHolder().isEmpty()
+                        ? WriteStop.ofLeaseExpiry(old, leases.leftMillis(oldPrimary))
+                        : WriteStop.NONE;
         return expiry.holdsFor(old) && isAboutSilence() && isUnreachable() ? expiry : WriteStop.NONE;
     }
 

@@ -98,8 +98,9 @@ final class LastResort {
                 .filter(PromotionResult.Planned.class::isInstance)
                 .map(PromotionResult.Planned.class::cast)
                 .filter(planned -> view.primary().agentAlive()
-                        || !context.eligibility()
-                                .isOutsidePeerLease(planned.primary().id()))
+                        || (context.eligibility().canStopWithoutAgent(view)
+                                && !context.eligibility()
+                                        .isOutsidePeerLease(planned.primary().id())))
                 .map(planned -> new Plan(request(view, target, false), planned));
     }
 

@@ -5,11 +5,12 @@ import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.loop.SilentNodeProbe;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.protocol.TimerStatus;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Probes a primary whose agent has sent no heartbeat for {@link #PROBE_AFTER_MILLIS}. The leader probes the node itself, and
+ * Probes a primary whose agent has sent no heartbeat for {@link #PROBE_AFTER_MILLIS}, or cannot use it. The leader probes the node itself, and
  * asks the replicas' agents to do the same. Probing starts before the agent counts as lost, so that the results are
  * available by then. While the agent is lost, a replica whose offset advances also shows that the primary is alive.
  */
@@ -31,15 +32,19 @@ final class PrimaryProbes {
         view.replicas().forEach(replica -> watchStream(primary, replica));
         Long last = lastNanos.get(view.shard().id());
         boolean due = last == null || context.now().millisSince(last) >= INTERVAL_MILLIS;
-        if (!due || !(primary.agentLost() || isLate(primary))) {
+        if (!due || !(primary.agentLost() || primary.isUnusable() || isLate(primary))) {
             return;
         }
         lastNanos.put(view.shard().id(), context.now().nanos());
         SilentNodeProbe.start(context, view, primary);
     }
 
+    /** An overdue timer pauses the primary. What its holder's replica reports then may have arrived before the silence began. */
     private void watchStream(ObservedNode primary, ObservedNode replica) {
-        if (!primary.agentLost() || !replica.isUp() || !replica.follows(primary.id())) {
+        if (!primary.agentLost()
+                || !replica.isUp()
+                || !replica.follows(primary.id())
+                || replica.timer().filter(TimerStatus::isOverdue).isPresent()) {
             replicaOffsets.remove(replica.id());
             return;
         }

@@ -190,7 +190,7 @@ abstract class PromotionRun {
                 minOffset,
                 expectedData,
                 fencedRunId,
-                context.leaseOf(shard.id()),
+                context.options().leases(),
                 replicationId);
     }
 

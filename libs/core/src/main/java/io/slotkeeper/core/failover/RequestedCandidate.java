@@ -154,6 +154,11 @@ record RequestedCandidate(LoopContext context, ShardDriver driver, PromotionRequ
                             + " no part in the lease of "
                             + view.primary().name()
                             + ", which keeps accepting writes if it is only cut off; make sure that it has stopped"));
+        } else if (!view.primary().agentAlive() && !context.eligibility().canStopWithoutAgent(view)) {
+            risks.add(new Risk(
+                    RefusalCode.PRIMARY_NOT_FENCED,
+                    "no agent holds a lease timer on " + view.primary().name()
+                            + ", which keeps accepting writes if it is only cut off; make sure that it has stopped"));
         }
         if (view.data().isForeign(candidate)) {
             risks.add(new Risk(

@@ -386,10 +386,10 @@ final class SwitchoverRun extends PromotionRun {
     /**
      * Returns whether the old primary still owns the shard long after the promotion's deadline. By then, gossip would
      * have demoted the old primary if the two nodes were connected. A candidate that was promoted and cut off at once
-     * is fenced by then, because its only lease was the one from its promotion.
+     * has stopped by then, because its only lease was the one from its promotion.
      */
     private boolean stillServes(ObservedNode old) {
-        long settledMillis = context.leaseOf(shard.id()).fencedAfterNanos() / 1_000_000 + 1;
+        long settledMillis = context.options().leases().fencedAfterNanos() / 1_000_000 + 1;
         return context.now().millisSince(pauseSentNanos) > timeoutMillis + settledMillis
                 && old.isUpAs(NodeRole.PRIMARY)
                 && old.reportedState().filter(v -> driver.ownsShard(shard, v)).isPresent()

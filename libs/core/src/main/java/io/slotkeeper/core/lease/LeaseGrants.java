@@ -117,6 +117,11 @@ public final class LeaseGrants {
         recordLease(session.report().identity().name(), session.receivedNanos(), timing);
     }
 
+    /** Makes the next round acknowledge the agent's latest heartbeat, even if it has been acknowledged. */
+    public void acknowledgeAgain(String agent) {
+        acknowledged.remove(agent);
+    }
+
     /** Records that an agent may hold a lease that began at or before the given time on this coordinator's clock. */
     public void recordLease(String agent, long nanos, LeaseTiming timing) {
         expiryNanos.merge(agent, nanos + timing.fencedAfterNanos(), (one, other) -> one - other > 0 ? one : other);

@@ -13,17 +13,20 @@ import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.GuardStatus;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
-import io.slotkeeper.core.raftlog.LeaseChanged;
+import io.slotkeeper.core.protocol.TimerStatus;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ManagementMode;
+import io.slotkeeper.core.raftlog.PeersDropped;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
 import io.slotkeeper.core.raftlog.ProposalSubject;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
@@ -41,7 +44,6 @@ import java.util.stream.Collectors;
  * event        action
  * tick         if no round is in progress, begin one for all heartbeats that have arrived, and ask a quorum
  *              to confirm the leadership
- * heartbeat    the same, if its primary has a short lease or is on trial for one
  * confirmed    grant a lease to each primary that is not being replaced or about to be replaced;
  *              send an expired lease to a primary that has lost data, so that its agent fences it
  * unconfirmed  grant nothing
@@ -51,7 +53,7 @@ import java.util.stream.Collectors;
  * ({@code docs/safety.md}, steps 1 and 4).
  *
  * <p>Leases are granted only if Slotkeeper manages the cluster, and only after the shard is formed. No primary is
- * replaced before that, and a node that is still being set up could be fenced or killed only because its machine is
+ * replaced before that, and a node that is still being set up could be fenced only because its machine is
  * busy. A primary gets no lease during a switchover: its writes are paused, and a process that restarts in that time
  * would not be paused.
  */
@@ -67,38 +69,28 @@ public final class Leases {
      */
     private static final long MAX_ROUND_INTERVAL_MILLIS = HeartbeatPacer.MAX_INTERVAL_MILLIS + 50;
 
-    /** A round visits every shard, so the rounds that heartbeats trigger are further apart in a large cluster. */
-    private static final int SHARDS_PER_MILLI_BETWEEN_ROUNDS = 8;
-
     private final LoopContext context;
     private final LeaseTiming timing;
     private final LeaseGrants grants;
-    private final LeaseLengths lengths;
-    private final ShortLeases shortLeases;
+    private final LeasePeers peers;
+    private final LeaseTimers timers;
     private final FenceHistory fences;
     private long confirmedNanos;
     private long beganNanos;
     private boolean everConfirmed;
-    /** Whether a heartbeat that needs a prompt renewal has arrived since the last round began. */
-    private boolean promptRenewalDue;
 
     public Leases(LoopContext context) {
         this.context = context;
         this.timing = context.options().leases();
-        this.lengths = new LeaseLengths(context);
-        this.shortLeases = new ShortLeases(context);
+        this.peers = new LeasePeers(context);
+        this.timers = new LeaseTimers(context, peers);
         this.fences = new FenceHistory(context);
-        this.grants = new LeaseGrants(lengths.longest(), context.now());
+        this.grants = new LeaseGrants(timing, context.now());
     }
 
+    /** Begins a round, unless one is in progress. */
     public void tick() {
-        shortLeases.tick();
-        beginRound();
-    }
-
-    private void beginRound() {
         if (grants.mayBegin(context.now())) {
-            promptRenewalDue = false;
             beganNanos = context.now().nanos();
             context.emit(new Effect.ConfirmLeadership(
                     grants.begin(context.nextNumber(), context.detector().sessions(), context.now()), context.term()));
@@ -110,16 +102,8 @@ public final class Leases {
      * new heartbeat would grant nothing.
      */
     public void tickWhenIdle() {
-        shortLeases.tick();
         if (context.now().millisSince(beganNanos) >= MAX_ROUND_INTERVAL_MILLIS || isHeartbeatWaiting()) {
-            beginRound();
-        }
-    }
-
-    private void beginRoundIfRenewalDue() {
-        long spacingMillis = context.state().map().shards().size() / SHARDS_PER_MILLI_BETWEEN_ROUNDS;
-        if (promptRenewalDue && context.now().millisSince(beganNanos) >= spacingMillis) {
-            beginRound();
+            tick();
         }
     }
 
@@ -145,9 +129,7 @@ public final class Leases {
                 .collect(Collectors.toMap(s -> s.report().identity().name(), Function.identity()));
         for (Shard shard : context.state().map().shards()) {
             AgentSession session = byAgent.get(shard.primary().agent());
-            if (session != null
-                    && (!grants.isAcknowledged(session) || lengths.isTooShort(shard))
-                    && mayGrant(shard, session)) {
+            if (session != null && !grants.isAcknowledged(session) && mayGrant(shard, session)) {
                 if (!hasLostItsData(shard, session)) {
                     grant(shard, session);
                 } else if (ShardConditions.primaryLacksData(context.view(shard))) {
@@ -155,30 +137,40 @@ public final class Leases {
                 }
             }
         }
-        beginRoundIfRenewalDue();
     }
 
-    /**
-     * Processes the lease section of a heartbeat, which has the agent's CPU limit and possibly a fence that has ended.
-     */
-    public void onLeaseStatus(AgentLeaseStatus leaseStatus, boolean changed) {
-        fences.onLeaseStatus(leaseStatus);
-        if (shortLeases.needsPromptRenewal(leaseStatus.agent())) {
-            promptRenewalDue = true;
-            beginRoundIfRenewalDue();
-        }
-        if (changed && leaseStatus.leaseMillis() < lengths.neededMillis(leaseStatus)) {
-            context.state()
-                    .nodeOfAgent(leaseStatus.agent())
-                    .flatMap(node -> context.state().map().shardOf(node.id()))
-                    .ifPresent(this::renewIfTooShort);
+    /** Updates the shard's timers and peers. */
+    public void reconcile(Shard shard) {
+        timers.reconcile(shard);
+        if (context.isManaging(shard)) {
+            peers.reconcile(shard);
         }
     }
 
-    private void renewIfTooShort(Shard shard) {
-        if (lengths.isTooShort(shard)) {
-            beginRound();
+    /** Processes the sections of a heartbeat that concern leases. Returns whether the agent's timer has changed. */
+    public boolean onHeartbeat(Heartbeat heartbeat, Optional<Heartbeat> previous) {
+        heartbeat.leaseStatus().ifPresent(fences::onLeaseStatus);
+        Optional<Shard> shard = context.shardOf(heartbeat.report());
+        if (shard.isEmpty() || heartbeat.condition().isEmpty()) {
+            return false;
         }
+        if (shard.get().primary().agent().equals(heartbeat.report().identity().name())) {
+            peers.onPrimaryHeartbeat(shard.get(), heartbeat.condition().get());
+        }
+        Optional<NodeCondition> before = previous.flatMap(Heartbeat::condition);
+        if (before.equals(heartbeat.condition())) {
+            return false;
+        }
+        Optional<TimerStatus> timer = heartbeat.condition().get().timer();
+        Optional<TimerStatus> last = before.flatMap(NodeCondition::timer);
+        if (last.filter(TimerStatus::hostSilent).isEmpty()
+                && context.observed(shard.get().primary()).isUp()) {
+            timer.filter(held -> held.hostSilent()
+                            && held.isHeldOn(
+                                    context.observed(shard.get().primary()).runId()))
+                    .ifPresent(held -> timers.onHostSilent(shard.get(), held));
+        }
+        return !timer.equals(last);
     }
 
     public void onUnconfirmed(long round) {
@@ -256,26 +248,33 @@ public final class Leases {
         if (nodeState.isEmpty() || session.departed() || session.report().process() == ProcessState.GONE) {
             return;
         }
-        LeaseTiming regular = lengths.of(shard, session);
-        if (!session.report().guardStatus().enforcesLease()
-                && lengths.isTooShort(shard)
-                && context.isProposing(ProposalSubject.lease(shard.id()))) {
-            // A first lease that is too short would end in a fence. Wait for the longer lease, which is about to be
-            // committed.
-            return;
-        }
-        LeaseTiming length = shortLeases.of(shard, session, regular, lengths.neededMillis(shard));
-        grants.onGranted(session, length);
-        context.detector().onLeaseGranted(session, length);
+        grants.onGranted(session, timing);
+        send(
+                shard,
+                session.report(),
+                session.report().sentNanos(),
+                nodeState.get().runId());
+    }
+
+    private void send(Shard shard, AgentReport report, long sentNanos, String runId) {
+        send(
+                shard,
+                report,
+                sentNanos,
+                runId,
+                peers.all(shard).stream().map(this::peerOf).toList(),
+                peers.holders(shard));
+    }
+
+    private void send(
+            Shard shard, AgentReport report, long sentNanos, String runId, List<LeasePeer> all, List<NodeId> holders) {
+        Optional<LeaseGrant.Timers> terms = context.heartbeats().supportsTimers(shard.primary())
+                ? Optional.of(new LeaseGrant.Timers(
+                        holders, peers.shortestTimerMillis(shard), context.isInCutover(shard.id())))
+                : Optional.empty();
         context.emit(new Effect.Grant(
-                session.report().identity().leaseAddress(),
-                new LeaseGrant(
-                        context.fencingToken(),
-                        shard.id(),
-                        session.report().sentNanos(),
-                        nodeState.get().runId(),
-                        length,
-                        peersOf(shard))));
+                report.identity().leaseAddress(),
+                new LeaseGrant(context.fencingToken(), shard.id(), sentNanos, runId, timing, all, terms)));
     }
 
     /**
@@ -285,23 +284,15 @@ public final class Leases {
      * lifts the fence with the first valid lease.
      */
     private void sendExpiredLease(Shard shard, AgentSession session) {
-        session.report()
-                .nodeState()
-                .ifPresent(nodeState -> context.emit(new Effect.Grant(
-                        session.report().identity().leaseAddress(),
-                        new LeaseGrant(
-                                context.fencingToken(),
-                                shard.id(),
-                                session.report().sentNanos() - timing.leaseNanos(),
-                                nodeState.runId(),
-                                timing,
-                                List.of(UNREACHABLE_PEER)))));
-    }
-
-    private List<LeasePeer> peersOf(Shard shard) {
-        return context.state().maintenance().replicaRoles().leasePeers(shard).stream()
-                .map(this::peerOf)
-                .toList();
+        AgentReport report = session.report();
+        report.nodeState()
+                .ifPresent(nodeState -> send(
+                        shard,
+                        report,
+                        report.sentNanos() - timing.leaseNanos(),
+                        nodeState.runId(),
+                        List.of(UNREACHABLE_PEER),
+                        List.of(UNREACHABLE_PEER.node())));
     }
 
     private LeasePeer peerOf(Node replica) {
@@ -333,18 +324,24 @@ public final class Leases {
     }
 
     /**
-     * Processes lease changes and activations. A newly promoted primary serves without a grant at first, for as long as
+     * Processes changes of the peers, and activations. A newly promoted primary serves without a grant at first, for as long as
      * a lease would last.
      */
-    public void onApplied(SlotMapRecord record) {
-        if (record instanceof LeaseChanged changed) {
-            lengths.onApplied(changed);
-            context.state().map().shard(changed.shard()).ifPresent(this::renewIfTooShort);
+    public void onApplied(SlotMapRecord record, ApplyOutcome outcome) {
+        peers.onApplied(record, outcome);
+        if (record instanceof PeersDropped dropped) {
+            // The primary may be paused until it has the new list.
+            context.state()
+                    .map()
+                    .shard(dropped.shard())
+                    .ifPresent(shard -> grants.acknowledgeAgain(shard.primary().agent()));
+            tick();
         }
         if (record instanceof PrimaryActivated activated) {
             context.state().map().shard(activated.shard()).ifPresent(shard -> {
-                grants.recordLease(shard.primary().agent(), context.now().nanos(), context.leaseOf(shard.id()));
+                grants.recordLease(shard.primary().agent(), context.now().nanos(), timing);
                 sendPeers(shard);
+                timers.reconcile(shard);
             });
         }
     }
@@ -355,7 +352,6 @@ public final class Leases {
      * carries the addresses has already expired, so it needs no confirmation.
      */
     private void sendPeers(Shard shard) {
-        LeaseTiming length = context.leaseOf(shard.id());
         Optional<AgentSession> session = context.sessionOf(shard.primary());
         Optional<ReportedNodeState> promoted = session.flatMap(
                         latest -> latest.report().nodeState())
@@ -365,15 +361,11 @@ public final class Leases {
                 && shard.state() == ShardState.ACTIVE
                 && !shard.replicas().isEmpty()) {
             AgentReport report = session.orElseThrow().report();
-            context.emit(new Effect.Grant(
-                    report.identity().leaseAddress(),
-                    new LeaseGrant(
-                            context.fencingToken(),
-                            shard.id(),
-                            report.sentNanos() - length.leaseNanos(),
-                            promoted.get().runId(),
-                            length,
-                            peersOf(shard))));
+            send(
+                    shard,
+                    report,
+                    report.sentNanos() - timing.leaseNanos(),
+                    promoted.get().runId());
         }
     }
 }

@@ -233,7 +233,7 @@ final class CutoverEngine extends AbstractMigrationEngine<CutoverEngine.Step> {
     private boolean mustAwaitBusySource(Shard from) {
         return from.replicas().isEmpty()
                 && port.isBusy(from.primary())
-                && port.now().millisSince(sinceNanos) < AgentCommand.PauseWrites.GRACE_MILLIS;
+                && port.now().millisSince(sinceNanos) < AgentCommand.PauseWrites.SERVER_MARGIN_MILLIS;
     }
 
     /**

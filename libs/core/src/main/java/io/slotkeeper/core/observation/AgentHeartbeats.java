@@ -10,8 +10,8 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.HashMap;
@@ -82,6 +82,12 @@ public final class AgentHeartbeats {
         return Optional.ofNullable(latest.get(agent.name()))
                 .map(Latest::heartbeat)
                 .filter(heartbeat -> heartbeat.report().identity().instance().equals(agent.instance()));
+    }
+
+    /** Returns whether the node's last known agent supports lease timers. */
+    public boolean supportsTimers(Node node) {
+        Latest last = latest.get(node.agent());
+        return last != null && last.heartbeat.level() >= FeatureLevel.V0_5;
     }
 
     /** Returns whether a new data report for the node has arrived at or after the given time. */
@@ -186,20 +192,5 @@ public final class AgentHeartbeats {
 
     Optional<NodeCondition> conditionOf(AgentSession session) {
         return latest(session.report().identity()).flatMap(Heartbeat::condition);
-    }
-
-    public Optional<AgentLeaseStatus> noteOf(Node node) {
-        return detector.session(node.agent())
-                .flatMap(session -> latest(session.report().identity()))
-                .flatMap(Heartbeat::leaseStatus);
-    }
-
-    /** Returns why the agent killed the node's last known process, or {@link KillReason#NONE} if it did not. */
-    KillReason killReason(Node node, Optional<AgentSession> session) {
-        return session.flatMap(s -> s.report().nodeState())
-                .flatMap(nodeState -> noteOf(node)
-                        .filter(leaseStatus -> leaseStatus.killedRunId().equals(nodeState.runId())))
-                .map(AgentLeaseStatus::reason)
-                .orElse(KillReason.NONE);
     }
 }

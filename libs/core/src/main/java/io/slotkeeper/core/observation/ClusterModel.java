@@ -18,7 +18,6 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.LostWrites;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ObservedWrites;
@@ -51,7 +50,6 @@ public abstract class ClusterModel {
     private final ControlOptions options;
     private final FailureDetector detector;
     private final AgentHeartbeats heartbeats;
-    private final SilenceTolerance silenceTolerance;
     private final ClaimTable claims = new ClaimTable(this);
     private final ConfigEpochs configEpochs = new ConfigEpochs(claims);
     private final ForgetBlacklist forgetBlacklist = new ForgetBlacklist();
@@ -85,7 +83,6 @@ public abstract class ClusterModel {
         this.options = options;
         this.detector = new FailureDetector(options.detection());
         this.heartbeats = new AgentHeartbeats(detector);
-        this.silenceTolerance = new SilenceTolerance(options.leases().leaseMillis());
         this.leader = false;
         this.leaderSinceNanos = 0;
         this.now = new Moment(0, 0);
@@ -98,7 +95,6 @@ public abstract class ClusterModel {
         this.options = previous.options;
         this.detector = previous.detector;
         this.heartbeats = previous.heartbeats;
-        this.silenceTolerance = previous.silenceTolerance;
         this.leader = leader;
         this.leaderSinceNanos = previous.now.nanos();
         this.term = term;
@@ -211,7 +207,6 @@ public abstract class ClusterModel {
     }
 
     public void replaceState(ClusterState next) {
-        detector.setSilenceFactors(agent -> silenceTolerance.factor(agent, next));
         state = next;
         moving = OpenSlots.underMigration(next);
         views.clear();
@@ -257,11 +252,7 @@ public abstract class ClusterModel {
     public Optional<String> servingRefusal(Shard shard) {
         ShardView view = view(shard);
         return ServingCheck.refusal(
-                        view,
-                        isManaging(shard),
-                        detector.isOverdue(shard.primary().agent(), now),
-                        continuity(shard.primary()),
-                        observedWrites(view.primary()))
+                        view, isManaging(shard), continuity(shard.primary()), observedWrites(view.primary()))
                 .or(() -> Optional.of("Sentinel clients get no address for this group.")
                         .filter(text -> state.map().isPrimaryUnknown(shard)));
     }
@@ -409,11 +400,6 @@ public abstract class ClusterModel {
     /** Returns the slots that operations are migrating. */
     public SlotSet movingSlots() {
         return moving;
-    }
-
-    /** Returns the longest lease that the shard's primary may hold. */
-    public LeaseTiming leaseOf(String shard) {
-        return options.leases().atLeast(state.maintenance().leaseMillis(shard));
     }
 
     public ManagementState management() {

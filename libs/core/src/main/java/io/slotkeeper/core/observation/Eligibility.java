@@ -6,11 +6,14 @@ import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardConditions;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.safety.Origin;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Determines which nodes may be promoted, apart from their health. */
 public record Eligibility(ClusterState state) {
@@ -24,13 +27,16 @@ public record Eligibility(ClusterState state) {
 
     /**
      * Like {@link #notPromotable()}, but also excludes diverged and foreign replicas. A joining replica may replace a primary whose
-     * own agent reports its failure. That primary gets no lease with which to admit the replica, and the election does
-     * not rely on the expiry of a lease.
+     * own agent can stop it, because that election does not rely on the expiry of a lease.
      */
     public Map<NodeId, Exclusion> notPromotable(ShardView view) {
         Map<NodeId, Exclusion> excluded = notPromotable();
-        if (excluded.containsValue(Exclusion.JOINING) && isFailureReported(view)) {
-            excluded.values().removeIf(Exclusion.JOINING::equals);
+        if (excluded.containsValue(Exclusion.JOINING) && view.primary().agentAlive()) {
+            List<NodeId> kept = isFailureReported(view)
+                    ? List.of()
+                    : state.maintenance().replicaRoles().diverged(view.shard().id());
+            excluded.entrySet()
+                    .removeIf(entry -> entry.getValue() == Exclusion.JOINING && !kept.contains(entry.getKey()));
         }
         for (ObservedNode replica : view.replicas()) {
             Origin origin = view.data().originOf(replica);
@@ -44,8 +50,7 @@ public record Eligibility(ClusterState state) {
     }
 
     private static boolean isFailureReported(ShardView view) {
-        return view.primary().agentAlive()
-                && (!view.primary().isUpAs(NodeRole.PRIMARY) || ShardConditions.primaryLacksData(view));
+        return !view.primary().isUpAs(NodeRole.PRIMARY) || ShardConditions.primaryLacksData(view);
     }
 
     /** Returns whether a node has priority 0, according to the log or to a report that the log does not reflect yet. */
@@ -58,6 +63,25 @@ public record Eligibility(ClusterState state) {
     public boolean isOutsidePeerLease(NodeId replica) {
         return state.maintenance().replicaRoles().standbys().contains(replica)
                 || state.maintenance().membership().joining().contains(replica);
+    }
+
+    /** Returns the replicas whose agents hold a lease timer that the primary cannot outlast. */
+    public Stream<ObservedNode> timerHolders(ShardView view) {
+        return view.replicas().stream()
+                .filter(replica -> replica.agentAlive() && !isOutsidePeerLease(replica.id()))
+                .filter(replica -> replica.timer()
+                        .filter(timer -> timer.isHeldOn(view.primary().runId()))
+                        .isPresent());
+    }
+
+    /** Returns whether the primary could be stopped without its agent. */
+    public boolean canStopWithoutAgent(ShardView view) {
+        return needsNoTimer(view.shard()) || timerHolders(view).findAny().isPresent();
+    }
+
+    /** A primary without slots accepts no writes anyway. */
+    public static boolean needsNoTimer(Shard shard) {
+        return shard.slots().isEmpty();
     }
 
     /** Like {@link #notPromotable(ShardView)}, but also excludes the shard's standbys and the replicas that may lack confirmed writes. */

@@ -74,7 +74,6 @@ final class NodeObserver {
                 data,
                 data.isEmpty() && alive && isDataAwaited(session.get()),
                 condition,
-                model.heartbeats().killReason(node, session),
                 probeResults.isAddressTakenOver(node.id(), model.now()),
                 abandoned,
                 alive ? crossCheck(node, session.get().report(), condition) : CrossCheck.NOT_NEEDED);

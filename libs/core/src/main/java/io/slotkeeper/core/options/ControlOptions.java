@@ -11,7 +11,7 @@ import io.slotkeeper.core.protocol.LeaseTiming;
  * @param desiredSize the size of a new cluster. An existing cluster keeps the size in its log
  * @param detection the settings of failure detection
  * @param failover the conditions for automatic failovers
- * @param leaseSetting the configured lease and the related timeouts; must be the same on all coordinators
+ * @param leaseMillis the shortest length of a lease timer, 50 to 60000; must be the same on all coordinators
  * @param policies the behavior that operators can choose
  * @param adopt do not form a cluster, because a running cluster will be observed or adopted
  * @param warmUpRounds how many JIT warm-up rounds of the failover code a new leader runs right away, 0 to 10000
@@ -21,15 +21,22 @@ public record ControlOptions(
         ClusterSettings desiredSize,
         DetectionSettings detection,
         FailoverSettings failover,
-        LeaseTiming leaseSetting,
+        long leaseMillis,
         Policies policies,
         boolean adopt,
         int warmUpRounds,
         MigrationOptions migration) {
+    /** Replaces a lost host within 300 ms, including the 100 ms by which a server with {@code hz 10} may run a timer late. */
+    public static final long DEFAULT_LEASE_MILLIS = 150;
+
     /** Just above 256, the number of calls after which the JVM compiles a method. */
     private static final int WARM_UP_ROUNDS = 260;
 
     public ControlOptions {
+        if (leaseMillis < 50 || leaseMillis > 60_000) {
+            throw new IllegalArgumentException(
+                    "lease is " + leaseMillis + " ms; it must be 50 to 60000 ms; change --lease");
+        }
         if (warmUpRounds < 0 || warmUpRounds > 10_000) {
             throw new IllegalArgumentException("warm-up-rounds is " + warmUpRounds + "; it must be 0 to 10000");
         }
@@ -41,56 +48,51 @@ public record ControlOptions(
                 desiredSize,
                 DetectionSettings.defaults(),
                 FailoverSettings.defaults(),
-                LeaseTiming.defaults(),
+                DEFAULT_LEASE_MILLIS,
                 Policies.DEFAULTS,
                 false,
                 WARM_UP_ROUNDS,
                 MigrationOptions.DEFAULTS);
     }
 
-    /**
-     * Returns the regular lease: the one that a shard may hold without an entry in the Raft log. It is the default lease
-     * if the setting is a short lease, so that no leader and no agent needs to know who holds a short one.
-     */
+    /** Returns the lease that the leader grants to a primary's agent. No failover waits for it, so it need not be short. */
     public LeaseTiming leases() {
-        return leaseSetting.regular();
+        return LeaseTiming.defaults().atLeast(leaseMillis);
     }
 
     /** Returns a copy with other detection settings. */
     public ControlOptions withDetection(DetectionSettings other) {
-        return new ControlOptions(desiredSize, other, failover, leaseSetting, policies, adopt, warmUpRounds, migration);
+        return new ControlOptions(desiredSize, other, failover, leaseMillis, policies, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy with other failover settings. */
     public ControlOptions withFailover(FailoverSettings other) {
-        return new ControlOptions(
-                desiredSize, detection, other, leaseSetting, policies, adopt, warmUpRounds, migration);
+        return new ControlOptions(desiredSize, detection, other, leaseMillis, policies, adopt, warmUpRounds, migration);
     }
 
-    /** Returns a copy with another lease timing. */
-    public ControlOptions withLeases(LeaseTiming other) {
+    /** Returns a copy with another lease. */
+    public ControlOptions withLeaseMillis(long other) {
         return new ControlOptions(desiredSize, detection, failover, other, policies, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy with other policies. */
     public ControlOptions withPolicies(Policies other) {
-        return new ControlOptions(
-                desiredSize, detection, failover, leaseSetting, other, adopt, warmUpRounds, migration);
+        return new ControlOptions(desiredSize, detection, failover, leaseMillis, other, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy that either waits to adopt a running cluster, or forms a new one. */
     public ControlOptions withAdopt(boolean enabled) {
         return new ControlOptions(
-                desiredSize, detection, failover, leaseSetting, policies, enabled, warmUpRounds, migration);
+                desiredSize, detection, failover, leaseMillis, policies, enabled, warmUpRounds, migration);
     }
 
     /** Returns a copy with another number of JIT warm-up rounds. */
     public ControlOptions withWarmUpRounds(int rounds) {
-        return new ControlOptions(desiredSize, detection, failover, leaseSetting, policies, adopt, rounds, migration);
+        return new ControlOptions(desiredSize, detection, failover, leaseMillis, policies, adopt, rounds, migration);
     }
 
     /** Returns a copy with other limits for slot migrations. */
     public ControlOptions withMigration(MigrationOptions other) {
-        return new ControlOptions(desiredSize, detection, failover, leaseSetting, policies, adopt, warmUpRounds, other);
+        return new ControlOptions(desiredSize, detection, failover, leaseMillis, policies, adopt, warmUpRounds, other);
     }
 }

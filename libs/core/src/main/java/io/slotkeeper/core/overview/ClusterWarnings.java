@@ -8,6 +8,7 @@ import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.raftlog.RecordType;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  * FUNCTIONS_DIFFER       two shards have different versions of a function library
  * DECLARATION_NOT_TAKEN  a node rejects a managed user or setting
  * FAILOVER_CHECK_FAILED  a failover or repair would not work; see {@link FailoverProblems}
+ * LEASE_TIMER_REFUSED    a primary does not run the lease timer of a replica's agent
  * CHANGES_WITHHELD       the coordinators' feature level is too low for a change that the leader has decided
  * </pre>
  *
@@ -133,6 +135,7 @@ public final class ClusterWarnings {
         return Stream.of(
                         configWarnings,
                         failoverProblems(scope),
+                        refusedTimers(scope),
                         new ServerWarnings(context, scope).current(),
                         new ImportWarnings(context, scope).current())
                 .flatMap(Function.identity());
@@ -147,6 +150,23 @@ public final class ClusterWarnings {
                         .map(problem -> new ShardStatus.Finding(
                                 "FAILOVER_CHECK_FAILED",
                                 Character.toUpperCase(problem.charAt(0)) + problem.substring(1) + "."));
+    }
+
+    private Stream<ShardStatus.Finding> refusedTimers(WarningScope scope) {
+        return scope.shards().stream()
+                .map(context::view)
+                .filter(view -> view.primary().isUpAs(NodeRole.PRIMARY)
+                        && !context.eligibility().canStopWithoutAgent(view))
+                .flatMap(view -> view.replicas().stream()
+                        .flatMap(replica -> replica.timer().stream())
+                        .filter(timer -> !timer.problem().isEmpty())
+                        .limit(1)
+                        .map(timer -> new ShardStatus.Finding(
+                                "LEASE_TIMER_REFUSED",
+                                "Primary " + view.primary().name()
+                                        + " would not be replaced if its host were lost, because it refuses the lease timer: "
+                                        + timer.problem() + ".")))
+                .limit(MAX_NAMES);
     }
 
     private Optional<ShardStatus.Finding> users(WarningScope scope) {

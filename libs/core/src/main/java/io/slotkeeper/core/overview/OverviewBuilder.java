@@ -6,7 +6,6 @@ import io.slotkeeper.core.diagnosis.ConfirmationCheck;
 import io.slotkeeper.core.diagnosis.SavedWrites;
 import io.slotkeeper.core.diagnosis.ShardAnalyzer;
 import io.slotkeeper.core.diagnosis.ShardView;
-import io.slotkeeper.core.lease.ShortLeases;
 import io.slotkeeper.core.maintenance.Pauses;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardNames;
@@ -18,14 +17,15 @@ import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.TimerStatus;
 import io.slotkeeper.core.raftlog.ManagementMode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -226,7 +226,7 @@ public final class OverviewBuilder {
                 warnings);
     }
 
-    /** Describes the shards whose leases, and therefore failover times, have grown beyond the configured duration. */
+    /** Describes the shards whose leases, and therefore failover times, have grown beyond the configured duration and beyond a second. */
     private String extendedLeaseNotice(List<ShardStatus> shards) {
         long configuredMillis = context.options().leases().leaseMillis();
         List<ShardStatus> extended = shards.stream()
@@ -359,14 +359,17 @@ public final class OverviewBuilder {
                         clusterWarnings.groupFindings(shard))
                 .flatMap(Function.identity())
                 .toList();
-        LeaseTiming lease = ShortLeases.inEffect(context, shard);
+        Optional<TimerStatus> timer = context.eligibility()
+                .timerHolders(view)
+                .flatMap(holder -> holder.timer().stream())
+                .min(Comparator.comparingLong(TimerStatus::expiryMillis));
         return new ShardStatus(
                 shard,
                 findings,
                 refusal.or(() -> unconfirmed),
                 view.maxLagBytes(),
-                lease.leaseMillis(),
-                lease.fencedAfterNanos() / 1_000_000,
+                timer.map(TimerStatus::millis).orElse(context.options().leaseMillis()),
+                timer.map(TimerStatus::expiryMillis).orElse(-1L),
                 SavedWrites.recordedProcesses(view));
     }
 

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param refusal the reason why a client's write would currently fail, get no reply or, in confirmed mode, no confirmation; empty if the shard is serving
  * @param maxLagBytes the largest replication lag of its replicas, in bytes; -1 if unknown
  * @param leaseMillis how long the primary may accept writes without renewing its lease
- * @param failoverDelayMillis the time from the last heartbeat until the primary is replaced, if its host becomes unreachable
+ * @param failoverDelayMillis the time from the last renewal until the primary is replaced, if its host becomes unreachable; -1 if no
+ *     lease timer is armed, so that it would not be replaced
  * @param syncsEveryWrite see {@link SavedWrites#recordedProcesses}
  */
 public record ShardStatus(

@@ -18,6 +18,9 @@ public sealed interface AgentCommand extends OutboundCommand
         permits AgentCommand.Configure,
                 AgentCommand.DelaySyncs,
                 AgentCommand.Inherit,
+                AgentCommand.HoldTimer,
+                AgentCommand.ExpireTimer,
+                AgentCommand.ResumePrimary,
                 AgentCommand.SettleLostWrites,
                 AgentCommand.AccessLostWrites,
                 AgentCommand.Meet,
@@ -190,18 +193,11 @@ public sealed interface AgentCommand extends OutboundCommand
      * Runs {@code CLIENT PAUSE … WRITE}. The offset in the reply includes every acknowledged write.
      *
      * @param millis if no {@link ResumeWrites} arrives within this time, the agent fences the node, because a replica
-     *     may have been promoted. The pause on the server lasts {@link #SERVER_MARGIN_MILLIS} longer, so that a hung node is
-     *     killed before its writes resume
+     *     may have been promoted.
      */
     record PauseWrites(long millis) implements AgentCommand {
-        /** How much longer the pause on the server lasts than the agent's timeout. */
-        public static final long SERVER_MARGIN_MILLIS = 1000;
-
-        /**
-         * A further extension for a node that has the only copy of its shard's data, and may just be busy with a slow
-         * read or script.
-         */
-        public static final long GRACE_MILLIS = 30_000;
+        /** How much longer the pause of a cutover lasts on the server, so that a busy node still reads the fence before its writes resume. */
+        public static final long SERVER_MARGIN_MILLIS = 30_000;
     }
 
     /**
@@ -390,6 +386,25 @@ public sealed interface AgentCommand extends OutboundCommand
      * @param settings empty to have the agent read its node again
      */
     record Inherit(Optional<ShardSettings> settings) implements AgentCommand {}
+
+    /**
+     * Makes the agent hold a lease timer on its primary from now on. Fails, with that effect, while the agent relies on a timer that may
+     * have expired. Sent only to agents that report {@link NodeCondition#timer}.
+     *
+     * @param target empty to hold none
+     */
+    record HoldTimer(Optional<TimerTarget> target) implements AgentCommand {}
+
+    /**
+     * Lets the agent's timer on a process expire, and succeeds once that process has certainly paused its writes. The agent renews nothing
+     * and grants no peer lease until the next {@link HoldTimer}.
+     *
+     * @param runId the run ID of the process; empty if the leader does not know it
+     */
+    record ExpireTimer(String runId) implements AgentCommand {}
+
+    /** Ends the pause that expired timers have caused on a primary whose own agent cannot do that. */
+    record ResumePrimary(Endpoint primary) implements AgentCommand {}
 
     /**
      * Reads the node's users and settings that Slotkeeper could manage on all nodes. Changes nothing. The text of the

@@ -57,7 +57,10 @@ public enum CommandType {
     SETTLE_LOST_WRITES(AgentCommand.SettleLostWrites.class),
     ACCESS_LOST_WRITES(AgentCommand.AccessLostWrites.class),
     DELAY_SYNCS(AgentCommand.DelaySyncs.class),
-    INHERIT(AgentCommand.Inherit.class);
+    INHERIT(AgentCommand.Inherit.class),
+    HOLD_TIMER(AgentCommand.HoldTimer.class),
+    EXPIRE_TIMER(AgentCommand.ExpireTimer.class),
+    RESUME_PRIMARY(AgentCommand.ResumePrimary.class);
 
     private static final Map<Class<?>, CommandType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.command, Function.identity()));

@@ -10,7 +10,7 @@ public final class FeatureLevel {
     /** Release 0.4.0: the feature level and the identity of data in the Raft log, and removed nodes that have a new ID. */
     public static final int V0_4 = 3;
 
-    /** Release 0.5.0: the bounds of each shard's data in the Raft log, and commands that name the server's process. */
+    /** Release 0.5.0: lease timers, the bounds of each shard's data in the Raft log, and commands that name the server's process. */
     public static final int V0_5 = 4;
 
     /** The level of this release. */

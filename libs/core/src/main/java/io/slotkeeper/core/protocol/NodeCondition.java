@@ -1,5 +1,6 @@
 package io.slotkeeper.core.protocol;
 
+import io.slotkeeper.core.map.NodeId;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -53,6 +54,8 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String FAILED_CHECK = "failed-check:";
     private static final String AGENT_HOST = "agent-host";
     private static final String KNOWN_NODES = "known-nodes";
+    private static final String TIMER = "lease-timer";
+    private static final String AWAITED_PEER = "awaited-peer:";
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
 
     public NodeCondition {
@@ -371,6 +374,29 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         SortedMap<String, String> updated = new TreeMap<>(facts);
         updated.put(KNOWN_NODES, Long.toHexString(digest));
         return new NodeCondition(agent, instance, updated);
+    }
+
+    /**
+     * Returns a copy with the agent's part in lease timers.
+     *
+     * @param timer the timer that the agent holds on another node
+     * @param awaitedPeers the peers whose consent the agent's own, paused primary has been waiting for
+     */
+    public NodeCondition withTimers(TimerStatus timer, List<NodeId> awaitedPeers) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(TIMER, timer.toText());
+        awaitedPeers.forEach(peer -> updated.put(AWAITED_PEER + peer.hex(), ""));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns the timer of {@link #withTimers}; empty if the agent runs release 0.4.0. */
+    public Optional<TimerStatus> timer() {
+        return Optional.ofNullable(facts.get(TIMER)).flatMap(TimerStatus::parse);
+    }
+
+    /** Returns whether the peer is one of those in {@link #withTimers}. */
+    public boolean awaits(NodeId peer) {
+        return facts.containsKey(AWAITED_PEER + peer.hex());
     }
 
     /** Returns whether the digest of {@link #withKnownNodes} differs from this one. */

@@ -17,8 +17,7 @@ import java.util.Optional;
  * @param timing determines the duration: the peer lease lasts for {@link LeaseTiming#expiredAfterNanos()} after the
  *     request is read
  * @param election the {@link FencingToken} of the newest election for which the primary's data is authoritative. Only a fenced
- *     primary sends it, because no other primary can have been replaced, and agents of earlier releases cannot read the
- *     field
+ *     or paused primary sends it, because no other primary can have been replaced
  * @param restart also sent by a fenced primary that started from a file which does not record its last offset
  */
 public record PeerLeaseRequest(

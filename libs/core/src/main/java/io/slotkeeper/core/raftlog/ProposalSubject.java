@@ -14,7 +14,7 @@ public final class ProposalSubject {
         return "shard " + id;
     }
 
-    /** Returns the subject of records that change a shard's lease duration. */
+    /** Returns the subject of records that change who takes part in a shard's lease. */
     public static String lease(String shard) {
         return "lease " + shard;
     }

@@ -69,7 +69,8 @@ public enum RecordType {
     DATA_SET_CHANGED(70, DataSetChanged.class),
     BACKUP_REPORTED(71, BackupReported.class),
     SETTINGS_REPLACED(72, SettingsReplaced.class),
-    DATA_BOUNDS_CHANGED(73, DataBoundsChanged.class, FeatureLevel.V0_5);
+    DATA_BOUNDS_CHANGED(73, DataBoundsChanged.class, FeatureLevel.V0_5),
+    PEERS_DROPPED(74, PeersDropped.class, FeatureLevel.V0_5);
 
     private static final Map<Class<?>, RecordType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));

@@ -16,7 +16,7 @@ public record ReplicasAdmitted(String shard, List<NodeId> nodes) implements Slot
 
     @Override
     public String subject() {
-        return "admit " + shard;
+        return ProposalSubject.lease(shard);
     }
 
     @Override

@@ -39,6 +39,7 @@ public sealed interface SlotMapRecord
                 ShardRemoved,
                 ReplicasRequired,
                 LeaseChanged,
+                PeersDropped,
                 MaintenancePaused,
                 PauseTimeUpdated,
                 MaintenanceEnded,

@@ -1,7 +1,5 @@
 package io.slotkeeper.core.agent;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeasePeer;
@@ -11,7 +9,7 @@ import java.util.List;
 
 /**
  * Base class for tests of {@link LeaseKeeper}. Times are milliseconds on the agent's clock. The lease lasts 1000 ms,
- * peer leases are requested after 600 ms, and a fence must complete within 250 ms.
+ * and peer leases are requested after 600 ms.
  */
 abstract class LeaseKeeperFixture {
     static final LeaseTiming TIMING = LeaseTiming.defaults();
@@ -19,14 +17,9 @@ abstract class LeaseKeeperFixture {
     static final LeasePeer R3 = new LeasePeer(Samples.id(3), "10.0.0.3", 4711);
 
     final LeaseKeeper keeper = new LeaseKeeper(TIMING);
-    /** The total time for which the node's process has waited for a CPU since its start. */
-    long cpuWaitMillis = 5000;
-
-    long cpuRanMillis = 7000;
-    boolean runnable;
 
     List<LeaseEffect> probePrimary(String run, long millis) {
-        return step(new LeaseEvent.NodeProbed(Samples.id(1), run, true, false, false), millis);
+        return step(new LeaseEvent.NodeProbed(Samples.id(1), run, true, false, false, false), millis);
     }
 
     List<LeaseEffect> grant(long term, String run, long sentMillis, long millis) {
@@ -48,27 +41,20 @@ abstract class LeaseKeeperFixture {
                 .orElseThrow();
     }
 
-    /** Ticks the keeper at its normal interval, and asserts that it does not kill the node. */
-    void run(long fromMillis, long toMillis) {
-        for (long now = fromMillis; now < toMillis; now += 50) {
-            assertThat(tick(now)).noneMatch(LeaseEffect.Kill.class::isInstance);
+    /** Lets the node answer a probe every 100 ms, and returns all effects. */
+    List<LeaseEffect> run(long fromMillis, long toMillis) {
+        List<LeaseEffect> effects = new ArrayList<>();
+        for (long now = fromMillis; now < toMillis; now += 100) {
+            effects.addAll(probePrimary("x", now));
         }
+        return effects;
     }
 
     List<LeaseEffect> tick(long millis) {
         return step(new LeaseEvent.Tick(), millis);
     }
 
-    /** Runs one step, and immediately answers any request of the keeper to measure the CPU wait. */
     List<LeaseEffect> step(LeaseEvent event, long millis) {
-        List<LeaseEffect> effects = new ArrayList<>(keeper.step(event, millis * 1_000_000));
-        List.copyOf(effects).stream()
-                .filter(LeaseEffect.MeasureCpuWait.class::isInstance)
-                .map(measure -> ((LeaseEffect.MeasureCpuWait) measure).runId())
-                .forEach(run -> effects.addAll(keeper.step(
-                        new LeaseEvent.CpuWaitMeasured(
-                                run, new CpuTimes(cpuRanMillis * 1_000_000, cpuWaitMillis * 1_000_000, runnable)),
-                        millis * 1_000_000)));
-        return effects;
+        return keeper.step(event, millis * 1_000_000);
     }
 }

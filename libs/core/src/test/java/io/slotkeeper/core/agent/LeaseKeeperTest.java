@@ -3,11 +3,13 @@ package io.slotkeeper.core.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeasePeer;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests how long a node is allowed to accept writes. */
@@ -17,18 +19,18 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         probePrimary("x", 0);
         grant(1, "x", 0, 900);
 
-        assertThat(tick(999)).noneMatch(LeaseEffect.Fence.class::isInstance);
-        assertThat(tick(1000)).anyMatch(LeaseEffect.Fence.class::isInstance);
+        assertThat(tick(999)).noneMatch(LeaseEffect.Pause.class::isInstance);
+        assertThat(tick(1000)).anyMatch(LeaseEffect.Pause.class::isInstance);
     }
 
     @Test
     void aGrantThatArrivesAfterItsExpiryIsIgnored() {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        tick(1000);
+        run(1000, 4100);
 
-        assertThat(grant(1, "x", 100, 1101)).noneMatch(LeaseEffect.Unfence.class::isInstance);
-        assertThat(grant(1, "x", 200, 1110)).anyMatch(LeaseEffect.Unfence.class::isInstance);
+        assertThat(grant(1, "x", 3100, 4101)).noneMatch(LeaseEffect.Unfence.class::isInstance);
+        assertThat(grant(1, "x", 3200, 4110)).anyMatch(LeaseEffect.Unfence.class::isInstance);
     }
 
     @Test
@@ -41,20 +43,6 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     }
 
     @Test
-    void aTrialWarmsUpPeerLeasesWithTenRounds() {
-        LeaseTiming trial = LeaseTiming.ofLease(250).trial();
-        probePrimary("x", 0);
-        long rounds = 0;
-        for (long now = 0; now < 20_000; now += 50) {
-            LeaseGrant grant = new LeaseGrant(1, "s1", now * 1_000_000, "x", trial, List.of(R2, R3));
-            rounds += step(new LeaseEvent.Granted(grant), now + 10).stream()
-                    .filter(LeaseEffect.RequestPeerLease.class::isInstance)
-                    .count();
-        }
-        assertThat(rounds).isEqualTo(10);
-    }
-
-    @Test
     void peerLeasesFromAllReplicasExtendTheLeaseFromTheRequest() {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
@@ -64,8 +52,8 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         peerReply(request.round(), R2, true, 650);
         peerReply(request.round(), R3, true, 900);
 
-        assertThat(tick(1599)).noneMatch(LeaseEffect.Fence.class::isInstance);
-        assertThat(tick(1600)).contains(new LeaseEffect.Fence());
+        assertThat(tick(1599)).noneMatch(LeaseEffect.Pause.class::isInstance);
+        assertThat(tick(1600)).contains(new LeaseEffect.Pause());
     }
 
     @Test
@@ -81,14 +69,14 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     }
 
     @Test
-    void oneRefusedPeerLeaseCausesAFence() {
+    void oneRefusedPeerLeaseCausesAPause() {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
         LeaseEffect.RequestPeerLease request = peerLeaseRequest(tick(600));
         peerReply(request.round(), R2, true, 650);
         peerReply(request.round(), R3, false, 650);
 
-        assertThat(tick(1000)).contains(new LeaseEffect.Fence());
+        assertThat(tick(1000)).contains(new LeaseEffect.Pause());
     }
 
     @Test
@@ -100,7 +88,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         LeaseEffect.RequestPeerLease second = peerLeaseRequest(tick(800));
         peerReply(second.round(), R3, true, 820);
 
-        assertThat(tick(1000)).contains(new LeaseEffect.Fence());
+        assertThat(tick(1000)).contains(new LeaseEffect.Pause());
     }
 
     @Test
@@ -112,8 +100,8 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         peerReply(first.round(), R2, true, 900);
         peerReply(first.round(), R3, true, 910);
 
-        assertThat(tick(1599)).noneMatch(LeaseEffect.Fence.class::isInstance);
-        assertThat(tick(1600)).contains(new LeaseEffect.Fence());
+        assertThat(tick(1599)).noneMatch(LeaseEffect.Pause.class::isInstance);
+        assertThat(tick(1600)).contains(new LeaseEffect.Pause());
     }
 
     @Test
@@ -131,25 +119,76 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     }
 
     @Test
-    void aStalledAgentRequestsPeerLeasesBeforeItFences() {
+    void anExpiredLeasePausesWritesForThreeSecondsBeforeTheFence() {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        List<LeaseEffect> effects = tick(1250);
-        LeaseEffect.RequestPeerLease request = peerLeaseRequest(effects);
-        assertThat(effects).noneMatch(LeaseEffect.Fence.class::isInstance);
-        peerReply(request.round(), R2, true, 1260);
-        peerReply(request.round(), R3, true, 1260);
-        assertThat(tick(1350)).noneMatch(LeaseEffect.Fence.class::isInstance);
+
+        assertThat(run(1000, 3900)).containsOnlyOnce(new LeaseEffect.Pause()).doesNotContain(new LeaseEffect.Fence());
+        assertThat(run(3900, 4100)).contains(new LeaseEffect.Fence());
     }
 
     @Test
-    void aStalledAgentFencesWhenNoPeerReplies() {
+    void theLeaseLastsAsLongAsTheShortestTimer() {
+        probePrimary("x", 0);
+        LeaseGrant.Timers timers = new LeaseGrant.Timers(List.of(R2.node()), 4000, false);
+        step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", 0, "x", TIMING, List.of(R2), Optional.of(timers))), 10);
+
+        assertThat(run(100, 4000)).doesNotContain(new LeaseEffect.Pause());
+        assertThat(tick(4000)).contains(new LeaseEffect.Pause());
+    }
+
+    @Test
+    void aLateFirstGrantOnlyPausesWrites() {
+        probePrimary("x", 0);
+
+        assertThat(grant(1, "x", 0, 1500)).contains(new LeaseEffect.Pause()).doesNotContain(new LeaseEffect.Fence());
+    }
+
+    @Test
+    void neitherAStalledAgentNorABusyServerUsesUpThePause() {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        tick(1250);
-        run(1250, 1749);
-        assertThat(tick(1749)).noneMatch(LeaseEffect.Fence.class::isInstance);
-        assertThat(tick(1750)).contains(new LeaseEffect.Fence());
+        tick(1000);
+
+        for (long now = 20_000; now < 40_000; now += 100) {
+            assertThat(tick(now)).doesNotContain(new LeaseEffect.Fence());
+        }
+        assertThat(run(40_000, 42_000)).doesNotContain(new LeaseEffect.Fence());
+    }
+
+    @Test
+    void onlyANewProcessNeedsPeersThatHoldNoTimer() {
+        probePrimary("x", 0);
+        grantWithHolders(List.of(R3.node()), 0);
+        assertThat(peerLeaseRequest(tick(600)).peers()).containsExactly(R3);
+
+        grantWithHolders(List.of(), 700);
+        assertThat(run(800, 20_000)).isEmpty();
+
+        List<LeaseEffect> afterRestart = probePrimary("y", 20_000);
+        assertThat(afterRestart).contains(new LeaseEffect.Fence());
+        assertThat(peerLeaseRequest(afterRestart).peers()).containsExactly(R2, R3);
+    }
+
+    @Test
+    void noFenceIsLiftedBeforeThePauseOfATimerHasEnded() {
+        probePrimary("x", 0);
+        grant(1, "x", 0, 10);
+        run(1000, 4100);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, true, false, true), 4100);
+
+        assertThat(grant(1, "x", 4100, 4110)).noneMatch(LeaseEffect.Unfence.class::isInstance);
+        assertThat(keeper.mayUnfence(3, 4_120_000_000L)).isFalse();
+        assertThat(step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, true, false, false), 4130))
+                .anyMatch(LeaseEffect.Unfence.class::isInstance);
+    }
+
+    private void grantWithHolders(List<NodeId> holders, long millis) {
+        Optional<LeaseGrant.Timers> timers = Optional.of(new LeaseGrant.Timers(holders, 180, false));
+        step(
+                new LeaseEvent.Granted(
+                        new LeaseGrant(1, "s1", millis * 1_000_000, "x", TIMING, List.of(R2, R3), timers)),
+                millis);
     }
 
     @Test
@@ -170,17 +209,17 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         grant(7, "x", 0, 10);
         grant(6, "x", 500, 510);
 
-        assertThat(tick(1000)).contains(new LeaseEffect.Fence());
+        assertThat(tick(1000)).contains(new LeaseEffect.Pause());
     }
 
     @Test
     void aPromoteCommandGrantsALease() {
-        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 0);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false, false), 0);
         step(promotion(100, 2000), 100);
         probePrimary("x", 105);
 
-        assertThat(tick(1099)).noneMatch(LeaseEffect.Fence.class::isInstance);
-        assertThat(tick(1100)).contains(new LeaseEffect.Fence());
+        assertThat(tick(1099)).noneMatch(LeaseEffect.Pause.class::isInstance);
+        assertThat(tick(1100)).contains(new LeaseEffect.Pause());
     }
 
     @Test
@@ -189,7 +228,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
 
         assertThat(step(promotion(1100, 3000), 1100)).singleElement().isInstanceOf(LeaseEffect.Unfence.class);
         probePrimary("x", 1105);
-        assertThat(tick(2100)).as("when the promotion's lease expires").contains(new LeaseEffect.Fence());
+        assertThat(tick(2100)).as("when the promotion's lease expires").contains(new LeaseEffect.Pause());
     }
 
     @Test
@@ -201,22 +240,22 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     }
 
     private void fenceAndDemote() {
-        probePrimary("x", 0);
-        grant(1, "x", 0, 10);
-        assertThat(tick(1000)).contains(new LeaseEffect.Fence());
+        probePrimary("w", 0);
+        grant(1, "w", 0, 5);
+        assertThat(probePrimary("x", 10)).contains(new LeaseEffect.Fence());
         step(new LeaseEvent.FenceCompleted(true), 1005);
-        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, true, false), 1050);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, true, false, false), 1050);
     }
 
     /** The leader received a reply to the latest Promote command and counts the lease from that command. */
     @Test
     void aRepeatedPromoteCommandDoesNotExtendTheLease() {
-        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 0);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false, false), 0);
         step(promotion(100, 2000), 100);
         probePrimary("x", 105);
         step(promotion(700, 2000), 700);
         step(promotion(800, 1900), 800);
-        assertThat(tick(1100)).contains(new LeaseEffect.Fence());
+        assertThat(tick(1100)).contains(new LeaseEffect.Pause());
 
         step(promotion(1200, 2100), 1200);
         assertThat(keeper.mayServe(2_100_000_000L))
@@ -249,7 +288,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
         step(new LeaseEvent.NodeDown(), 500);
-        step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true), 600);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true, false), 600);
 
         assertThat(tick(900)).noneMatch(LeaseEffect.RequestPeerLease.class::isInstance);
         assertThat(keeper.isFenced()).isTrue();
@@ -263,9 +302,9 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     void aSecondRestartDoesNotMakeStaleDataValid() {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true), 600);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true, false), 600);
 
-        assertThat(step(new LeaseEvent.NodeProbed(Samples.id(1), "z", true, false, false), 700))
+        assertThat(step(new LeaseEvent.NodeProbed(Samples.id(1), "z", true, false, false, false), 700))
                 .noneMatch(LeaseEffect.RequestPeerLease.class::isInstance);
         assertThat(tick(900)).noneMatch(LeaseEffect.RequestPeerLease.class::isInstance);
         assertThat(keeper.isFenced()).isTrue();
@@ -275,10 +314,10 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     void staleDataThatALeaderAcceptedIsProtectedAtTheNextRestart() {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true), 100);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "y", true, false, true, false), 100);
         grant(1, "y", 200, 210);
 
-        assertThat(step(new LeaseEvent.NodeProbed(Samples.id(1), "z", true, false, true), 600))
+        assertThat(step(new LeaseEvent.NodeProbed(Samples.id(1), "z", true, false, true, false), 600))
                 .noneMatch(LeaseEffect.RequestPeerLease.class::isInstance);
         assertThat(tick(900)).noneMatch(LeaseEffect.RequestPeerLease.class::isInstance);
         assertThat(keeper.isFenced()).isTrue();
@@ -288,7 +327,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     void aDemotedNodeIsNotFenced() {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 500);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false, false), 500);
 
         assertThat(tick(5000)).isEmpty();
     }
@@ -297,7 +336,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     @Test
     void aGrantFromBeforeADemotionNamesNoPeers() {
         probePrimary("x", 0);
-        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 500);
+        step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false, false), 500);
         probePrimary("x", 700);
 
         grant(1, "x", 400, 800);
@@ -320,7 +359,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     void clockMayStartAnywhere() {
         LeaseKeeper late = new LeaseKeeper(TIMING);
         long start = Long.MAX_VALUE - 500_000_000;
-        late.step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, false, false), start);
+        late.step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, false, false, false), start);
         late.step(new LeaseEvent.Granted(new LeaseGrant(1, "s1", start, "x", TIMING, List.of(R2))), start);
 
         assertThat(late.mayServe(start + 999_999_999)).isTrue();

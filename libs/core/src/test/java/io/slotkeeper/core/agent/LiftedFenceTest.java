@@ -26,14 +26,14 @@ class LiftedFenceTest extends LeaseKeeperFixture {
     void theAgentsOwnFenceIsReappliedUntilALeaseArrives() {
         probePrimary("x", 0);
         grant(1, "x", 0, 10);
-        tick(1000);
-        probeFenced(1001);
-        step(new LeaseEvent.FenceCompleted(true), 1001);
+        assertThat(run(1000, 4100)).contains(new LeaseEffect.Fence());
+        probeFenced(4101);
+        step(new LeaseEvent.FenceCompleted(true), 4101);
 
-        assertThat(probePrimary("x", 1100)).contains(REFENCE);
-        probeFenced(1101);
-        assertThat(grant(1, "x", 1200, 1210)).anyMatch(LeaseEffect.Unfence.class::isInstance);
-        assertThat(probePrimary("x", 1211)).doesNotContain(REFENCE);
+        assertThat(probePrimary("x", 4200)).contains(REFENCE);
+        probeFenced(4201);
+        assertThat(grant(1, "x", 4300, 4310)).anyMatch(LeaseEffect.Unfence.class::isInstance);
+        assertThat(probePrimary("x", 4311)).doesNotContain(REFENCE);
     }
 
     @Test
@@ -50,7 +50,7 @@ class LiftedFenceTest extends LeaseKeeperFixture {
         assertThat(probePrimary("x", 100)).isEmpty();
 
         grant(1, "x", 200, 210);
-        assertThat(tick(1200)).contains(new LeaseEffect.Fence());
+        assertThat(tick(1200)).contains(new LeaseEffect.Pause());
     }
 
     /** This allows the operator to delete the node's keys manually. */
@@ -59,7 +59,7 @@ class LiftedFenceTest extends LeaseKeeperFixture {
         commandFence();
         probeFenced(110);
 
-        assertThat(step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false), 200))
+        assertThat(step(new LeaseEvent.NodeProbed(Samples.id(1), "x", false, false, false, false), 200))
                 .isEmpty();
         assertThat(keeper.isFenced()).isFalse();
     }
@@ -71,6 +71,6 @@ class LiftedFenceTest extends LeaseKeeperFixture {
     }
 
     private List<LeaseEffect> probeFenced(long millis) {
-        return step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, true, false), millis);
+        return step(new LeaseEvent.NodeProbed(Samples.id(1), "x", true, true, false, false), millis);
     }
 }

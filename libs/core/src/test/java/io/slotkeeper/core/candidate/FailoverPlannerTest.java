@@ -180,7 +180,12 @@ class FailoverPlannerTest {
     @Test
     void aPauseBlocksEveryPromotionExceptOneThatSavesTheData() {
         GuardContext paused = new GuardContext(
-                OptionalLong.empty(), new GuardContext.Leader(0, 0, true), 0, Map.of(), Map.of(), true);
+                OptionalLong.empty(),
+                new GuardContext.Leader(0, 0, true),
+                GuardContext.Lease.OVER,
+                Map.of(),
+                Map.of(),
+                true);
         assertThat(skip(shard(down(1), up(2)), paused)).isEqualTo(SkipReason.MAINTENANCE_PAUSE);
         assertThat(((Decision.Skip) decide(shard(down(1), up(2)), paused)).text())
                 .contains("`slotkeeper failover s1`", "`slotkeeper resume`", "`slotkeeper resume --shard s1`");
@@ -214,14 +219,15 @@ class FailoverPlannerTest {
     private static GuardContext guards(OptionalLong since, Set<NodeId> failed) {
         Map<NodeId, Exclusion> excluded =
                 failed.stream().collect(Collectors.toMap(Function.identity(), node -> Exclusion.FAILED_RECENTLY));
-        return new GuardContext(since, new GuardContext.Leader(0.1, 0, true), 0, Map.of(), excluded, false);
+        return new GuardContext(
+                since, new GuardContext.Leader(0.1, 0, true), GuardContext.Lease.OVER, Map.of(), excluded, false);
     }
 
     private static GuardContext leader(double silentHosts, long lag, boolean confirmed, long leaseLeft) {
         return new GuardContext(
                 OptionalLong.empty(),
                 new GuardContext.Leader(silentHosts, lag, confirmed),
-                leaseLeft,
+                leaseLeft > 0 ? GuardContext.Lease.RUNNING : GuardContext.Lease.OVER,
                 Map.of(),
                 Map.of(),
                 false);

@@ -34,10 +34,8 @@ class HeartbeatPacerTest {
     void theShortProbeTimeoutAppliesOnlyAfterThirtyIdleSeconds() {
         report(1, ProcessState.UP);
 
-        assertThat(pacer.probeTimeoutMillis(LeaseTiming.defaults(), 30_000_000_000L))
-                .isEmpty();
-        assertThat(pacer.probeTimeoutMillis(LeaseTiming.defaults(), 30_001_000_000L))
-                .hasValue(50);
+        assertThat(pacer.probeTimeoutMillis(30_000_000_000L)).isEmpty();
+        assertThat(pacer.probeTimeoutMillis(30_001_000_000L)).hasValue(50);
     }
 
     @Test
@@ -73,7 +71,7 @@ class HeartbeatPacerTest {
     @Test
     void aProbeThatTimedOutCountsAsAChange() {
         report(1, ProcessState.UP);
-        OptionalLong timeout = pacer.probeTimeoutMillis(LeaseTiming.defaults(), 40_000_000_000L);
+        OptionalLong timeout = pacer.probeTimeoutMillis(40_000_000_000L);
         reportUnanswered(40_000, 1000 * timeout.orElseThrow());
 
         assertThat(intervalMillis(LeaseTiming.defaults(), 40_100)).isEqualTo(100);
@@ -95,22 +93,6 @@ class HeartbeatPacerTest {
 
         assertThat(intervalMillis(LeaseTiming.ofLease(500), 9000)).isEqualTo(100);
         assertThat(intervalMillis(LeaseTiming.ofLease(8000), 9000)).isEqualTo(300);
-    }
-
-    @Test
-    void aShortLeaseAndItsTrialNeedFastHeartbeatsEvenWhenIdle() {
-        LeaseTiming lease = LeaseTiming.ofLease(250);
-        report(1, ProcessState.UP);
-        assertThat(intervalMillis(lease, 2)).isEqualTo(50);
-        assertThat(intervalMillis(lease, 60_000)).isEqualTo(50);
-        assertThat(intervalMillis(lease.trial(), 60_000)).isEqualTo(50);
-        assertThat(pacer.probeTimeoutMillis(lease, 2_000_000)).hasValue(25);
-    }
-
-    @Test
-    void aNodeThatIsDownNeedsNoFastHeartbeats() {
-        report(1, ProcessState.GONE);
-        assertThat(intervalMillis(LeaseTiming.ofLease(250), 9000)).isEqualTo(100);
     }
 
     private long intervalMillis(LeaseTiming lease, long nowMillis) {

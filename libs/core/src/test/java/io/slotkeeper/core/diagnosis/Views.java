@@ -112,7 +112,6 @@ public final class Views {
                 Optional.of(data),
                 false,
                 s.condition(),
-                s.killReason(),
                 s.addressTaken(),
                 s.agentMoved(),
                 s.crossCheck());
@@ -131,7 +130,6 @@ public final class Views {
                 Optional.empty(),
                 true,
                 s.condition(),
-                s.killReason(),
                 s.addressTaken(),
                 s.agentMoved(),
                 s.crossCheck());
@@ -150,7 +148,6 @@ public final class Views {
                 s.data(),
                 s.dataAwaited(),
                 s.condition(),
-                s.killReason(),
                 s.addressTaken(),
                 s.agentMoved(),
                 s.crossCheck());
@@ -175,7 +172,6 @@ public final class Views {
                 s.data(),
                 s.dataAwaited(),
                 Optional.of(condition),
-                s.killReason(),
                 s.addressTaken(),
                 s.agentMoved(),
                 s.crossCheck());

@@ -16,32 +16,11 @@ class LeaseTimingTest {
         assertRefused(60_001, 400, 250, 10, "lease");
         assertRefused(1000, 400, 49, 10, "fence-within");
         assertRefused(1000, 400, 1001, 10, "fence-within");
-        assertRefused(1000, 100, 250, 10, "ask-before");
-        assertRefused(1000, 851, 250, 10, "ask-before");
+        assertRefused(1000, 0, 250, 10, "ask-before");
+        assertRefused(1000, 1000, 250, 10, "ask-before");
         assertRefused(1000, 400, 250, 101, "clock-drift");
         assertRefused(1000, 400, 250, -1, "clock-drift");
         assertThat(new LeaseTiming(1000, 700, 1000, 0).expiredAfterNanos()).isEqualTo(1_000_000_000);
-    }
-
-    @Test
-    void theErrorForATooShortLeaseNamesTheFlag() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> LeaseTiming.ofLease(249))
-                .withMessageContaining("--lease");
-        assertThat(LeaseTiming.ofLease(1000)).isEqualTo(LeaseTiming.defaults());
-    }
-
-    @Test
-    void everySettingHasATrialWithItsPaceAndTheRegularLength() {
-        for (long millis = 250; millis < 500; millis++) {
-            LeaseTiming lease = LeaseTiming.ofLease(millis);
-            assertThat(lease.regular()).isEqualTo(LeaseTiming.defaults());
-            assertThat(lease.trial().heartbeatMillis()).isEqualTo(lease.heartbeatMillis());
-            assertThat(lease.trial().fencedAfterNanos())
-                    .isEqualTo(lease.regular().fencedAfterNanos());
-        }
-        assertThat(LeaseTiming.ofLease(250)).isEqualTo(new LeaseTiming(250, 100, 100, 10));
-        assertThat(LeaseTiming.ofLease(500).regular()).isEqualTo(new LeaseTiming(500, 200, 125, 10));
     }
 
     /**

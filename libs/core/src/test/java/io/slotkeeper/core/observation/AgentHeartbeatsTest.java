@@ -32,7 +32,7 @@ class AgentHeartbeatsTest {
         assertThat(receive(full("i1", 5, 60), 0)).isTrue();
         assertThat(receive(bare("i1", 4), 10)).isFalse();
         assertThat(receive(bare("i2", 9), 20)).isFalse();
-        assertThat(heartbeats.noteOf(NODE)).isPresent();
+        assertThat(heartbeats.conditionOf(detector.session("a2").orElseThrow())).isPresent();
     }
 
     @Test
@@ -55,7 +55,6 @@ class AgentHeartbeatsTest {
         receive(full("i1", 1, 60), 0);
         receive(bare("i2", 1), 1000);
         assertThat(heartbeats.dataOf(NODE, detector.session("a2"))).isPresent();
-        assertThat(heartbeats.noteOf(NODE)).isEmpty();
         assertThat(heartbeats.conditionOf(detector.session("a2").orElseThrow())).isEmpty();
     }
 

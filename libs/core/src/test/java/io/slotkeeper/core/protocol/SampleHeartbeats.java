@@ -22,14 +22,7 @@ public final class SampleHeartbeats {
                 LEVEL,
                 Samples.report(2, instance, sequence, ProcessState.UP, VIEW.withProgress(1000 * sequence, 50)),
                 Optional.of(new AgentLeaseStatus(
-                        "a2",
-                        instance,
-                        1000,
-                        "run",
-                        KillReason.LEASE_OVER,
-                        7,
-                        250,
-                        Optional.of(new FenceReport(1, FenceReport.Cause.RESTART, 840)))),
+                        "a2", instance, 1000, 7, Optional.of(new FenceReport(1, FenceReport.Cause.RESTART, 840)))),
                 Optional.of(new DataReport(
                         "a2",
                         VIEW.runId(),

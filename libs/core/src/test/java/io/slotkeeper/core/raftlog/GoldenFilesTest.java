@@ -220,7 +220,7 @@ class GoldenFilesTest {
                         v -> ((ExternalAddressReport) v).encode(),
                         ExternalAddressReport::decode),
                 new Golden(
-                        "Heartbeat",
+                        "Heartbeat-without-kill",
                         SampleHeartbeats.full("i1", 9, 60),
                         v -> ((Heartbeat) v).encode(),
                         bytes -> new HeartbeatReader().read(bytes)),
@@ -278,6 +278,14 @@ class GoldenFilesTest {
         }
     }
 
+    /** Agents of release 0.4.0 also report a kill and a CPU limit, which no leader needs any more. */
+    @Test
+    void aHeartbeatWithUnusedFieldsIsRead() throws IOException {
+        try (InputStream in = GoldenFilesTest.class.getResourceAsStream("/golden/Heartbeat" + SUFFIX)) {
+            assertThat(new HeartbeatReader().read(in.readAllBytes())).isEqualTo(SampleHeartbeats.full("i1", 9, 60));
+        }
+    }
+
     /**
      * Returns the state with the history texts of the released state, and everything else unchanged. The texts are
      * generated when a record is applied, so their wording is not part of the format.
@@ -318,8 +326,9 @@ class GoldenFilesTest {
     void everyGoldenFileHasASample() throws IOException {
         try (Stream<Path> files = Files.list(GOLDEN)) {
             assertThat(files.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrderElementsOf(
-                            all().map(golden -> golden.file() + SUFFIX).toList());
+                    .containsExactlyInAnyOrderElementsOf(Stream.concat(all().map(Golden::file), Stream.of("Heartbeat"))
+                            .map(name -> name + SUFFIX)
+                            .toList());
         }
     }
 

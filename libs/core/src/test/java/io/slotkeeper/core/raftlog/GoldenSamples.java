@@ -38,6 +38,7 @@ import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.ShardSettings;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
+import io.slotkeeper.core.protocol.TimerTarget;
 import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.safety.StreamOffset;
 import io.slotkeeper.core.slot.SlotSet;
@@ -120,6 +121,7 @@ final class GoldenSamples {
                 new FeatureLevelRaised(3),
                 dataSetChanged(),
                 dataBoundsChanged(),
+                new PeersDropped("s1", 1, List.of(id(2))),
                 backupReported(),
                 settingsReplaced(),
                 new NodeRetired(id(9)),
@@ -232,6 +234,9 @@ final class GoldenSamples {
                 new AgentCommand.SettleLostWrites(lostWrites().successor(), "1".repeat(40), "111111111111:4000:1"),
                 new AgentCommand.AccessLostWrites("a1-20270115-080000", LostWritesAction.READ, 196_608),
                 new AgentCommand.DelaySyncs(true),
+                new AgentCommand.HoldTimer(Optional.of(new TimerTarget(Endpoint.of(Samples.node(1)), "run", 42, 180))),
+                new AgentCommand.ExpireTimer("run"),
+                new AgentCommand.ResumePrimary(Endpoint.of(Samples.node(1))),
                 new AgentCommand.Inherit(Optional.of(
                         new ShardSettings(8L << 30, new TreeMap<>(Map.of("maxmemory", "1073741824", "save", ""))))));
     }

@@ -1,6 +1,6 @@
 package io.slotkeeper.bench.cluster;
 
-import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.List;
  * @param standalone whether Slotkeeper manages each shard as a group of servers without cluster mode; only
  *     {@link GroupContender} supports this
  * @param tls whether agents and coordinators that run as separate processes use mutual TLS; the nodes never do
- * @param lease the {@code --lease} of coordinators that run as separate processes
+ * @param leaseMillis the {@code --lease} of coordinators that run as separate processes
  */
 public record BenchSetup(
         RedisBinary binary,
@@ -25,35 +25,37 @@ public record BenchSetup(
         boolean highPriority,
         boolean standalone,
         boolean tls,
-        LeaseTiming lease) {
+        long leaseMillis) {
     /** Creates a setup with normal priority, which the other systems have too. */
     public BenchSetup(RedisBinary binary, int shards, int replicas) {
-        this(binary, shards, replicas, false, false, false, LeaseTiming.defaults());
+        this(binary, shards, replicas, false, false, false, ControlOptions.DEFAULT_LEASE_MILLIS);
     }
 
     /** Returns a copy in which coordinators and agents run with a raised priority, as the launcher starts them. */
     public BenchSetup withHighPriority() {
-        return new BenchSetup(binary, shards, replicas, true, standalone, tls, lease);
+        return new BenchSetup(binary, shards, replicas, true, standalone, tls, leaseMillis);
     }
 
     /** Returns a copy in which Slotkeeper manages groups instead of a cluster. */
     public BenchSetup withoutClusterMode() {
-        return new BenchSetup(binary, shards, replicas, highPriority, true, tls, lease);
+        return new BenchSetup(binary, shards, replicas, highPriority, true, tls, leaseMillis);
     }
 
     /** Returns a copy in which agents and coordinators use mutual TLS. */
     public BenchSetup withTls() {
-        return new BenchSetup(binary, shards, replicas, highPriority, standalone, true, lease);
+        return new BenchSetup(binary, shards, replicas, highPriority, standalone, true, leaseMillis);
     }
 
     /** Returns a copy with another lease setting. */
-    public BenchSetup withLease(LeaseTiming other) {
+    public BenchSetup withLease(long other) {
         return new BenchSetup(binary, shards, replicas, highPriority, standalone, tls, other);
     }
 
     /** Returns the coordinators' flag for the lease. The default has none, so that the environment still applies. */
     List<String> leaseFlags() {
-        return lease.equals(LeaseTiming.defaults()) ? List.of() : List.of("--lease=" + lease.leaseMillis() + "ms");
+        return leaseMillis == ControlOptions.DEFAULT_LEASE_MILLIS
+                ? List.of()
+                : List.of("--lease=" + leaseMillis + "ms");
     }
 
     /** Returns the prefix for the command line of a coordinator or an agent. */

@@ -7,6 +7,7 @@ import io.slotkeeper.testkit.RedisServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import redis.clients.jedis.HostAndPort;
 
 /**
@@ -47,6 +48,11 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
 
     /** Starts the cluster and waits until it is healthy. */
     public static GroupContender start(BenchSetup layout, Site site) {
+        return start(layout, site, UnaryOperator.identity());
+    }
+
+    /** Starts the cluster with further settings of the servers. */
+    public static GroupContender start(BenchSetup layout, Site site, UnaryOperator<RedisServerOptions> tuning) {
         BenchDirectory directory = BenchDirectory.create();
         TlsFlags tls = TlsFlags.of(layout, directory.path());
         List<String> flags = new ArrayList<>(List.of("--shards=" + layout.shards(), "--replicas=" + layout.replicas()));
@@ -56,8 +62,9 @@ public final class GroupContender extends SlotkeeperContender implements OwnServ
         List<RedisServer> servers = new ArrayList<>();
         for (int i = 0; i < layout.nodes(); i++) {
             int port = FreePorts.reserve();
-            RedisServerOptions options = RedisServerOptions.in(directory.path().resolve("redis-" + port), port)
-                    .withBootGuard(true);
+            RedisServerOptions options =
+                    tuning.apply(RedisServerOptions.in(directory.path().resolve("redis-" + port), port)
+                            .withBootGuard(true));
             servers.add(new RedisServer(
                     layout.binary(), site.place(layout.standalone() ? options.withoutClusterMode() : options, i)));
         }

@@ -9,7 +9,7 @@ import io.slotkeeper.bench.cluster.NativeContender;
 import io.slotkeeper.bench.cluster.SentinelGroup;
 import io.slotkeeper.bench.cluster.Site;
 import io.slotkeeper.bench.cluster.StandaloneNodes;
-import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.options.ControlOptions;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -20,7 +20,8 @@ import java.util.function.Consumer;
 
 /** Measures Slotkeeper, native Redis Cluster and Redis Sentinel under the same faults, one cluster at a time. */
 public final class FaultBench {
-    private static final LeaseTiming FAST_LEASE = LeaseTiming.ofLease(250);
+    private static final long FAST_LEASE_MILLIS = 100;
+    private static final Duration SHORTEST_NODE_TIMEOUT = Duration.ofMillis(200);
 
     private final BenchSetup layout;
     private final List<BenchFault> kinds;
@@ -31,7 +32,7 @@ public final class FaultBench {
      * How often each fault is injected.
      *
      * @param ours for Slotkeeper
-     * @param fast for the systems with a 1 s timeout
+     * @param fast for the systems with a timeout of 1 s or less
      * @param slow for the systems with their default timeout, where each round takes half a minute or more
      */
     public record Rounds(int ours, int fast, int slow) {}
@@ -40,6 +41,7 @@ public final class FaultBench {
     public enum Contender {
         SLOTKEEPER("slotkeeper"),
         SLOTKEEPER_FAST("slotkeeper-fast"),
+        NATIVE_FASTEST("native 200 ms"),
         NATIVE_FAST("native 1000 ms"),
         NATIVE("native 15000 ms"),
         SENTINEL_FAST("sentinel 1000 ms"),
@@ -58,7 +60,7 @@ public final class FaultBench {
 
         /** Returns whether the system exists only in cluster mode. */
         public boolean needsClusterMode() {
-            return this == NATIVE || this == NATIVE_FAST;
+            return this == NATIVE || this == NATIVE_FAST || this == NATIVE_FASTEST;
         }
     }
 
@@ -114,21 +116,20 @@ public final class FaultBench {
     }
 
     private static Optional<String> notMeasured(Contender contender, BenchFault kind) {
-        boolean leaderless = contender == Contender.NATIVE || contender == Contender.NATIVE_FAST;
-        if (kind == BenchFault.LEADER_AND_PRIMARY && leaderless) {
+        if (kind == BenchFault.LEADER_AND_PRIMARY && contender.needsClusterMode()) {
             return Optional.of("Redis Cluster has no leader to kill");
         }
         return kind.needsNetwork() ? Site.missing() : Optional.empty();
     }
 
-    private static LeaseTiming leaseOf(Contender contender) {
-        return contender == Contender.SLOTKEEPER_FAST ? FAST_LEASE : LeaseTiming.defaults();
+    private static long leaseOf(Contender contender) {
+        return contender == Contender.SLOTKEEPER_FAST ? FAST_LEASE_MILLIS : ControlOptions.DEFAULT_LEASE_MILLIS;
     }
 
     private int roundsOf(Contender contender) {
         return switch (contender) {
             case SLOTKEEPER, SLOTKEEPER_FAST -> rounds.ours();
-            case NATIVE_FAST, SENTINEL_FAST -> rounds.fast();
+            case NATIVE_FASTEST, NATIVE_FAST, SENTINEL_FAST -> rounds.fast();
             case NATIVE, SENTINEL -> rounds.slow();
         };
     }
@@ -136,11 +137,15 @@ public final class FaultBench {
     private FaultTarget start(Contender contender, Site site) {
         return switch (contender) {
             case SLOTKEEPER, SLOTKEEPER_FAST -> {
-                GroupContender group = GroupContender.start(layout.withLease(leaseOf(contender)), site);
+                GroupContender group = GroupContender.start(
+                        layout.withLease(leaseOf(contender)),
+                        site,
+                        server -> contender == Contender.SLOTKEEPER_FAST ? server.withLine("hz 100") : server);
                 yield layout.standalone()
                         ? new StandaloneFaultTarget(group, new StandaloneNodes(group.addresses(), layout.shards()))
                         : new ClusterFaultTarget(group, group.servers(), layout.shards());
             }
+            case NATIVE_FASTEST -> nativeCluster(site, SHORTEST_NODE_TIMEOUT);
             case NATIVE_FAST -> nativeCluster(site, Duration.ofSeconds(1));
             case NATIVE -> nativeCluster(site, Duration.ofSeconds(15));
             case SENTINEL_FAST -> sentinels(contender, site, Duration.ofSeconds(1));

@@ -29,7 +29,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Injects one kind of fault into one cluster, for several rounds. All systems get the same clients: each shard has
- * writers that know its nodes, time out after 100 ms, and try the next node 0.5 ms after any error. A redirection
+ * writers that know its nodes, time out after 20 ms, and try the next node 0.5 ms after any error. A redirection
  * counts as an error: following it would cost a second timeout on the lost primary, and only in cluster mode.
  *
  * <ol>
@@ -55,7 +55,7 @@ record FaultRun(
         boolean countsLoss,
         Consumer<String> progress) {
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(100);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(20);
     private static final Duration WRITES_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BETWEEN_ROUNDS =
             Duration.ofMillis(FailoverSettings.defaults().minIntervalMillis());

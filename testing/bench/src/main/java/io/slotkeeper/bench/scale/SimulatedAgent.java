@@ -15,7 +15,6 @@ import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
-import io.slotkeeper.core.protocol.KillReason;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -140,8 +139,7 @@ final class SimulatedAgent {
         heartbeats.send(new Heartbeat(
                 FeatureLevel.LATEST,
                 report,
-                Optional.of(new AgentLeaseStatus(
-                        name, identity.instance(), leaseMillis, "", KillReason.NONE, 0, 0, Optional.empty())),
+                Optional.of(new AgentLeaseStatus(name, identity.instance(), leaseMillis, 0, Optional.empty())),
                 data,
                 Optional.of(condition),
                 Optional.of(new ExternalAddressReport(name, Optional.empty())),

@@ -10,7 +10,7 @@ import io.slotkeeper.bench.cluster.LeaseWatch;
 import io.slotkeeper.bench.cluster.Polls;
 import io.slotkeeper.bench.cluster.SlotkeeperContender;
 import io.slotkeeper.bench.failover.StreamWatch;
-import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.testkit.History;
 import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.RedisProbe;
@@ -36,11 +36,10 @@ public final class SoakBench {
 
     private final LoadShape load;
     private final CpuStress stress;
-    private final Optional<LeaseTiming> settleAt;
+    private final Optional<Long> settleAt;
     private final Consumer<String> progress;
     private final List<String> elections = new ArrayList<>();
     private final Map<String, Long> diagnoses = new TreeMap<>();
-    private final List<String> leases = new ArrayList<>();
     private long sequence;
 
     /**
@@ -49,7 +48,7 @@ public final class SoakBench {
      * @param stress how much CPU load to apply, and for how long
      * @param settleAt the lease to wait for before the CPU load begins; empty to begin at once
      */
-    public SoakBench(LoadShape load, CpuStress stress, Optional<LeaseTiming> settleAt, Consumer<String> progress) {
+    public SoakBench(LoadShape load, CpuStress stress, Optional<Long> settleAt, Consumer<String> progress) {
         this.load = load;
         this.stress = stress;
         this.settleAt = settleAt;
@@ -67,12 +66,11 @@ public final class SoakBench {
         readHistory(cluster.client());
         elections.clear();
         diagnoses.clear();
-        leases.clear();
         Map<HostAndPort, String> runIds = runIds(cluster);
         try (StreamWatch stream = StreamWatch.start(cluster.client());
                 WriteLoad writers = load.start(cluster.addresses())) {
             writers.awaitMore(WRITES_BEFORE, WRITES_TIMEOUT);
-            LeaseWatch watch = new LeaseWatch(cluster.client(), settleAt.orElseGet(LeaseTiming::defaults));
+            LeaseWatch watch = new LeaseWatch(cluster.client(), settleAt.orElse(ControlOptions.DEFAULT_LEASE_MILLIS));
             if (settleAt.isPresent()) {
                 watch.awaitSettled(any -> true, progress);
                 progress.accept("starting with leases of " + watch.allMillis(any -> true) + " ms");
@@ -90,7 +88,6 @@ public final class SoakBench {
                     stress,
                     elections,
                     restartedNodes(runIds, runIds(cluster)),
-                    leases,
                     diagnoses,
                     stream.faults(),
                     history.errors(),
@@ -139,8 +136,6 @@ public final class SoakBench {
             String event = Json.text(entry.path("event"));
             if (event.equals("PRIMARY_ELECTED")) {
                 elections.add(Json.text(entry.path("code")) + ": " + Json.text(entry.path("text")));
-            } else if (event.equals("LEASE_CHANGED")) {
-                leases.add(Json.text(entry.path("text")));
             } else if (event.equals("DECISION_NOTED")) {
                 diagnoses.merge(Json.text(entry.path("code")), 1L, Long::sum);
             }

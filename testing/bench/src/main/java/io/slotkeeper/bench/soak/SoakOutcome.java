@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
  * @param stress the CPU load and limit that were applied
  * @param falseFailovers one sentence for each election, although no node had failed
  * @param endedServers the nodes whose run ID changed during the run
- * @param leases one sentence for each change of the lease duration
  * @param diagnoses the number of diagnoses and decisions not to act, by reason code
  * @param streamFaults version gaps and other faults of the slot stream
  * @param errors the writers' failed attempts, by kind
@@ -34,7 +33,6 @@ public record SoakOutcome(
         CpuStress stress,
         List<String> falseFailovers,
         List<String> endedServers,
-        List<String> leases,
         Map<String, Long> diagnoses,
         List<String> streamFaults,
         Map<String, Long> errors,
@@ -47,7 +45,6 @@ public record SoakOutcome(
     public SoakOutcome {
         falseFailovers = List.copyOf(falseFailovers);
         endedServers = List.copyOf(endedServers);
-        leases = List.copyOf(leases);
         diagnoses = new TreeMap<>(diagnoses);
         streamFaults = List.copyOf(streamFaults);
         errors = new TreeMap<>(errors);
@@ -95,7 +92,6 @@ public record SoakOutcome(
         table.row(Cell.of("faults of the slot stream"), Cell.of(Integer.toString(streamFaults.size())));
         table.row(Cell.of("diagnoses in the history"), Cell.of(text(diagnoses)));
         terminal.block(table.render(terminal.ansi()));
-        leases.forEach(terminal::line);
         streamFaults.forEach(fault -> terminal.line(terminal.paint(Style.BAD, "stream: " + fault)));
         falseFailovers.forEach(text -> terminal.line(terminal.paint(Style.BAD, text)));
         terminal.line("false failovers " + falseFailovers.size());
@@ -119,7 +115,6 @@ public record SoakOutcome(
         json.put("falseFailovers", falseFailovers);
         json.put("endedServers", endedServers);
         json.put("refused", refused());
-        json.put("leases", leases);
         json.put("acknowledged", writes.acknowledged());
         json.put("lost", writes.lost().size() + writes.unreadable().size());
         json.put("p50Millis", latencies.millis(50));

@@ -1,11 +1,9 @@
 package io.slotkeeper.blackbox.differential;
 
-import io.slotkeeper.blackbox.differential.Incident.KnownFailure;
 import io.slotkeeper.blackbox.differential.Measurement.Loss;
 import io.slotkeeper.blackbox.differential.Measurement.Outage;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -22,15 +20,12 @@ import java.util.stream.Stream;
  *
  * @param builtIn the run under Sentinel or Redis Cluster
  */
-public record Comparison(
-        Measurement slotkeeper, Measurement builtIn, Measurement unmanaged, Optional<KnownFailure> knownFailure) {
+public record Comparison(Measurement slotkeeper, Measurement builtIn, Measurement unmanaged) {
     /** An outage is clearly longer if it exceeds the rival's by a quarter, and then by this much. */
     static final long MARGIN_MILLIS = 5_000;
 
     public enum Result {
         PASSED,
-        /** Only rules that the incident's {@link KnownFailure} names are broken. */
-        KNOWN_FAILURE,
         FAILED,
         /** One of the runs is missing, or could not be measured. */
         INCOMPLETE
@@ -50,13 +45,7 @@ public record Comparison(
         if (!runs().allMatch(Measurement::measured)) {
             return Result.INCOMPLETE;
         }
-        if (violations().isEmpty()) {
-            return Result.PASSED;
-        }
-        Set<Rule> known = knownFailure.map(KnownFailure::rules).orElse(Set.of());
-        return violations().stream().map(Violation::rule).allMatch(known::contains)
-                ? Result.KNOWN_FAILURE
-                : Result.FAILED;
+        return violations().isEmpty() ? Result.PASSED : Result.FAILED;
     }
 
     Stream<Measurement> runs() {

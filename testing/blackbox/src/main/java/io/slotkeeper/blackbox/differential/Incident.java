@@ -1,9 +1,7 @@
 package io.slotkeeper.blackbox.differential;
 
-import io.slotkeeper.blackbox.differential.Comparison.Rule;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -13,16 +11,7 @@ import java.util.stream.Stream;
  * @param settings the lines of {@code redis.conf} that differ from the defaults, besides the password
  */
 public record Incident(
-        String name,
-        String summary,
-        Set<Mode> modes,
-        Set<Setup> setups,
-        List<String> settings,
-        List<Action> actions,
-        Optional<KnownFailure> knownFailure) {
-
-    /** A defect of Slotkeeper that is not fixed yet. It is shown, and fails the suite only if it breaks another rule. */
-    record KnownFailure(String cause, Set<Rule> rules) {}
+        String name, String summary, Set<Mode> modes, Set<Setup> setups, List<String> settings, List<Action> actions) {
 
     public enum Mode {
         GROUP,
@@ -44,29 +33,24 @@ public record Incident(
     }
 
     static Incident incident(String name, String summary) {
-        return new Incident(name, summary, EnumSet.allOf(Mode.class), Set.of(), List.of(), List.of(), Optional.empty());
+        return new Incident(name, summary, EnumSet.allOf(Mode.class), Set.of(), List.of(), List.of());
     }
 
     Incident only(Mode mode) {
-        return new Incident(name, summary, Set.of(mode), setups, settings, actions, knownFailure);
+        return new Incident(name, summary, Set.of(mode), setups, settings, actions);
     }
 
     Incident given(Setup... given) {
-        return new Incident(name, summary, modes, Set.of(given), settings, actions, knownFailure);
+        return new Incident(name, summary, modes, Set.of(given), settings, actions);
     }
 
     Incident with(String... lines) {
-        return new Incident(name, summary, modes, setups, List.of(lines), actions, knownFailure);
+        return new Incident(name, summary, modes, setups, List.of(lines), actions);
     }
 
     Incident then(Action... next) {
         List<Action> all = Stream.concat(actions.stream(), Stream.of(next)).toList();
-        return new Incident(name, summary, modes, setups, settings, all, knownFailure);
-    }
-
-    Incident knownToBreak(Set<Rule> rules, String cause) {
-        return new Incident(
-                name, summary, modes, setups, settings, actions, Optional.of(new KnownFailure(cause, rules)));
+        return new Incident(name, summary, modes, setups, settings, all);
     }
 
     boolean has(Setup setup) {

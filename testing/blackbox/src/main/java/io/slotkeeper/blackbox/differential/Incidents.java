@@ -1,14 +1,12 @@
 package io.slotkeeper.blackbox.differential;
 
 import static io.slotkeeper.blackbox.differential.Action.*;
-import static io.slotkeeper.blackbox.differential.Comparison.Rule.*;
 import static io.slotkeeper.blackbox.differential.Incident.Mode.*;
 import static io.slotkeeper.blackbox.differential.Incident.Setup.*;
 import static io.slotkeeper.blackbox.differential.Incident.incident;
 import static io.slotkeeper.blackbox.differential.Scene.Role.*;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -50,14 +48,10 @@ public final class Incidents {
                 incident("stall", "The primary's process stops for 8 s, and continues.")
                         .only(GROUP)
                         .with(AOF)
-                        .then(freeze(PRIMARY), sleep(8), start(PRIMARY))
-                        .knownToBreak(Set.of(SERVER_EXIT), "The agent can fence a stopped process only by killing it."),
+                        .then(freeze(PRIMARY), sleep(8), start(PRIMARY)),
                 incident("machine-paused", "The primary's machine is paused for 5 s.")
                         .then(addClientsWithoutTimeout(10), sleep(1), pauseMachine(PRIMARY), sleep(5), restore(PRIMARY))
-                        .then(sleep(5))
-                        .knownToBreak(
-                                Set.of(LOST_WRITES),
-                                "The primary acknowledges writes after it wakes, until its agent fences it."));
+                        .then(sleep(5)));
     }
 
     private static List<Incident> restarts() {
@@ -110,10 +104,7 @@ public final class Incidents {
                                 "Scripts of 0.3 s run while the replica is lost and the managers stall three times for 4 s.")
                         .only(GROUP)
                         .then(powerOff(REPLICA), sleep(3), slowScripts(20))
-                        .then(repeat(3, sleep(2), freeze(MANAGERS), sleep(4), start(MANAGERS)))
-                        .knownToBreak(
-                                Set.of(SERVER_EXIT, OUTAGE),
-                                "The lease expires although no replica can be promoted, and a late fence kills the primary."),
+                        .then(repeat(3, sleep(2), freeze(MANAGERS), sleep(4), start(MANAGERS))),
                 incident(
                                 "connections-full",
                                 "For 30 s, a pool opens more connections to the primary than maxclients allows.")
@@ -221,10 +212,7 @@ public final class Incidents {
                                 "partition-without-agent",
                                 "For 15 s, only the clients reach the primary's host, whose agent is stopped.")
                         .then(stop(PRIMARY_AGENT), sleep(2), isolate(PRIMARY), sleep(15), reconnect(PRIMARY))
-                        .then(start(PRIMARY_AGENT))
-                        .knownToBreak(
-                                Set.of(LOST_WRITES),
-                                "Nothing fences the old primary, so it accepts writes beside its successor."),
+                        .then(start(PRIMARY_AGENT)),
                 incident(
                                 "dns-outage",
                                 "The name server is silent for 60 s. After 35 s, the primary crashes and restarts.")

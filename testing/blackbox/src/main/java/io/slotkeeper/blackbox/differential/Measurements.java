@@ -41,7 +41,6 @@ public final class Measurements {
         return new Comparison(
                 of(run.under(Run.Contender.SLOTKEEPER)),
                 of(run.under(Run.Contender.NATIVE)),
-                of(run.under(Run.Contender.NONE)),
-                Incidents.named(run.incident()).knownFailure());
+                of(run.under(Run.Contender.NONE)));
     }
 }

@@ -40,13 +40,7 @@ public record Report(List<Comparison> comparisons) {
         comparisons.stream()
                 .map(it -> Incidents.named(it.slotkeeper().run().incident()))
                 .distinct()
-                .forEach(incident -> text.append("| `%s` | %s%s |\n"
-                        .formatted(
-                                incident.name(),
-                                incident.summary(),
-                                incident.knownFailure()
-                                        .map(known -> " **Known failure:** " + known.cause())
-                                        .orElse(""))));
+                .forEach(incident -> text.append("| `%s` | %s |\n".formatted(incident.name(), incident.summary())));
         return text.toString();
     }
 
@@ -65,11 +59,7 @@ public record Report(List<Comparison> comparisons) {
                 .map(violation -> words(violation.rule()))
                 .collect(Collectors.joining(", "));
         return switch (comparison.result()) {
-            case PASSED ->
-                "passed"
-                        + (comparison.usesException() ? ", reported tail" : "")
-                        + (comparison.knownFailure().isPresent() ? " in this run, but a **known failure**" : "");
-            case KNOWN_FAILURE -> "**known failure:** " + rules;
+            case PASSED -> "passed" + (comparison.usesException() ? ", reported tail" : "");
             case FAILED -> "**failed:** " + rules;
             case INCOMPLETE -> "**incomplete**";
         };

@@ -49,9 +49,6 @@ public sealed interface Event {
     /** All keys that had been acknowledged so far were read from their primaries. */
     record Read(long at, Set<String> missing) implements Event {}
 
-    /** The agents run in their own PID namespaces. */
-    record ProcessesInvisible(long at) implements Event {}
-
     /** A fault began. It lasts until {@link Healed}. */
     record Injected(long at, Fault fault, Part part, String host, List<String> peers) implements Event {}
 

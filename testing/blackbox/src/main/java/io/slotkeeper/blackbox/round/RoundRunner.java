@@ -6,7 +6,6 @@ import io.slotkeeper.blackbox.client.Auditor;
 import io.slotkeeper.blackbox.client.Workload;
 import io.slotkeeper.blackbox.history.Event.Client;
 import io.slotkeeper.blackbox.history.Event.Outcome;
-import io.slotkeeper.blackbox.history.Event.ProcessesInvisible;
 import io.slotkeeper.blackbox.history.Event.Settled;
 import io.slotkeeper.blackbox.history.Event.Write;
 import io.slotkeeper.blackbox.history.History;
@@ -51,9 +50,6 @@ public final class RoundRunner {
     /** Runs the round. The recorder has its events even if this throws. */
     public void run(Round round, Recorder recorder) {
         installation.onRestart(recorder::note);
-        if (round.layout().ownPids()) {
-            recorder.add(new ProcessesInvisible(recorder.now()));
-        }
         Auditor auditor;
         try (Workload workload = new Workload(installation, recorder, round.number())) {
             auditor = new Auditor(recorder, workload.maps());

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.blackbox.history.Event.Forced;
 import io.slotkeeper.blackbox.history.Event.Outcome;
-import io.slotkeeper.blackbox.history.Event.ProcessesInvisible;
-import io.slotkeeper.blackbox.history.Event.StepTaken;
 import io.slotkeeper.blackbox.plan.Fault;
 import io.slotkeeper.blackbox.plan.Part;
-import io.slotkeeper.blackbox.plan.Step;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -21,43 +18,15 @@ class KnownExceptionTest {
             .misses(2_000, "k0");
 
     @Test
-    void theGapIsAPartitionedHostWithoutItsAgent() {
+    void aLostAgentExcusesNoSplitBrain() {
         splitBrain.inject(100, Fault.KILL, Part.AGENT, "n1").inject(200, Fault.ISOLATE, Part.SERVER, "n1");
-        assertExcused(splitBrain, KnownException.THE_GAP);
-    }
-
-    @Test
-    void theGapNeedsBothFaultsOnOneHost() {
-        splitBrain.inject(100, Fault.KILL, Part.AGENT, "n2").inject(200, Fault.ISOLATE, Part.SERVER, "n1");
         assertThat(splitBrain.violations()).containsExactly(Violation.Kind.SPLIT_BRAIN);
-    }
-
-    @Test
-    void theGapDoesNotCoverAHostThatOthersStillReach() {
-        splitBrain.inject(100, Fault.KILL, Part.AGENT, "n1").inject(200, Fault.CUT_LINK, Part.SERVER, "n1", "n2");
-        assertThat(splitBrain.violations()).containsExactly(Violation.Kind.SPLIT_BRAIN);
-    }
-
-    @Test
-    void aHiddenServerOnAPartitionedHostMustBeKilledIfItsProcessIsVisible() {
-        splitBrain.inject(100, Fault.HIDE_BY_DROP, Part.SERVER, "n1").inject(200, Fault.ISOLATE, Part.SERVER, "n1");
-
-        assertThat(splitBrain.violations()).containsExactly(Violation.Kind.SPLIT_BRAIN);
-        assertExcused(splitBrain.add(new ProcessesInvisible(0)), KnownException.HIDDEN_AND_INVISIBLE);
     }
 
     @Test
     void aLaterFaultExcusesNothing() {
-        splitBrain.inject(100, Fault.ISOLATE, Part.SERVER, "n1").inject(4_000, Fault.KILL, Part.AGENT, "n1");
+        splitBrain.inject(100, Fault.ISOLATE, Part.SERVER, "n1").inject(4_000, Fault.FREEZE, Part.SERVER, "n1");
         assertThat(splitBrain.violations()).containsExactly(Violation.Kind.SPLIT_BRAIN);
-    }
-
-    @Test
-    void aSwitchoverNeedsTheOldPrimarysAgentOrItsLinkToTheSuccessor() {
-        splitBrain.inject(100, Fault.KILL, Part.AGENT, "n1").inject(200, Fault.CUT_LINK, Part.SERVER, "n1", "n2");
-        assertExcused(
-                splitBrain.add(new StepTaken(50, 150, Step.SWITCHOVER, true, "")),
-                KnownException.AGENT_LOST_IN_SWITCHOVER);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.blackbox.differential.Comparison.Result;
 import io.slotkeeper.blackbox.differential.Comparison.Rule;
 import io.slotkeeper.blackbox.differential.Comparison.Violation;
-import io.slotkeeper.blackbox.differential.Incident.KnownFailure;
 import io.slotkeeper.blackbox.differential.Incident.Mode;
 import io.slotkeeper.blackbox.differential.Measurement.Loss;
 import io.slotkeeper.blackbox.differential.Measurement.Outage;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,8 +23,6 @@ class ComparisonTest {
     private static final Servers BOTH_SURVIVE = new Servers(List.of(), List.of("primary", "replica"));
     private static final Servers PRIMARY_EXITS = new Servers(List.of("primary"), List.of("replica"));
     private static final Measurement UNHARMED = losing(0, 0);
-    private static final Optional<KnownFailure> KNOWN_LOSS =
-            Optional.of(new KnownFailure("why", Set.of(Rule.LOST_WRITES)));
     private static final String REPORT = "Writes after the old primary's last heartbeat may be lost.";
 
     @Test
@@ -103,21 +99,11 @@ class ComparisonTest {
     }
 
     @Test
-    void aKnownFailureBreaksTheSameRulesAndIsShown() {
-        Comparison failing = new Comparison(losing(9, 0), UNHARMED, UNHARMED, KNOWN_LOSS);
-        Comparison lucky = new Comparison(UNHARMED, UNHARMED, UNHARMED, KNOWN_LOSS);
-        assertThat(failing.result()).isEqualTo(Result.KNOWN_FAILURE);
-        Report report = new Report(List.of(failing, lucky));
-        assertThat(report.table())
-                .contains("**known failure:** lost writes", "passed in this run, but a **known failure**");
-        assertThat(report.summary())
-                .contains("Slotkeeper lost 9 acknowledged writes", "1 passed, 1 known failure, 0 failed");
-    }
-
-    @Test
-    void aKnownFailureExcusesNoOtherRule() {
-        assertThat(new Comparison(losing(9, 1), UNHARMED, UNHARMED, KNOWN_LOSS).result())
-                .isEqualTo(Result.FAILED);
+    void aFailureIsShownWithItsRules() {
+        Report report =
+                new Report(List.of(compare(losing(9, 0), UNHARMED, UNHARMED), compare(UNHARMED, UNHARMED, UNHARMED)));
+        assertThat(report.table()).contains("**failed:** lost writes");
+        assertThat(report.summary()).contains("Slotkeeper lost 9 acknowledged writes", "1 passed, 1 failed");
     }
 
     @Test
@@ -125,8 +111,7 @@ class ComparisonTest {
         Measurement missing = Measurement.failed(RUN, "the worker crashed");
         assertThat(compare(missing, UNHARMED, UNHARMED).result()).isEqualTo(Result.INCOMPLETE);
         assertThat(compare(UNHARMED, missing, UNHARMED).result()).isEqualTo(Result.INCOMPLETE);
-        assertThat(new Comparison(UNHARMED, UNHARMED, missing, KNOWN_LOSS).result())
-                .isEqualTo(Result.INCOMPLETE);
+        assertThat(compare(UNHARMED, UNHARMED, missing).result()).isEqualTo(Result.INCOMPLETE);
     }
 
     @Test
@@ -158,7 +143,7 @@ class ComparisonTest {
     }
 
     private static Comparison compare(Measurement slotkeeper, Measurement builtIn, Measurement unmanaged) {
-        return new Comparison(slotkeeper, builtIn, unmanaged, Optional.empty());
+        return new Comparison(slotkeeper, builtIn, unmanaged);
     }
 
     private static Measurement losing(long writes, long keys) {

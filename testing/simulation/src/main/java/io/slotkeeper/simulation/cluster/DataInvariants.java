@@ -22,10 +22,8 @@ import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import io.slotkeeper.simulation.redis.Write;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Passes the events of a simulated cluster to its {@link LossChecker}, and checks that every promotion has a committed election. It does nothing
@@ -47,9 +45,6 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
 
     /** When a node of each group last started while the group was not managed. */
     private final Map<String, Long> unmanagedStartNanos = new HashMap<>();
-
-    /** The {@linkplain UnfenceableNodes unfenceable} primaries that a failover has replaced. */
-    private final Set<FakeNode> replaced = new HashSet<>();
 
     private Optional<ConfirmedWriteCheck> confirmed = Optional.empty();
     private boolean checking;
@@ -158,11 +153,6 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
             // The primary has a valid lease when the operator replaces its data.
             return;
         }
-        replaced.removeIf(former -> !cluster.unfenceable().contains(former));
-        if (confirmed.isEmpty() && replaced.contains(node)) {
-            checker.onAcknowledgedAfterReplacement(node, write);
-            return;
-        }
         confirmed.ifPresentOrElse(check -> check.onWritten(node, write), () -> checker.onAcknowledged(node, write));
     }
 
@@ -176,11 +166,6 @@ public final class DataInvariants implements FakeRedisCluster.Listener, CheckedC
                 () -> nameOf(node) + " is promoted without a committed election");
         require(!Write.isForeign(node.data), () -> nameOf(node) + " is promoted with foreign data");
         cluster.trace(() -> nameOf(node) + " takes over " + election.shard() + " with " + node.data);
-        nodes().stream()
-                .filter(other ->
-                        cluster.unfenceable().contains(other) && shardOf(other).equals(election.shard()))
-                .forEach(replaced::add);
-        replaced.remove(node);
         if (confirmed.isEmpty()) {
             checker.onPromoted(election, node);
         }

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 
 /** A simulated agent process, which runs the decisions of {@code core.agent} on a simulated server. It executes every command, unless a test has scheduled a different {@link Reaction}. */
 public final class FakeAgent {
@@ -39,7 +40,7 @@ public final class FakeAgent {
     public static final long HANG_AFTER_MILLIS = 1000;
 
     private static final long LONG_AGO_NANOS = 60_000_000_000L;
-    private static final long HEARTBEAT_MILLIS = 100;
+    static final long HEARTBEAT_MILLIS = 100;
 
     private final FakeCluster cluster;
     private final VirtualTime time;
@@ -60,7 +61,6 @@ public final class FakeAgent {
     private FakeNodeConnection connection;
     private FakeGuardedNode server;
     private NodeGuard guard;
-    private long reportedCpuLimit;
     private List<NodeId> digestedPeers = List.of();
     private long peerDigest = ViewDigest.ofNodes(List.of());
     private FakeExecutor executor;
@@ -91,6 +91,7 @@ public final class FakeAgent {
         replication = new FakeReplicationWatch(cluster, this);
         guard = new NodeGuard(
                 server,
+                new FakeTimers(cluster, this),
                 new FakeAgentClock(process),
                 data.dataTracker(),
                 clockNanos() - (cluster.has(Flaw.PROMISE_FORGOTTEN) ? LONG_AGO_NANOS : 0));
@@ -151,13 +152,6 @@ public final class FakeAgent {
 
     boolean canKill() {
         return contactLoss != ContactLoss.REFUSED;
-    }
-
-    /** Sends a heartbeat at once if the CPU limit has changed. */
-    void reportCpuLimitChange() {
-        if (reportedCpuLimit != process.cpuLimitMillis()) {
-            cluster.bus().report(this);
-        }
     }
 
     /** Schedules the reaction to the next command of this type. */
@@ -243,7 +237,7 @@ public final class FakeAgent {
             return false;
         }
         // Allow half an interval of tolerance: the agent's clock may run slower than the timer that calls this method.
-        long toleranceMillis = cluster.heartbeatMillis() / 2;
+        long toleranceMillis = HEARTBEAT_MILLIS / 2;
         pacer.onHeartbeatSent((now - dueNanos) / 1_000_000 - toleranceMillis, now);
         dueNanos = now + (pacer.intervalMillis(guard.timing(), now) - toleranceMillis) * 1_000_000;
         return true;
@@ -257,13 +251,14 @@ public final class FakeAgent {
         sentData = data.dataTracker().newest();
         AgentReport report = report();
         soleProcess.onReport(report);
-        reportedCpuLimit = process.cpuLimitMillis();
         return new Heartbeat(
                 FeatureLevel.LATEST,
                 report,
-                Optional.of(guard.takeLeaseStatus(identity, reportedCpuLimit)),
+                Optional.of(guard.takeLeaseStatus(identity)),
                 cluster.has(Flaw.DATA_NOT_TOLD) ? Optional.empty() : sentData,
-                currentCondition().map(soleProcess::addTo),
+                Optional.of(guard.addTimers(currentCondition()
+                        .map(soleProcess::addTo)
+                        .orElseGet(() -> new NodeCondition(name(), identity.instance(), new TreeMap<>())))),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

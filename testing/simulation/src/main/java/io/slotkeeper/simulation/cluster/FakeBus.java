@@ -9,7 +9,6 @@ import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseGrant;
-import io.slotkeeper.core.protocol.LeaseTiming;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +17,6 @@ import java.util.Optional;
 public final class FakeBus {
     private static final long WAIT_MICROS = 1000;
     private static final long WAIT_LIMIT_NANOS = 1_000_000_000L;
-    private static final long LONG_LEASE_MILLIS = 5000;
 
     private final FakeCluster cluster;
     private final Map<CommandType, Long> delays = new EnumMap<>(CommandType.class);
@@ -49,21 +47,12 @@ public final class FakeBus {
 
     void grant(FakeCoordinator sender, Effect.Grant effect) {
         LeaseGrant grant = cluster.codec().roundTrip(effect.grant());
-        LeaseGrant given = cluster.has(Flaw.LEASE_NOT_WAITED_FOR)
-                ? new LeaseGrant(
-                        grant.term(),
-                        grant.shard(),
-                        grant.sentNanos(),
-                        grant.runId(),
-                        LeaseTiming.ofLease(LONG_LEASE_MILLIS),
-                        grant.peers())
-                : grant;
         cluster.leaseholderAt(effect.address())
                 .ifPresent(agent -> cluster.network().send(sender.name(), agent.name(), () -> {
                     // A grant in flight does not reach the next process of the agent.
                     if (agent.ownsAddress(effect.address())) {
                         NodeGuard guard = agent.guard();
-                        agent.process().run(() -> guard.onLeaseGranted(given));
+                        agent.process().run(() -> guard.onLeaseGranted(grant));
                     }
                 }));
     }

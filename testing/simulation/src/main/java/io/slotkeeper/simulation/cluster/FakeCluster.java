@@ -40,7 +40,6 @@ public class FakeCluster implements FaultInjection {
     /** A probe succeeds if the node answers within this time. */
     private static final long PROBE_TIMEOUT_NANOS = 400_000_000;
 
-    private static final long CPU_LIMIT_CHECK_MICROS = 1_000_000;
     private static final int FIRST_PORT = 7000;
     private static final int BUS_PORT_OFFSET = 10_000;
     private static final long HOUR_NANOS = 3_600_000_000_000L;
@@ -48,7 +47,6 @@ public class FakeCluster implements FaultInjection {
     private static final double FLAWED_CLOCK_DRIFT = 0.15;
 
     private final DataInvariants data = new DataInvariants(this);
-    private final UnfenceableNodes unfenceable = new UnfenceableNodes(this);
     private final Invariants invariants = new Invariants(this);
     private final VirtualTime time = new VirtualTime(invariants::check);
     private final FaultTriggers faultTriggers = new FaultTriggers();
@@ -146,18 +144,12 @@ public class FakeCluster implements FaultInjection {
         agents.put(second ? identity.name() + "/" + identity.instance() : identity.name(), agent);
         agentsByNode.putIfAbsent(node.id, agent);
         registerAddresses(agent);
-        agent.process().every(firstReportMicros, 1000 * heartbeatMillis(), () -> {
+        agent.process().every(firstReportMicros, 1000 * FakeAgent.HEARTBEAT_MILLIS, () -> {
             if (agent.pollHeartbeatDue()) {
                 bus.report(agent);
             }
         });
-        agent.process().every(firstReportMicros, CPU_LIMIT_CHECK_MICROS, () -> agent.reportCpuLimitChange());
         return agent;
-    }
-
-    /** Returns the shortest heartbeat interval that the configured lease needs. */
-    long heartbeatMillis() {
-        return options.leaseSetting().heartbeatMillis();
     }
 
     /** Registers the addresses of an agent process that has started, so that it receives commands and leases. */
@@ -235,7 +227,7 @@ public class FakeCluster implements FaultInjection {
         return network.hasNoCuts() || one.equals(other) || network.connectsBothWays(hostOf(one.id), hostOf(other.id));
     }
 
-    private String hostOf(NodeId id) {
+    String hostOf(NodeId id) {
         return agentOf(id).map(FakeAgent::name).orElse("");
     }
 
@@ -280,10 +272,6 @@ public class FakeCluster implements FaultInjection {
 
     Invariants invariants() {
         return invariants;
-    }
-
-    public UnfenceableNodes unfenceable() {
-        return unfenceable;
     }
 
     public DataInvariants dataInvariants() {

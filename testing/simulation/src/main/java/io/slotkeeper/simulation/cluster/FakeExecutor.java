@@ -3,6 +3,7 @@ package io.slotkeeper.simulation.cluster;
 import io.slotkeeper.core.agent.CommandChecks;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.agent.PauseKeeper;
+import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandGuard;
 import io.slotkeeper.core.protocol.CommandReply;
@@ -23,6 +24,7 @@ import io.slotkeeper.simulation.redis.ClusterCommandEffects;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
 import io.slotkeeper.simulation.redis.StandaloneCommandEffects;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -36,6 +38,11 @@ final class FakeExecutor {
     private final FakeSlotCopy copy;
     private final FakeHistoryWatch data;
     private final CommandGuard commands;
+
+    /** The results of the commands that let a timer expire, by command ID. */
+    private final Map<Long, Boolean> expiries = new HashMap<>();
+
+    private int pendingExpiries;
 
     FakeExecutor(FakeCluster cluster, FakeAgent agent, FakeHistoryWatch data) {
         this.cluster = cluster;
@@ -66,6 +73,14 @@ final class FakeExecutor {
 
     /** Runs the part of a command that precedes its wait. */
     void begin(GuardedCommand command) {
+        if (command.command() instanceof AgentCommand.ExpireTimer expire
+                && validate(command).isEmpty()) {
+            pendingExpiries++;
+            guard.timer().expire(expire.runId(), command.guard(), expired -> {
+                pendingExpiries--;
+                expiries.put(command.id(), expired);
+            });
+        }
         if (copy.isModeledFinish(command.command())
                 && node().up
                 && !node().hung
@@ -141,8 +156,11 @@ final class FakeExecutor {
         Map<String, Long> stats = new TreeMap<>(Map.of(Presence.STAT, found.number()));
         FakeNode probed = redis.node(command.node().id());
         if (found == Presence.EXPECTED_NODE && probed.isPrimary()) {
-            stats.putAll(
-                    new ObservedWrites(probed.fenced, redis.acknowledgments().countOwnReplicas(probed)).toStats());
+            stats.putAll(new ObservedWrites(
+                            probed.fenced,
+                            probed.expiredTimers != 0,
+                            redis.acknowledgments().countOwnReplicas(probed))
+                    .toStats());
         }
         return stats;
     }
@@ -173,6 +191,7 @@ final class FakeExecutor {
     private Result executeValidated(GuardedCommand command) {
         AgentCommand agentCommand = command.command();
         data.onCommand(command);
+        guard.onCommand(agentCommand);
         if (agentCommand instanceof AgentCommand.Dismiss) {
             agent.stop();
             return Result.DONE;
@@ -182,6 +201,15 @@ final class FakeExecutor {
         }
         if (agentCommand instanceof AgentCommand.ProbeNode probeCommand) {
             return probe(probeCommand) == Presence.EXPECTED_NODE ? Result.DONE : Result.FAILED;
+        }
+        if (agentCommand instanceof AgentCommand.HoldTimer hold) {
+            return guard.timer().hold(hold.target(), command.guard()) ? Result.DONE : Result.FAILED;
+        }
+        if (agentCommand instanceof AgentCommand.ExpireTimer) {
+            return Boolean.TRUE.equals(expiries.remove(command.id())) ? Result.DONE : Result.FAILED;
+        }
+        if (agentCommand instanceof AgentCommand.ResumePrimary resume) {
+            return resumePrimary(resume.primary().id());
         }
         if (agentCommand instanceof AgentCommand.StopScript) {
             return redis.stopScript(node()) ? Result.DONE : Result.FAILED;
@@ -208,6 +236,16 @@ final class FakeExecutor {
         return node().hung ? Result.UNKNOWN : executeOnNode(command);
     }
 
+    private Result resumePrimary(NodeId id) {
+        if (cluster.probe(agent.name(), id) != Presence.EXPECTED_NODE) {
+            return Result.UNKNOWN;
+        }
+        if (redis.node(id).expiredTimers != 0) {
+            redis.node(id).resumeAfterTimers();
+        }
+        return Result.DONE;
+    }
+
     private Result executeOnNode(GuardedCommand guarded) {
         AgentCommand command = guarded.command();
         return switch (command.type()) {
@@ -221,7 +259,7 @@ final class FakeExecutor {
                         : Result.FAILED;
             case ALLOW_SYNC -> guard.mayAllowSync(guarded.guard()) ? apply(command) : Result.FAILED;
             case PAUSE_WRITES ->
-                fireIfDone(FaultTriggers.Event.PAUSE, pause(((AgentCommand.PauseWrites) command).millis()));
+                fireIfDone(FaultTriggers.Event.PAUSE, pause(((AgentCommand.PauseWrites) command).millis(), true));
             case RESUME_WRITES ->
                 ((AgentCommand.ResumeWrites) command).afterDemotion() && node().isPrimary() ? Result.FAILED : unpause();
             case PROMOTE ->
@@ -271,13 +309,13 @@ final class FakeExecutor {
         return result;
     }
 
-    Result pause(long millis) {
+    Result pause(long millis, boolean switchover) {
         if (!node().isPrimary()) {
             return Result.FAILED;
         }
         PauseKeeper pauses = guard.pauses();
         long generation = pauses.beginCommand();
-        PauseKeeper.Attempt attempt = pauses.attempt(generation, millis);
+        PauseKeeper.Attempt attempt = pauses.attempt(generation, millis, switchover);
         // Redis never shortens a pause.
         node().pausedUntilNanos =
                 Math.max(node().pausedUntilNanos, cluster.nanos() + attempt.serverMillis() * 1_000_000);
@@ -291,12 +329,17 @@ final class FakeExecutor {
 
     Result unpause() {
         guard.pauses().resume();
-        node().pausedUntilNanos = Long.MIN_VALUE;
+        if (node().expiredTimers == 0) {
+            node().pausedUntilNanos = Long.MIN_VALUE;
+        }
         return Result.DONE;
     }
 
     /** Returns whether the agent has to wait before it can execute the command. */
     boolean mustWait(AgentCommand command) {
+        if (command instanceof AgentCommand.ExpireTimer) {
+            return pendingExpiries > 0;
+        }
         if (command instanceof AgentCommand.ResumeWrites resume) {
             return resume.afterDemotion() && node().up && node().isPrimary();
         }

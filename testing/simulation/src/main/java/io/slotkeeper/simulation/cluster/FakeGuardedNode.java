@@ -1,6 +1,5 @@
 package io.slotkeeper.simulation.cluster;
 
-import io.slotkeeper.core.agent.CpuTimes;
 import io.slotkeeper.core.agent.GuardedNode;
 import io.slotkeeper.core.agent.LeaseEffect;
 import io.slotkeeper.core.agent.NodeState;
@@ -13,6 +12,7 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.simulation.redis.FakeNode;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /** Executes the decisions of the product's {@link NodeGuard} and {@link SyncGuardPolicy} on a simulated server. */
 final class FakeGuardedNode implements GuardedNode {
@@ -38,7 +38,8 @@ final class FakeGuardedNode implements GuardedNode {
                 view,
                 node.isPrimary() && cluster.redis().standalone().hasWaitingReplica(node),
                 !node.formerReplicationId.isEmpty(),
-                agent.guard().isConfirmedPrimary()));
+                agent.guard().isConfirmedPrimary(),
+                agent.guard().hasTimerExpired()));
         if (next != view.syncGuard()) {
             node.setSyncGuard(next);
         }
@@ -98,16 +99,44 @@ final class FakeGuardedNode implements GuardedNode {
     }
 
     @Override
-    public void measureCpuWait(String runId, Consumer<CpuTimes> onResult) {
-        onResult.accept(CpuTimes.ofWait(
-                cluster.has(Flaw.WAITING_NOT_COUNTED) ? 0 : agent.node().cpuWait.waitedNanos(cluster.nanos())));
+    public long expiredTimers() {
+        return connection.expiredTimers();
     }
 
     @Override
-    public void kill(LeaseEffect.Kill kill) {
-        if (agent.node().runId.equals(kill.runId()) && agent.canKill()) {
-            cluster.redis().crash(agent.node());
-        }
+    public void pauseWrites(boolean counted) {
+        send(
+                () -> {
+                    agent.node().pauseForTimer(counted ? 1 : 0);
+                    agent.node().timerNoticed = true;
+                },
+                () -> {});
+    }
+
+    @Override
+    public void resumeWrites(LongPredicate test, Consumer<Boolean> onResult) {
+        connection.send(() -> {}, read -> {
+            boolean resumes =
+                    read && connection.isOpen() && !connection.isSilent() && test.test(agent.node().expiredTimers);
+            if (resumes) {
+                cluster.trace(() -> agent.name() + " resumes writes after a timer");
+                agent.node().resumeAfterTimers();
+            }
+            onResult.accept(resumes);
+            if (resumes) {
+                agent.process().after(1, agent::probe);
+            }
+        });
+    }
+
+    @Override
+    public void dismissClients() {
+        unpause(() -> {});
+    }
+
+    @Override
+    public void onTimersChanged() {
+        agent.process().after(1, () -> cluster.bus().report(agent));
     }
 
     @Override
@@ -135,7 +164,7 @@ final class FakeGuardedNode implements GuardedNode {
 
     @Override
     public void onDecision(LeaseEffect decision) {
-        if (!(decision instanceof LeaseEffect.WakeAt || decision instanceof LeaseEffect.MeasureCpuWait)) {
+        if (!(decision instanceof LeaseEffect.WakeAt)) {
             cluster.trace(() -> agent.name() + " decides " + decision.getClass().getSimpleName());
         }
     }

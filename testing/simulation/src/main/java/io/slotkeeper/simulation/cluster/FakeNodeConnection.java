@@ -33,6 +33,7 @@ final class FakeNodeConnection implements ProcessTracker.Host {
     private final Deque<Request> pending = new ArrayDeque<>();
     private Optional<ReportedNodeState> view = Optional.empty();
     private boolean viewFresh;
+    private long expiredTimers;
     /** The process at the other end of the connection. */
     private String runId = "";
 
@@ -45,7 +46,7 @@ final class FakeNodeConnection implements ProcessTracker.Host {
         this.agent = agent;
         this.tracker = new ProcessTracker(
                 this,
-                cluster.heartbeatMillis() * 1_000_000,
+                FakeAgent.HEARTBEAT_MILLIS * 1_000_000,
                 FakeAgent.HANG_AFTER_MILLIS * 1_000_000,
                 agent.clockNanos());
         tracker.start(agent.clockNanos());
@@ -82,6 +83,7 @@ final class FakeNodeConnection implements ProcessTracker.Host {
         tracker.onAnswer(ProcessState.UP, false);
         view = Optional.of(cluster.redis().nodeState(node));
         viewFresh = true;
+        expiredTimers = node.expiredTimers;
         return true;
     }
 
@@ -154,6 +156,10 @@ final class FakeNodeConnection implements ProcessTracker.Host {
 
     NodeState state(NodeProblem problem) {
         return tracker.state(problem, view, agent.clockNanos());
+    }
+
+    long expiredTimers() {
+        return expiredTimers;
     }
 
     boolean isViewFresh() {

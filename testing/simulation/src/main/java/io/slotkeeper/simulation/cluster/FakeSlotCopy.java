@@ -144,7 +144,7 @@ final class FakeSlotCopy {
         }
         pausedSlots = command.slots();
         long millis = command.limits().maxMillis() + SlotCommand.CopySlots.PAUSE_MILLIS;
-        return executor.pause(millis);
+        return executor.pause(millis, false);
     }
 
     Result execute(SlotCommand.CutOverSlots command) {

@@ -2,7 +2,7 @@ package io.slotkeeper.simulation.cluster;
 
 /** A deliberate bug in the simulated components around the control loop. The invariants must detect each one. */
 public enum Flaw {
-    /** The agents' leases last longer than the leader waits. */
+    /** Lease timers last longer than their holders wait. */
     LEASE_NOT_WAITED_FOR,
     /** A replica's agent promotes its node during a peer lease that it has granted. */
     PROMISE_IGNORED,
@@ -43,8 +43,6 @@ public enum Flaw {
     MEMORY_NOT_WATCHED,
     /** Any server that answers at a node's address is taken for that node. */
     STRANGER_BELIEVED,
-    /** The time that a server waits for a CPU counts against its fence timeout. */
-    WAITING_NOT_COUNTED,
     /** A server without cluster mode starts without the boot guard. */
     BOOT_GUARD_MISSING,
     /** A demoted primary without cluster mode keeps its client connections. */

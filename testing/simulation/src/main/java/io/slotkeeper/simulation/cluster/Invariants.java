@@ -13,7 +13,6 @@ import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.simulation.loss.Exemption;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.scenario.Storm;
 import java.util.ArrayList;
@@ -65,7 +64,6 @@ public final class Invariants {
                 checkPublished(coordinator, version);
             }
         }
-        cluster.unfenceable().removeExpired();
         if (!splitBrainAllowed) {
             checkOneWriter();
         }
@@ -149,21 +147,13 @@ public final class Invariants {
             if (cluster.redis().acceptsWrites(node)) {
                 for (FakeNode other : writers) {
                     require(
-                            !shareKeys(node, other) || isExempt(node) || isExempt(other),
+                            !shareKeys(node, other),
                             () -> "more than one node accepts writes for a slot: " + cluster.nameOf(other) + " and "
                                     + cluster.nameOf(node));
                 }
                 writers.add(node);
             }
         }
-    }
-
-    private boolean isExempt(FakeNode writer) {
-        boolean exempt = cluster.unfenceable().contains(writer);
-        if (exempt) {
-            cluster.exempt(Exemption.PRIMARY_CANNOT_BE_FENCED);
-        }
-        return exempt;
     }
 
     private boolean shareKeys(FakeNode one, FakeNode other) {

@@ -12,8 +12,8 @@ public enum Exemption {
             "a demoted primary of Redis 7.2 or 8 could not be promoted again, and the operator ran a failover"),
     RESTART_WHILE_RELEASED(
             "a node restarted while its group was released, so Slotkeeper neither prevented nor reported a loss"),
-    PRIMARY_CANNOT_BE_FENCED(
-            "a primary accepted writes beside its successor, because its agent was absent during another fault");
+    HOST_LOST_WITHOUT_TIMER(
+            "a primary's host was lost while no lease timer was known to be armed, and the operator forced a failover");
 
     private final String description;
 

@@ -53,11 +53,6 @@ public final class LossChecker {
         ledger.acknowledge(cluster.shardOf(node), node, write, cluster.nanos()).ifPresent(avoidable::checkServing);
     }
 
-    /** Records a write of a primary that could not be fenced. The failover that replaced it has given up all its later writes. */
-    public void onAcknowledgedAfterReplacement(FakeNode node, Write write) {
-        ledger.acknowledgeGivenUp(node, write);
-    }
-
     /** Records a proposed election. The leader's newest state of the old primary was read at {@code heartbeatNanos}. */
     public void onElectionProposed(Election election, long heartbeatNanos) {
         reports.onEstimated(election, heartbeatNanos);

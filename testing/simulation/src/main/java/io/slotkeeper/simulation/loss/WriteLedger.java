@@ -35,11 +35,6 @@ final class WriteLedger {
         return rollback;
     }
 
-    /** Records a write that counts as older than every election, and leaves the served data set as it is. */
-    void acknowledgeGivenUp(FakeNode node, Write write) {
-        acknowledgements.put(write, new Acknowledgement(node, 0));
-    }
-
     /** Records that clients see a data set from now on, and returns the rollback that this reveals, if any. */
     Optional<Rollback> serve(String shard, FakeNode node, Write data, long nanos) {
         Served before = served.put(shard, new Served(data, nanos));

@@ -130,7 +130,7 @@ public final class FakeNetwork {
     }
 
     /** Returns whether one host can reach the other, ignoring random loss. */
-    boolean connects(String from, String to) {
+    public boolean connects(String from, String to) {
         if (cuts.isEmpty()) {
             return true;
         }

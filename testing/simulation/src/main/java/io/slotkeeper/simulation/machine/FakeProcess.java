@@ -13,7 +13,6 @@ public final class FakeProcess {
     private double clockRate = ONE;
     private long pausedUntilNanos = Long.MIN_VALUE;
     private boolean up = true;
-    private long cpuLimitMillis;
     private int incarnation = 1;
 
     /**
@@ -106,14 +105,5 @@ public final class FakeProcess {
                 action.run();
             }
         });
-    }
-
-    /** Sets the CPU limit that the process sees, in millicores; 0 for none. This does not slow the process down. */
-    public void limitCpu(long millis) {
-        cpuLimitMillis = millis;
-    }
-
-    public long cpuLimitMillis() {
-        return cpuLimitMillis;
     }
 }

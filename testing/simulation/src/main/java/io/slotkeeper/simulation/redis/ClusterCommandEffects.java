@@ -87,7 +87,10 @@ public final class ClusterCommandEffects {
                     SETTLE_LOST_WRITES,
                     ACCESS_LOST_WRITES,
                     DELAY_SYNCS,
-                    INHERIT ->
+                    INHERIT,
+                    HOLD_TIMER,
+                    EXPIRE_TIMER,
+                    RESUME_PRIMARY ->
                 throw new IllegalArgumentException(command + " is executed by the agent, not on the node");
         };
     }

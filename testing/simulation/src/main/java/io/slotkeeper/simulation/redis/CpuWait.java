@@ -3,24 +3,15 @@ package io.slotkeeper.simulation.redis;
 /** Tracks the periods in which a server process gets no CPU time. */
 public final class CpuWait {
     private boolean starved;
-    private long sinceNanos;
     private long untilNanos;
-    private long waitedNanos;
 
-    void begin(long nanos, long until) {
+    void begin(long until) {
         starved = true;
-        sinceNanos = nanos;
         untilNanos = until;
     }
 
-    /** Ends the current period because the process runs again. */
-    public void end(long nanos) {
-        waitedNanos = waitedNanos(nanos);
-        starved = false;
-    }
-
-    /** Discards the current period because the process has exited. */
-    void cancel() {
+    /** Ends the current period because the process runs again, or has exited. */
+    public void end() {
         starved = false;
     }
 
@@ -31,10 +22,5 @@ public final class CpuWait {
 
     boolean endsWithin(long nanos, long timeoutNanos) {
         return starved && untilNanos - nanos <= timeoutNanos;
-    }
-
-    /** Returns the total time that the process has waited for a CPU. */
-    public long waitedNanos(long nanos) {
-        return waitedNanos + (starved ? nanos - sinceNanos : 0);
     }
 }

@@ -107,6 +107,16 @@ public final class FakeNode extends FakeClusterMember {
     public int required;
 
     public long pausedUntilNanos = Long.MIN_VALUE;
+
+    /** The number of lease timers that have expired since writes last resumed. */
+    public long expiredTimers;
+
+    /** Whether the agent has seen an expired timer, and blocks full syncs as for a fence. */
+    public boolean timerNoticed;
+
+    /** Whether the server denies the commands of lease timers. */
+    public boolean refusesTimers;
+
     public boolean syncHeld = true;
     /** Whether the node was promoted while it blocked full syncs, which makes its data authoritative. */
     public boolean elected;
@@ -180,7 +190,7 @@ public final class FakeNode extends FakeClusterMember {
     /** Denies the process any CPU time from {@code nanos} until {@code untilNanos}. */
     public void starve(long nanos, long untilNanos) {
         hung = true;
-        cpuWait.begin(nanos, untilNanos);
+        cpuWait.begin(untilNanos);
     }
 
     /** Returns whether the node answers a request within the timeout. */
@@ -226,6 +236,18 @@ public final class FakeNode extends FakeClusterMember {
 
     public boolean isPaused(long nanos) {
         return pausedUntilNanos > nanos;
+    }
+
+    /** Pauses writes indefinitely, and counts this many expired timers. */
+    public void pauseForTimer(int count) {
+        pausedUntilNanos = Long.MAX_VALUE;
+        expiredTimers += count;
+    }
+
+    public void resumeAfterTimers() {
+        pausedUntilNanos = Long.MIN_VALUE;
+        expiredTimers = 0;
+        timerNoticed = false;
     }
 
     public String runId() {
@@ -288,7 +310,9 @@ public final class FakeNode extends FakeClusterMember {
 
     /** Returns whether the node blocks full syncs. The agent ensures that a fenced node does. */
     boolean blocksFullSyncs() {
-        return syncHeld || barred || (standalone == null ? fenced : standalone.syncGuard != SyncGuard.OPEN);
+        return syncHeld
+                || barred
+                || (standalone == null ? fenced || timerNoticed : standalone.syncGuard != SyncGuard.OPEN);
     }
 
     /** Sets the guard, as the agent does with {@code CONFIG SET}. */

@@ -297,7 +297,7 @@ public final class FakeRedisCluster {
             node.disk.onExit(node);
         }
         node.up = false;
-        node.cpuWait.cancel();
+        node.cpuWait.end();
         node.link.disconnect();
         node.unread.clear();
         replication.replicate();
@@ -312,7 +312,7 @@ public final class FakeRedisCluster {
         node.syncHeld = holdsSync;
         node.elected = false;
         node.barred = false;
-        node.pausedUntilNanos = Long.MIN_VALUE;
+        node.resumeAfterTimers();
         node.unannounced = Optional.empty();
         node.bannedUntilNanos.clear();
         node.startedNanos = time.nanos();

@@ -52,7 +52,7 @@ final class CpuStarvation {
             node.starve(cluster.nanos(), cluster.nanos() + millis * 1_000_000);
             cluster.time().after(millis * 1000, () -> {
                 if (node.cpuWait.isWaiting()) {
-                    node.cpuWait.end(cluster.nanos());
+                    node.cpuWait.end();
                     cluster.redis().resume(node);
                 }
             });

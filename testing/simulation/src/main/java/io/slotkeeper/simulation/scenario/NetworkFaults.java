@@ -78,7 +78,6 @@ final class NetworkFaults {
     }
 
     static String cut(Storm storm, List<String> from, List<String> to, boolean bothWays, Fault fault) {
-        storm.onDisruption();
         FakeNetwork network = storm.cluster().network();
         List<String[]> directions = new ArrayList<>();
         for (String one : from) {

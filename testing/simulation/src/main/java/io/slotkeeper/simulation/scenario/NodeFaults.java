@@ -37,7 +37,6 @@ final class NodeFaults {
         if (!agent.isRunning()) {
             return "";
         }
-        storm.onDisruption();
         agent.stop();
         storm.cluster().redis().crash(agent.node());
         agent.node().addressTaken = true;
@@ -118,7 +117,6 @@ final class NodeFaults {
         if (!node.up || node.hung) {
             return "";
         }
-        storm.onDisruption();
         if (visibly) {
             storm.cluster().stopProcess(agent);
         } else {

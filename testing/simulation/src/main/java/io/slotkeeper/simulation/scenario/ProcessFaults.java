@@ -1,5 +1,6 @@
 package io.slotkeeper.simulation.scenario;
 
+import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.raftlog.Maintenance;
 import io.slotkeeper.core.request.MaintenanceRequest;
@@ -12,7 +13,7 @@ import java.util.Optional;
 
 /** Faults of agents and coordinators, and operator requests. */
 final class ProcessFaults {
-    /** How long a primary's agent may pause without breaking assumption A4: 80 % of {@code fence-within}. */
+    /** A shorter pause, in percent of {@code fence-within}, does not make a primary's agent late. */
     private static final long SHORT_PAUSE_PERCENT = 80;
 
     private static final long MAX_AGENT_WAIT_PERCENT = 60;
@@ -23,26 +24,24 @@ final class ProcessFaults {
 
     private ProcessFaults() {}
 
-    private static long ofFenceWithin(Storm storm, long percent) {
-        return storm.scenario().lease().fenceWithinMillis() * percent / 100;
+    private static long ofFenceWithin(long percent) {
+        return LeaseTiming.defaults().fenceWithinMillis() * percent / 100;
     }
 
     static String pauseAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
         long millis = fault.durationMillis();
-        if (agent.node().isPrimary() && millis >= ofFenceWithin(storm, SHORT_PAUSE_PERCENT)) {
+        if (agent.node().isPrimary() && millis >= ofFenceWithin(SHORT_PAUSE_PERCENT)) {
             storm.onAgentAbsent(agent, millis);
         }
         agent.process().pause(millis);
         return agent.name() + " is paused for " + millis + " ms";
     }
 
-    /**
-     * Starves an agent of CPU. Even together with its node's CPU waits, a primary's agent stays within assumption A4.
-     */
+    /** Starves an agent of CPU. Even together with its node's CPU waits, the delay stays below {@code fence-within}. */
     static String starveAgent(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
-        storm.starve(ofFenceWithin(storm, MAX_AGENT_WAIT_PERCENT), fault).applyTo(agent.process());
+        storm.starve(ofFenceWithin(MAX_AGENT_WAIT_PERCENT), fault).applyTo(agent.process());
         return agent.name() + " is starved of CPU for " + fault.durationMillis() + " ms";
     }
 
@@ -55,7 +54,7 @@ final class ProcessFaults {
 
     static String starveNode(Storm storm, Fault fault) {
         FakeAgent agent = storm.agent(fault.first());
-        storm.starve(ofFenceWithin(storm, MAX_NODE_WAIT_PERCENT), fault).applyTo(agent.node());
+        storm.starve(ofFenceWithin(MAX_NODE_WAIT_PERCENT), fault).applyTo(agent.node());
         return "the node of " + agent.name() + " is starved of CPU for " + fault.durationMillis() + " ms";
     }
 

@@ -207,6 +207,25 @@ final class RecoveryPhase {
         }
     }
 
+    /** Runs the command that the status suggests for a lost host on which no agent holds a timer. */
+    private void forceFailoverOfLostHosts() {
+        for (Shard shard : cluster.map().shards()) {
+            if (node(shard).addressTaken
+                    && raft.hasLeader()
+                    && status().text().contains("has stopped, run `slotkeeper failover " + shard.id() + " --force`")) {
+                cluster.exempt(Exemption.HOST_LOST_WITHOUT_TIMER);
+                cluster.request(new PromotionRequest(
+                        ElectionKind.FAILOVER,
+                        shard.id(),
+                        Optional.empty(),
+                        DECISION_MILLIS,
+                        false,
+                        Optional.empty(),
+                        true));
+            }
+        }
+    }
+
     /**
      * Follows the status's advice for a primary that stays fenced until its data is verified: starts a replica, or
      * chooses a data set.
@@ -336,6 +355,7 @@ final class RecoveryPhase {
                     startLostShards();
                     undrainAll();
                     failOverShardsWithoutPrimary();
+                    forceFailoverOfLostHosts();
                     emptyForeignPrimaries();
                     resolveUnverifiedPrimaries();
                     return cluster.map().shards().stream().allMatch(this::isWritable);

@@ -1,6 +1,6 @@
 package io.slotkeeper.simulation.scenario;
 
-import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.simulation.redis.Release;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,13 +26,13 @@ record Scenario(
     private static final int STRICT_ONE_IN = 4;
     private static final int MAINTENANCE_ONE_IN = 5;
     private static final int RESHARDING_ONE_IN = 2;
-    /** The first seed that may have a short lease. Tests refer to lower seeds, which must keep their behavior. */
-    static final long FIRST_SHORT_LEASE_SEED = 1_000_000;
+    /** The first seed that may have a long lease. Tests refer to lower seeds, which must keep their behavior. */
+    static final long FIRST_LONG_LEASE_SEED = 1_000_000;
 
-    /** Coprime with the other periods of seeds, so that short leases meet all their combinations. */
-    static final int SHORT_LEASE_ONE_IN = 5;
+    /** Coprime with the other periods of seeds, so that long leases meet all their combinations. */
+    static final int LONG_LEASE_ONE_IN = 5;
 
-    private static final int SHORT_LEASE_MILLIS = 250;
+    private static final int LONG_LEASE_MILLIS = 1000;
     private static final int FOREIGN_DATA_ONE_IN = 4;
     private static final int ABSENCES_ONE_IN = 4;
     private static final int MAX_MOVES = 5;
@@ -160,9 +160,10 @@ record Scenario(
     }
 
     /** Returns the coordinators' lease setting. */
-    LeaseTiming lease() {
-        boolean isShort = seed >= FIRST_SHORT_LEASE_SEED && seed % SHORT_LEASE_ONE_IN == 0;
-        return isShort ? LeaseTiming.ofLease(SHORT_LEASE_MILLIS) : LeaseTiming.defaults();
+    long leaseMillis() {
+        return seed >= FIRST_LONG_LEASE_SEED && seed % LONG_LEASE_ONE_IN == 0
+                ? LONG_LEASE_MILLIS
+                : ControlOptions.DEFAULT_LEASE_MILLIS;
     }
 
     long endMillis() {
@@ -174,7 +175,7 @@ record Scenario(
 
     @Override
     public String toString() {
-        return "seed " + seed + ": " + setup + (lease().isShort() ? "; short leases" : "")
+        return "seed " + seed + ": " + setup + (leaseMillis() == LONG_LEASE_MILLIS ? "; long leases" : "")
                 + groups.map(each -> "; " + each).orElse("")
                 + confirmed.map(each -> "; overridden by " + each).orElse("") + "\n"
                 + faults.stream().map(f -> "  " + f).collect(Collectors.joining("\n"));

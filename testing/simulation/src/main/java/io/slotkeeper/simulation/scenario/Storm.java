@@ -37,8 +37,6 @@ import java.util.stream.Stream;
  */
 public final class Storm {
     private static final long WARM_UP_MILLIS = 350;
-    /** Long enough for the primaries to pass the trial for a short lease. */
-    private static final long SHORT_LEASE_WARM_UP_MILLIS = 6500;
     /** One in this many seeds starts with an idle period. */
     private static final int IDLE_ONE_IN = 32;
 
@@ -79,7 +77,7 @@ public final class Storm {
                 options -> scenario.confirmed()
                         .map(setup -> setup.applyTo(options))
                         .orElse(options)
-                        .withLeases(scenario.lease()),
+                        .withLeaseMillis(scenario.leaseMillis()),
                 random,
                 flaws,
                 traced);
@@ -119,7 +117,7 @@ public final class Storm {
             cluster.redis().useBootGuard();
         }
         confirmed.ifPresent(ConfirmedRun::begin);
-        cluster.run((scenario.lease().isShort() ? SHORT_LEASE_WARM_UP_MILLIS : WARM_UP_MILLIS) + idleMillis());
+        cluster.run(WARM_UP_MILLIS + idleMillis());
         readyNanos = cluster.nanos();
         cluster.redis().gossipEvery(GOSSIP_MICROS);
         cluster.time().every(WRITE_MICROS, WRITE_MICROS, this::clientsWrite);
@@ -247,18 +245,9 @@ public final class Storm {
         }));
     }
 
-    /** Records that an agent is unable to fence for this long. That alone must not cause split-brain. */
+    /** Records that an agent is unable to fence for this long. */
     void onAgentAbsent(FakeAgent agent, long millis) {
-        boolean disturbed = !isUndisturbed();
         absentUntilNanos.merge(agent, cluster.nanos() + (millis + SETTLE_MILLIS) * 1_000_000, Math::max);
-        if (disturbed) {
-            onDisruption();
-        }
-    }
-
-    /** Records a fault that can hide a running server from the leader. Together with an absent agent, it breaks assumption A4. */
-    void onDisruption() {
-        absentAgents().forEach(agent -> cluster.unfenceable().add(agent, absentUntilNanos.get(agent)));
     }
 
     /** An agent that has restarted or was released fences nothing until it has a lease again. */

@@ -100,7 +100,7 @@ class ConfirmedSeedsTest {
                 throw new AssertionError(simulator.explain(seed));
             }
             // This exemption allows a split-brain, but no loss of a confirmed write.
-            assertThat(outcome.exemptions().counts().keySet()).isSubsetOf(Exemption.PRIMARY_CANNOT_BE_FENCED);
+            assertThat(outcome.exemptions().counts().keySet()).isSubsetOf(Exemption.HOST_LOST_WITHOUT_TIMER);
             confirmed += outcome.acknowledged();
             failedOverWithoutWaiting += outcome.waits().isEmpty() && outcome.promotions() > 0 ? 1 : 0;
         }

@@ -27,7 +27,9 @@ final class ConsensusScenarios {
 
     /** The old leader still receives the primary's heartbeats, while the other two coordinators promote the replica. */
     static void leaderAndPrimaryInMinorityPartition(FlawFixture fixture) {
-        partitionLeaderAndPrimary(fixture.withRaft());
+        FakeCluster cluster = FlawFixture.withoutTimers(fixture.withRaft());
+        FlawFixture.forceFailover(cluster);
+        partitionLeaderAndPrimary(cluster);
     }
 
     /** The old leader finds its primary fenced and sends Unfence. The primary's agent has restarted, so it would not set the fence again. */
@@ -37,13 +39,14 @@ final class ConsensusScenarios {
         String oldLeader = cluster.leader().name();
         cluster.network().cut(primary.name(), oldLeader);
         partitionLeaderAndPrimary(cluster);
+        await(cluster, "the old primary is fenced", primary.node()::isFenced);
 
         primary.stop();
         primary.restart();
         cluster.network().uncut(primary.name(), oldLeader);
         settle(cluster);
 
-        assertThat(primary.node().isFenced()).isTrue();
+        assertThat(primary.node().isFenced()).as("the old primary stays fenced").isTrue();
     }
 
     /** Returns when the other side of the partition has promoted the replica. */

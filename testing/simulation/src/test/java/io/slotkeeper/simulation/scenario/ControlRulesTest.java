@@ -57,14 +57,13 @@ class ControlRulesTest {
         FakeAgent old = cluster.primaryOf("s1");
         old.stop();
         cluster.crash(old);
-        cluster.run(1150);
+        cluster.run(150);
         assertThat(elections(cluster))
                 .as("elections while the lease may be valid")
                 .isZero();
-        cluster.run(500);
+        cluster.run(150);
 
         assertThat(elections(cluster)).isEqualTo(1);
-        assertThat(eventCodes(cluster)).contains("LEASE_NOT_OVER");
         assertThat(cluster.primaryOf("s1")).isNotEqualTo(old);
     }
 

@@ -5,23 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.simulation.cluster.FakeAgent;
-import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Starves processes of CPU. Nothing has failed, so no node may be failed over or killed. The first lease that is
- * renewed late may expire before leases get longer. Writes are then rejected once, for a moment.
+ * Starves processes of CPU. Nothing has failed, so no node may be failed over or killed. A late renewal only delays writes.
  */
 class CpuStarvationTest {
     private static final int SEEDS = Integer.getInteger("slotkeeper.starved", 20);
     private static final long DURATION_MILLIS = 120_000;
     private static final long POLL_MILLIS = 20;
-    private static final long MAX_REFUSED_MILLIS = 200;
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
@@ -53,7 +50,7 @@ class CpuStarvationTest {
                         .count();
             }
             cluster.run(2000);
-            if ((refused - before) * POLL_MILLIS > MAX_REFUSED_MILLIS
+            if (refused > before
                     || !runIds(cluster).equals(runIds)
                     || cluster.effects(Effect.Promoted.class).findAny().isPresent()) {
                 failures.append("seed ")
@@ -74,21 +71,16 @@ class CpuStarvationTest {
         assertThat(failures.toString()).isEmpty();
     }
 
-    /** The lease expires while the server waits for the CPU, and that wait exceeds the time limit for a fence. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aStarvedServerIsKilledOnlyIfItsCpuWaitIsIgnored(boolean flawed) {
+    @Test
+    void aStarvedServerIsNotKilledWhenItsLeaseExpires() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
-        if (flawed) {
-            cluster.add(Flaw.WAITING_NOT_COUNTED);
-        }
         FakeAgent primary = cluster.primaryOf("s1");
         cluster.isolate(primary);
         primary.node().starve(cluster.nanos(), Long.MAX_VALUE);
 
-        cluster.run(2000);
+        cluster.run(10_000);
 
-        assertThat(primary.node().isUp()).isEqualTo(!flawed);
+        assertThat(primary.node().isUp()).isTrue();
     }
 
     private static List<String> runIds(StagedCluster cluster) {

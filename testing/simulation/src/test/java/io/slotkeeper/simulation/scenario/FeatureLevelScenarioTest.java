@@ -41,8 +41,8 @@ class FeatureLevelScenarioTest {
         cluster.crash(cluster.replicasOf("s1").get(0));
         assertThat(cluster.runUntil(() -> !cluster.map().downNodes().isEmpty(), 2000))
                 .isTrue();
-        cluster.primaryOf("s1").process().limitCpu(50);
-        assertThat(cluster.runUntil(() -> hasLongerLease(cluster), 5000)).isTrue();
+        cluster.replicasOf("s1").get(0).stop();
+        assertThat(cluster.runUntil(() -> hasDroppedPeer(cluster), 5000)).isTrue();
     }
 
     /** Release 0.4.0 announces level 2 if it runs with {@code --allow-rollback}, but reads all of level 3. */
@@ -55,8 +55,8 @@ class FeatureLevelScenarioTest {
         assertThat(warnings(cluster)).isEmpty();
     }
 
-    private static boolean hasLongerLease(StagedCluster cluster) {
-        return !cluster.log().state().maintenance().leases().isEmpty();
+    private static boolean hasDroppedPeer(StagedCluster cluster) {
+        return !cluster.log().state().maintenance().membership().joining().isEmpty();
     }
 
     private static MaintenanceResult lookUp(StagedCluster cluster) {

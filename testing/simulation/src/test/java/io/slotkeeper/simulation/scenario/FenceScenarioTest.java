@@ -34,7 +34,7 @@ class FenceScenarioTest {
         replica.stop();
         assertThat(cluster.runUntil(() -> !cluster.acceptsWrites(primary), 3000))
                 .isTrue();
-        cluster.run(4500);
+        cluster.run(7500);
         cluster.changeLeader();
         cluster.run(10_000);
 

@@ -9,7 +9,6 @@ import static io.slotkeeper.simulation.scenario.FlawFixture.replica;
 import static io.slotkeeper.simulation.scenario.FlawFixture.settle;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.raftlog.ElectionKind;
@@ -23,23 +22,21 @@ final class FencingScenarios {
     /** Just below the 1 % that the product assumes. */
     private static final double TOLERATED_CLOCK_DRIFT = 0.0099;
 
-    private static final long TICK_MICROS = 5000;
-
     private FencingScenarios() {}
 
     static void isolatedPrimary(FlawFixture fixture) {
-        replaceIsolatedPrimary(fixture.staged(1, 1));
+        StagedCluster cluster = fixture.staged(1, 1);
+        replaceIsolatedPrimary(cluster);
+        // A fence replaces the pause.
+        settle(cluster);
+        settle(cluster);
     }
 
-    /** The worst case for a lease: it lasts longest on the agent, and the leader's wait is shortest. */
-    static void isolatedPrimaryWithSlowClock(FlawFixture fixture) {
-        StagedCluster cluster = fixture.staged(1, 1);
-        double drift = cluster.clockDrift(TOLERATED_CLOCK_DRIFT);
-        cluster.primaryOf(SHARD).clockRate(1 - drift);
-        cluster.leader().process().clockRate(1 + drift);
-        // The leader acts as soon as its wait is over. A late tick would hide the overlap.
-        cluster.time().every(TICK_MICROS, TICK_MICROS, () -> cluster.leader().step(new ControlEvent.Tick(0)));
-
+    /** The worst case for a timer: its holder's clock is fast, and the timer is so long that the server's tick hides no drift. */
+    static void isolatedPrimaryWithFastHolder(FlawFixture fixture) {
+        StagedCluster cluster = fixture.stagedWithLease(10_000);
+        replica(cluster).clockRate(1 + cluster.clockDrift(2 * TOLERATED_CLOCK_DRIFT));
+        settle(cluster);
         replaceIsolatedPrimary(cluster);
     }
 
@@ -60,19 +57,23 @@ final class FencingScenarios {
 
     /** The primary reaches no coordinator and serves on a peer lease from the replica that the leader wants to promote. */
     static void promotionDuringPeerLease(FlawFixture fixture) {
-        StagedCluster cluster = fixture.stagedWithPartitionFailover();
+        StagedCluster cluster = FlawFixture.withoutTimers(fixture.stagedWithPartitionFailover());
         FakeAgent replica = replica(cluster);
 
         cluster.isolateFromCoordinators(cluster.primaryOf(SHARD));
+        cluster.run(2000);
+        FlawFixture.forceFailover(cluster);
 
         awaitPrimary(cluster, replica);
     }
 
     /** The replica's agent refuses a promotion because of its peer lease, and restarts before the leader tries again. */
     static void agentRestartDuringPeerLease(FlawFixture fixture) {
-        StagedCluster cluster = fixture.stagedWithPartitionFailover();
+        StagedCluster cluster = FlawFixture.withoutTimers(fixture.stagedWithPartitionFailover());
         FakeAgent replica = replica(cluster);
         cluster.isolateFromCoordinators(cluster.primaryOf(SHARD));
+        cluster.run(2000);
+        FlawFixture.forceFailover(cluster);
         awaitSent(cluster, AgentCommand.Promote.class);
         deliverMessages(cluster);
 
@@ -98,20 +99,6 @@ final class FencingScenarios {
         settle(cluster);
 
         assertThat(replica.node().isPrimary()).isFalse();
-    }
-
-    /** A server without CPU time cannot confirm its fence. It accepts no writes either, so its agent must not kill it. */
-    static void leaseExpiresWhileServerWaitsForCpu(FlawFixture fixture) {
-        StagedCluster cluster = fixture.staged(1, 1);
-        FakeAgent primary = cluster.primaryOf(SHARD);
-
-        cluster.isolate(primary);
-        primary.node().starve(cluster.nanos(), Long.MAX_VALUE);
-        settle(cluster);
-
-        assertThat(primary.node().isUp())
-                .as("the starved server is still running")
-                .isTrue();
     }
 
     /** The primary restarts empty. The leader may promote the replica only after the primary has confirmed its fence. */

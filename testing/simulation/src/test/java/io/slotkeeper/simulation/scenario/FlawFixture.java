@@ -1,6 +1,11 @@
 package io.slotkeeper.simulation.scenario;
 
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.options.ControlOptions;
+import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.cluster.Flaw;
@@ -22,6 +27,7 @@ final class FlawFixture {
     /** Longer than a lease, the timeout of a command, and the 2 s in which a restarted primary rejects writes. */
     private static final long SETTLE_MILLIS = 3000;
 
+    private static final long REQUEST_MICROS = 100_000;
     private static final long ROUND_TRIP_MILLIS = 5;
 
     private final Set<Flaw> flaws;
@@ -33,6 +39,12 @@ final class FlawFixture {
     /** Returns a formed cluster whose leader the scenario chooses. */
     StagedCluster staged(int shards, int replicas) {
         return prepare(StagedCluster.formed(shards, replicas));
+    }
+
+    /** Returns one shard with one replica, and this lease setting. */
+    StagedCluster stagedWithLease(long millis) {
+        return prepare(StagedCluster.formed(
+                ControlOptions.of(new ClusterSettings(1, 1)).withLeaseMillis(millis)));
     }
 
     /** Returns one shard with one replica. The leader replaces a primary that only the replica can still reach. */
@@ -87,6 +99,30 @@ final class FlawFixture {
                 cluster,
                 agent.name() + " serves as the primary",
                 () -> cluster.primaryOf(SHARD).equals(agent) && cluster.allActive() && cluster.acceptsWrites(agent));
+    }
+
+    /** Makes the primary refuse lease timers, so that only its agent stops it. Only a forced failover replaces it then. */
+    static <C extends FakeCluster> C withoutTimers(C cluster) {
+        cluster.primaryOf(SHARD).node().refusesTimers = true;
+        cluster.run(1000);
+        return cluster;
+    }
+
+    /** Keeps asking every coordinator for a forced failover, until the shard has a new primary. */
+    static void forceFailover(FakeCluster cluster) {
+        FakeAgent old = cluster.primaryOf(SHARD);
+        PromotionRequest request = new PromotionRequest(
+                ElectionKind.FAILOVER,
+                SHARD,
+                Optional.empty(),
+                PromotionRequest.DEFAULT_TIMEOUT_MILLIS,
+                false,
+                Optional.empty(),
+                true);
+        cluster.time().every(REQUEST_MICROS, REQUEST_MICROS, () -> cluster.coordinators().stream()
+                .filter(coordinator -> cluster.primaryOf(SHARD).equals(old)
+                        && !cluster.network().connects(old.name(), coordinator.name()))
+                .forEach(coordinator -> coordinator.step(new ControlEvent.Requested(-cluster.nanos(), request))));
     }
 
     /** Waits until a leader sends the next command of this type. The command is still in flight afterwards. */

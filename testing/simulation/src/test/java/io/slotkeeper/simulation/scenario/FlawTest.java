@@ -39,16 +39,13 @@ class FlawTest {
     private static Detection detection(Flaw flaw) {
         return switch (flaw) {
             case LEASE_NOT_WAITED_FOR, FENCE_LEAKS -> new Detection(FencingScenarios::isolatedPrimary, SPLIT_BRAIN);
-            case CLOCKS_DRIFT -> new Detection(FencingScenarios::isolatedPrimaryWithSlowClock, SPLIT_BRAIN);
+            case CLOCKS_DRIFT -> new Detection(FencingScenarios::isolatedPrimaryWithFastHolder, SPLIT_BRAIN);
             case PROMISE_IGNORED -> new Detection(FencingScenarios::promotionDuringPeerLease, SPLIT_BRAIN);
             case PROMISE_FORGOTTEN -> new Detection(FencingScenarios::agentRestartDuringPeerLease, SPLIT_BRAIN);
             case UNFENCED_WITHOUT_LEASE ->
-                new Detection(ConsensusScenarios::deposedLeaderUnfencesReplacedPrimary, SPLIT_BRAIN);
+                new Detection(ConsensusScenarios::deposedLeaderUnfencesReplacedPrimary, "the old primary stays fenced");
             case DEADLINE_NOT_RECHECKED ->
                 new Detection(FencingScenarios::replicaCatchesUpAfterSwitchoverTimeout, SPLIT_BRAIN);
-            case WAITING_NOT_COUNTED ->
-                new Detection(
-                        FencingScenarios::leaseExpiresWhileServerWaitsForCpu, "the starved server is still running");
             case PRIMARY_NOT_RECHECKED ->
                 new Detection(
                         FencingScenarios::failoverOfRunningPrimary, "timed out waiting until a2 serves as the primary");

@@ -193,11 +193,11 @@ class FoundBySeedsScenarioTest {
     }
 
     /**
-     * The primary's agent can neither fence nor kill it at once, while a replica's peer lease lasts for its full
+     * The primary's agent cannot fence it, while a replica's peer lease lasts for its full
      * duration.
      */
     @Test
-    void aPrimaryThatHangsAtTheEndOfItsLeaseIsKilledBeforeAReplicaIsPromoted() {
+    void aPrimaryThatHangsAtTheEndOfItsLeaseAcceptsNoWriteAfterThePromotion() {
         StagedCluster cluster = StagedCluster.formed(1, 2, true);
         FakeAgent old = cluster.primaryOf("s1");
         List<FakeAgent> replicas = cluster.replicasOf("s1");
@@ -212,7 +212,8 @@ class FoundBySeedsScenarioTest {
                         () -> replicas.stream().anyMatch(r -> r.node().role() == NodeRole.PRIMARY), 4000))
                 .isTrue();
         cluster.hang(old, false);
-        assertThat(old.node().isUp()).isFalse();
+        assertThat(old.node().isUp()).isTrue();
+        assertThat(cluster.acceptsWrites(old)).isFalse();
     }
 
     /**

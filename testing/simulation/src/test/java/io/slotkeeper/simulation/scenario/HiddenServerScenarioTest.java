@@ -45,6 +45,9 @@ class HiddenServerScenarioTest {
     @CsvSource({"false, false", "true, false", "false, true", "true, true"})
     void replicationOverrulesFailedProbes(boolean standalone, boolean agentStopped) {
         ConfirmedCluster shard = ConfirmedCluster.plain(standalone);
+        // A timer could not be renewed, and would stop the stream.
+        shard.agent("a1").node().refusesTimers = true;
+        shard.run(1000);
         shard.agent("a1").node().refusesConnections = true;
         shard.agent("a1").loseContact(ContactLoss.REFUSED);
         if (agentStopped) {

@@ -36,7 +36,8 @@ class IdleScenarioTest {
         assertThat(cluster.effects(Effect.Grant.class).count() - grants).isBetween(200L, 275L);
         assertThat(cluster.effects(Effect.ConfirmLeadership.class).count() - rounds)
                 .isBetween(200L, 335L);
-        assertThat(cluster.consensus().state().maintenance().leaseMillis("s1")).isZero();
+        assertThat(cluster.consensus().state().maintenance().membership().joining())
+                .isEmpty();
     }
 
     /** Returns offsets that cover the whole interval between two checks of the leader. */

@@ -33,18 +33,18 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void isolatedPrimaryIsFencedBeforeAnotherIsPromoted() {
+    void isolatedPrimaryStopsBeforeAnotherIsPromoted() {
         StagedCluster cluster = StagedCluster.formed(3, 1);
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolate(old);
         long start = cluster.nanos();
 
-        assertThat(cluster.runUntil(() -> old.node().isFenced(), 1100)).isTrue();
+        assertThat(cluster.runUntil(() -> !cluster.acceptsWrites(old), 200)).isTrue();
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, 1500)).isTrue();
         assertThat((cluster.nanos() - start) / 1_000_000)
                 .as("milliseconds from the partition to a writable shard")
-                .isBetween(1100L, 1600L);
-        cluster.run(3000);
+                .isBetween(200L, 300L);
+        assertThat(cluster.runUntil(() -> old.node().isFenced(), 4200)).isTrue();
         cluster.healNetwork();
         assertThat(cluster.runUntil(cluster::isReady, 5000)).isTrue();
         assertThat(cluster.runUntil(() -> !old.node().isFenced(), 2000)).isTrue();
@@ -136,16 +136,15 @@ class LeaseScenarioTest {
     }
 
     @Test
-    void newLeaderWaitsForTheLeasesOfItsPredecessor() {
+    void aNewLeaderUsesTheTimersThatItsPredecessorHadArmed() {
         StagedCluster cluster = StagedCluster.formed(1, 1);
         FakeAgent old = cluster.primaryOf("s1");
+        cluster.loseLeader();
         cluster.isolate(old);
         cluster.run(1100);
         cluster.changeLeader();
-        long start = cluster.nanos();
 
-        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, 5000)).isTrue();
-        assertThat((cluster.nanos() - start) / 1_000_000).isGreaterThanOrEqualTo(1276);
+        assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, 300)).isTrue();
     }
 
     @ParameterizedTest

@@ -236,6 +236,7 @@ class NewerClaimScenarioTest {
         third.node().configEpoch = first.node().configEpoch;
         cluster.redis().gossipEvery(100_000);
         FakeAgent second = crashAndFailOver(cluster, "s1");
+        cluster.run(5);
         cluster.isolate(second);
         cluster.redis().gossipEvery(100);
         first.scheduleReaction(CommandType.YIELD, Reaction.LOST);
@@ -339,6 +340,7 @@ class NewerClaimScenarioTest {
         // The other replicas cannot reach it, and would be stale after a longer time.
         cluster.run(DataBounds.MAX_LAG_MILLIS - 500);
         cluster.isolateFromCoordinators(unseen);
+        FlawFixture.forceFailover(cluster);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != unseen, 8000))
                 .isTrue();
         return unseen;

@@ -34,7 +34,7 @@ class PromotionRetryScenarioTest {
 
     /** If the election were aborted first, the empty primary could accept writes that the next election loses. */
     @Test
-    void aPrimaryThatReturnsEmptyIsFencedBeforeAFailedPromotionIsRetried() {
+    void aPrimaryThatReturnsEmptyIsFencedBeforeAFailedPromotionEnds() {
         replica.scheduleReaction(CommandType.PROMOTE, Reaction.FAIL);
         cluster.delayNext(CommandType.PROMOTE, 200);
         cluster.crash(primary);
@@ -42,9 +42,10 @@ class PromotionRetryScenarioTest {
 
         cluster.start(primary, true);
 
-        await(() -> replica.node().role() == NodeRole.PRIMARY, 5000);
+        await(() -> historyCodes().contains("PROMOTION_FAILED"), 1000);
         assertThat(primary.node().isFenced()).isTrue();
-        assertThat(historyCodes()).doesNotContain("PROMOTION_FAILED");
+        await(() -> !primary.node().isFenced() || replica.node().role() == NodeRole.PRIMARY, 5000);
+        assertThat(primary.node().isFenced()).isTrue();
         assertReplicaServesAllKeys();
     }
 

@@ -70,6 +70,8 @@ class RestartedPrimaryScenarioTest {
 
         cluster.restartUnnoticed(primary, true);
         cluster.run(10_000);
+        // CLUSTER FAILOVER pauses the outgoing primary.
+        replica.node().pausedUntilNanos = cluster.time().nanos() + 1_000_000_000;
         cluster.failOverNatively(primary);
         cluster.run(10_000);
 

@@ -46,20 +46,20 @@ class SeedRangeTest {
     }
 
     @Test
-    void firstSeedsWithShortLeasesViolateNothing() {
-        runWithShortLeases(false, 0, QUICK / 2);
+    void firstSeedsWithLongLeasesViolateNothing() {
+        runWithLongLeases(false, 0, QUICK / 2);
     }
 
     @Test
     @Tag("full")
-    void moreSeedsWithShortLeasesViolateNothing() {
-        runWithShortLeases(false, QUICK / 2, 300);
-        runWithShortLeases(true, 0, 150);
+    void moreSeedsWithLongLeasesViolateNothing() {
+        runWithLongLeases(false, QUICK / 2, 300);
+        runWithLongLeases(true, 0, 150);
     }
 
-    private static void runWithShortLeases(boolean standalone, long from, long count) {
-        long first = Scenario.FIRST_SHORT_LEASE_SEED + from * Scenario.SHORT_LEASE_ONE_IN;
-        run(true, standalone, first, count, Scenario.SHORT_LEASE_ONE_IN);
+    private static void runWithLongLeases(boolean standalone, long from, long count) {
+        long first = Scenario.FIRST_LONG_LEASE_SEED + from * Scenario.LONG_LEASE_ONE_IN;
+        run(true, standalone, first, count, Scenario.LONG_LEASE_ONE_IN);
     }
 
     private static void run(boolean dataFaults, long from, long count) {

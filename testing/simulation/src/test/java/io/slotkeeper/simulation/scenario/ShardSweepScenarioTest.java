@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.detect.DetectionSettings;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.plan.ClusterSettings;
-import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.simulation.cluster.FakeAgent;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.ArrayList;
@@ -58,7 +57,7 @@ class ShardSweepScenarioTest {
     private static List<Long> failoverMillis(
             int shardsPerTick, long leaseMillis, BiConsumer<StagedCluster, FakeAgent> fault) {
         StagedCluster cluster = StagedCluster.formed(ControlOptions.of(new ClusterSettings(SHARDS, 1))
-                .withLeases(LeaseTiming.ofLease(leaseMillis))
+                .withLeaseMillis(leaseMillis)
                 .withDetection(DetectionSettings.defaults().withShardsPerTick(shardsPerTick)));
         List<Long> times = new ArrayList<>();
         long from = cluster.nanos() / 1_000_000;

@@ -6,6 +6,8 @@ import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.SlotBatch;
+import io.slotkeeper.core.options.ControlOptions;
+import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
@@ -70,7 +72,8 @@ class SlotsGivenAwayScenarioTest {
     /** The source returns with its claim, so the successor must exceed that epoch before it takes the slots. */
     @Test
     void theTargetsSuccessorTakesNoSlotsThatASilentSourceStillClaims() {
-        StagedCluster cluster = StagedCluster.formed(2, 1);
+        StagedCluster cluster = StagedCluster.formed(
+                ControlOptions.of(new ClusterSettings(2, 1)).withLeaseMillis(1000));
         FakeAgent source = cluster.primaryOf("s1");
         cluster.request(OperationHelpers.request(OperationKind.MOVE, "s2"));
         assertThat(cluster.runUntil(() -> hasCutOver(cluster), 20_000)).isTrue();

@@ -100,7 +100,7 @@ class StrictWritesScenarioTest {
 
     @Test
     void isolatedPrimaryWithoutAnAgentRejectsWritesByItself() {
-        StagedCluster cluster = strict(1, 1);
+        StagedCluster cluster = FlawFixture.withoutTimers(strict(1, 1));
         FakeAgent old = cluster.primaryOf("s1");
         cluster.stopCoordinators();
         cluster.isolate(old);
@@ -112,18 +112,6 @@ class StrictWritesScenarioTest {
         assertThat(cluster.acceptsWrites(old)).isFalse();
         cluster.run(60_000);
         assertThat(cluster.acceptsWrites(old)).isFalse();
-    }
-
-    @Test
-    void inLeaseModeAnIsolatedPrimaryWithoutAnAgentKeepsAcceptingWrites() {
-        StagedCluster cluster = StagedCluster.formed(1, 1);
-        FakeAgent old = cluster.primaryOf("s1");
-        cluster.stopCoordinators();
-        cluster.isolate(old);
-        old.stop();
-
-        cluster.run(60_000);
-        assertThat(cluster.acceptsWrites(old)).isTrue();
     }
 
     @Test
@@ -205,7 +193,7 @@ class StrictWritesScenarioTest {
         FakeAgent old = cluster.primaryOf("s1");
         cluster.isolate(old);
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") != old, 5000)).isTrue();
-        assertThat(old.node().isFenced()).isTrue();
+        assertThat(cluster.runUntil(old.node()::isFenced, 5000)).isTrue();
         cluster.run(2000);
         cluster.healNetwork();
 

@@ -310,6 +310,8 @@ class SwitchoverScenarioTest {
 
         boolean promoted = promotion == Reaction.OBEY || promotion == Reaction.DONE_BUT_REPLY_LOST;
         assertThat(cluster.primaryOf("s1")).isEqualTo(promoted ? replica : old);
+        old.restart();
+        cluster.run(1500);
         assertThat(cluster.write("s1", 1)).isTrue();
     }
 

@@ -148,7 +148,7 @@ class UnknownNodeStateScenarioTest {
     }
 
     private static void resume(StagedCluster cluster, FakeAgent agent) {
-        agent.node().cpuWait.end(cluster.nanos());
+        agent.node().cpuWait.end();
         cluster.hang(agent, false);
     }
 

@@ -1,4 +1,4 @@
-package io.slotkeeper.core.lease;
+package io.slotkeeper.core.agent;
 
 /**
  * How long conditions must be good before a protective measure, such as a longer lease, is reduced. The time starts
