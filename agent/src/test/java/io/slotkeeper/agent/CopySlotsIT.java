@@ -121,8 +121,8 @@ class CopySlotsIT {
 
             assertThat(runCommand(harness, 1, "DBSIZE")).isEqualTo(0L);
             assertThat((String) runCommand(harness, 1, "INFO", "commandstats"))
-                    .as("at least six UNLINK calls, some of them for two slots")
-                    .containsPattern("cmdstat_unlink:calls=([6-9]|1[0-9]),");
+                    .as("many keys per UNLINK; each purge that runs out of time adds partial batches")
+                    .containsPattern("cmdstat_unlink:calls=[1-9][0-9],");
             assertThat(data.differences()).isEmpty();
         }
     }

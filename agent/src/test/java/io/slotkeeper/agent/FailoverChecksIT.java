@@ -49,8 +49,11 @@ class FailoverChecksIT {
 
             probe.command("ACL", "SETUSER", "default", "-cluster|failover", "-client|pause");
 
+            // The change may fall between the two checks of one round.
             NodeCondition condition = harness.awaitCondition(
-                    0, found -> found.failure(FailoverCheck.REPAIR_COMMANDS).isPresent());
+                    0,
+                    found -> found.failure(FailoverCheck.ROLE_COMMANDS).isPresent()
+                            && found.failure(FailoverCheck.REPAIR_COMMANDS).isPresent());
             assertThat(condition.failure(FailoverCheck.ROLE_COMMANDS)).contains("CLUSTER FAILOVER");
             assertThat(condition.failure(FailoverCheck.REPAIR_COMMANDS)).contains("CLIENT PAUSE");
         }

@@ -9,10 +9,12 @@ import io.slotkeeper.system.QuickstartProcess.Ports;
 import io.slotkeeper.testkit.RedisProbe;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
@@ -97,10 +99,17 @@ class DrillIT {
         assertThat(countDrillEvents()).isEqualTo(4);
     }
 
+    /** A late heartbeat makes the cluster unhealthy for a moment, and the drill then refuses to begin. */
     private CommandRun drill(String... arguments) {
         List<String> all = new ArrayList<>(List.of("drill", "--coordinator=http://127.0.0.1:" + ports.http()));
         all.addAll(Arrays.asList(arguments));
-        return CommandRun.of(all.toArray(String[]::new));
+        return Awaitility.await()
+                .atMost(Duration.ofMinutes(5))
+                .pollInSameThread()
+                .until(
+                        () -> CommandRun.of(all.toArray(String[]::new)),
+                        run -> !(run.err().contains("Nothing was done")
+                                && run.err().contains("CLUSTER_NOT_HEALTHY")));
     }
 
     private long countDrillEvents() {
