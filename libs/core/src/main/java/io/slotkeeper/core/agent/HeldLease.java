@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * <p>A lease belongs to one server process (run ID). It expires one {@code lease} after the latest of these times:
  *
  * <ul>
- *   <li>the agent sent a heartbeat that the leader acknowledged;
+ *   <li>the agent sent a heartbeat that the leader acknowledged, in which case a longer lease timer sets the length;
  *   <li>the agent sent a peer lease request that all peers granted;
  *   <li>the agent read the newest command to promote the node.
  * </ul>
