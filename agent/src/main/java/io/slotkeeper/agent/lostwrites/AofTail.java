@@ -1,5 +1,10 @@
 package io.slotkeeper.agent.lostwrites;
 
+import java.util.Set;
+import java.nio.file.StandardOpenOption;
+import java.io.InputStream;
+import java.io.EOFException;
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.history.AofReader;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.ServerProcess;
@@ -22,6 +27,9 @@ import java.util.OptionalLong;
 final class AofTail {
     /** How far to go back if the successor's last marker is not known yet. Markers are half a second apart. */
     private static final int MARKERS_BACK = 8;
+
+    private static final Set<String> DELETIONS = Set.of("DEL", "UNLINK", "HDEL");
+    private static final Set<String> FRAMES = Set.of("SELECT", "MULTI", "EXEC");
 
     private AofTail() {}
 
@@ -53,6 +61,10 @@ final class AofTail {
                 OutputStream out = store.create(store.commands())) {
             Tail.copy(Channels.newInputStream(channel.position(start.bytes())), out, size - start.bytes());
         }
+        InfoReply stats = node.info("stats");
+        removeLastDeletions(
+                store.commands(),
+                stats.number("expired_keys", 0) + stats.number("expired_subkeys", 0) + stats.number("evicted_keys", 0));
         boolean syncsEveryWrite = "always".equals(settings.get("appendfsync"));
         return new Tail(
                 true,
@@ -61,6 +73,38 @@ final class AofTail {
                 OptionalInt.of(0),
                 "only the end of the AOF could be read",
                 syncsEveryWrite ? List.of() : List.of("without appendfsync always, the AOF may lack the last writes"));
+    }
+
+    /** Removes what the restarted process has appended. It is fenced, so it only deletes, and it counts what has expired or was evicted. */
+    static void removeLastDeletions(Path commands, long count) throws IOException {
+        Scan whole = scan(commands, Long.MAX_VALUE);
+        long removed = Math.min(count, whole.deletionsAtEnd());
+        if (removed > 0) {
+            try (FileChannel channel = FileChannel.open(commands, StandardOpenOption.WRITE)) {
+                channel.truncate(scan(commands, whole.deletions() - removed).bytes());
+            }
+        }
+    }
+
+    private record Scan(long bytes, long deletions, long deletionsAtEnd) {}
+
+    /** Reads commands until one more deletion would exceed the maximum. */
+    private static Scan scan(Path file, long maxDeletions) throws IOException {
+        Scan seen = new Scan(0, 0, 0);
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            CommandStream commands = new CommandStream(in, 16, 1);
+            for (var next = commands.next(); next.isPresent(); next = commands.next()) {
+                int deletes = DELETIONS.contains(next.get().name()) ? 1 : 0;
+                if (seen.deletions() + deletes > maxDeletions) {
+                    break;
+                }
+                boolean continues = deletes > 0 || FRAMES.contains(next.get().name());
+                seen = new Scan(commands.position(), seen.deletions() + deletes, continues ? seen.deletionsAtEnd() + deletes : 0);
+            }
+            return seen;
+        } catch (EOFException cutCommand) {
+            return seen;
+        }
     }
 
     /**

@@ -1,5 +1,8 @@
 package io.slotkeeper.agent.lostwrites;
 
+import java.util.regex.MatchResult;
+import java.io.ByteArrayInputStream;
+import io.slotkeeper.resp.CommandStream;
 import io.slotkeeper.agent.node.InfoReply;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +20,8 @@ final class BacklogTail {
     private static final int LOOK_BACK_BYTES = 1 << 20;
 
     private static final Pattern SELECT = Pattern.compile("\\*2\r\n\\$6\r\nSELECT\r\n\\$[1-9]\r\n([0-9]{1,9})\r\n");
+    private static final Pattern COMMAND_START = Pattern.compile("\\*[1-9][0-9]{0,8}\r\n\\$[1-9][0-9]?\r\n[A-Za-z]");
+    private static final int MAX_CANDIDATES = 100;
 
     private BacklogTail() {}
 
@@ -41,15 +46,11 @@ final class BacklogTail {
                 Tail.copy(in, out, end - acknowledged);
                 return new Tail(false, acknowledged, end, database, NOT_CONNECTED, List.of());
             }
-            long start = from + skipToMarker(in, end - from);
-            if (start < end) {
-                out.write(Tail.MARKER_START.getBytes(StandardCharsets.ISO_8859_1));
-                Tail.copy(in, out, end - start - Tail.MARKER_START.length());
-            }
+            long start = from + copyFromFirstCommand(in, out, end - from);
             String reason = earliest == fits
                     ? "lost-writes-max-size or the free disk space is too small"
                     : "the backlog held only the last " + (end - oldest) + " bytes, so raise repl-backlog-size";
-            return new Tail(false, start, end, OptionalInt.of(0), reason, List.of());
+            return new Tail(false, start, end, OptionalInt.empty(), reason, List.of());
         }
     }
 
@@ -60,16 +61,36 @@ final class BacklogTail {
                 .reduce((earlier, later) -> later);
     }
 
-    /** Reads past the first {@link Tail#MARKER_START}, and returns the bytes before it; all of them if there is none. */
-    private static long skipToMarker(InputStream in, long bytes) throws IOException {
-        int matched = 0;
-        for (long read = 1; read <= bytes; read++) {
-            int next = in.read();
-            matched = next == Tail.MARKER_START.charAt(matched) ? matched + 1 : next == '*' ? 1 : 0;
-            if (matched == Tail.MARKER_START.length()) {
-                return read - matched;
+    /** Copies a stream that was cut anywhere, and returns how many of its bytes come before the first command. */
+    static long copyFromFirstCommand(InputStream in, OutputStream out, long bytes) throws IOException {
+        for (long read = 0; read < bytes; read += LOOK_BACK_BYTES) {
+            byte[] part = in.readNBytes((int) Math.min(LOOK_BACK_BYTES, bytes - read));
+            OptionalInt first = COMMAND_START
+                    .matcher(new String(part, StandardCharsets.ISO_8859_1))
+                    .results()
+                    .limit(MAX_CANDIDATES)
+                    .mapToInt(MatchResult::start)
+                    .filter(start -> hasOnlyCommands(new ByteArrayInputStream(part, start, part.length - start)))
+                    .findFirst();
+            if (first.isPresent()) {
+                out.write(part, first.getAsInt(), part.length - first.getAsInt());
+                Tail.copy(in, out, bytes - read - part.length);
+                return read + first.getAsInt();
             }
         }
         return bytes;
+    }
+
+    /** A value may look like a command, but what follows it then does not. The last command may be cut. */
+    private static boolean hasOnlyCommands(ByteArrayInputStream part) {
+        CommandStream commands = new CommandStream(part, 0, 0);
+        try {
+            while (part.available() > 0) {
+                commands.next();
+            }
+            return true;
+        } catch (IOException e) {
+            return part.available() == 0;
+        }
     }
 }

@@ -46,6 +46,7 @@ final class EntryWriter {
     private Optional<ValueReader> values = Optional.empty();
     private OutputStream out;
     private long room;
+    private long batchBytes;
 
     /** @param inTime tells whether the work may continue */
     EntryWriter(BlockingNode node, Store store, Tail tail, String stream, BooleanSupplier inTime) {
@@ -155,9 +156,14 @@ final class EntryWriter {
 
     private void write(SavedEntry.Write write) throws IOException {
         append(write);
-        write.keys().stream().filter(key -> seen.add(fingerprint(key))).forEach(batch::add);
-        if (batch.size() >= BATCH_KEYS) {
-            writeValues();
+        for (DatabaseKey key : write.keys()) {
+            if (seen.size() < MAX_KEYS && seen.add(fingerprint(key))) {
+                batch.add(key);
+                batchBytes += key.name().length();
+            }
+            if (batch.size() >= BATCH_KEYS || batchBytes >= MAX_WORD_BYTES) {
+                writeValues();
+            }
         }
     }
 
@@ -167,6 +173,7 @@ final class EntryWriter {
             values = Optional.empty();
         }
         batch.clear();
+        batchBytes = 0;
     }
 
     private void appendIfRoom(SavedEntry.Value value) throws IOException {

@@ -18,7 +18,7 @@ import java.util.OptionalInt;
  * @param gaps why later commands may be missing, as clauses
  */
 record Tail(boolean fromAof, long start, long end, OptionalInt database, String whyNoEarlier, List<String> gaps) {
-    /** The start of a history marker's command. In a stream that is cut anywhere, it shows where a command begins. */
+    /** The start of a history marker's command. */
     static final String MARKER_START = "*4\r\n$8\r\nFUNCTION\r\n$4\r\nLOAD\r\n$7\r\nREPLACE\r\n";
 
     /** Returns the tail of a node whose commands could not be read. */

@@ -17,6 +17,10 @@ import java.util.stream.Stream;
 /** Reads the values of a former primary, for as long as no sync has replaced them. All methods block. */
 final class ValueReader {
     private static final Pattern USED_DATABASE = Pattern.compile("^db([0-9]{1,9}):", Pattern.MULTILINE);
+    private static final int SAMPLED = 5;
+    private static final int EXACT = 0;
+    private static final int DUMP_OVERHEAD_BYTES = 1024;
+    private static final int PREVIEW_BYTES = 20 * ValuePreview.MAX_PART_BYTES;
 
     private final BlockingNode node;
     private final String runId;
@@ -28,7 +32,8 @@ final class ValueReader {
         void accept(SavedEntry.Value value) throws IOException;
     }
 
-    private record Key(DatabaseKey key, String type) {}
+    /** @param limit the length at which its dump is cut */
+    private record Key(DatabaseKey key, String type, long limit) {}
 
     /** @param maxBytes the memory above which a value is skipped */
     ValueReader(BlockingNode node, String runId, int maxBytes) throws IOException {
@@ -50,31 +55,42 @@ final class ValueReader {
 
     /** Passes on the values that can be read, and returns whether the node still has its own data. */
     boolean read(List<DatabaseKey> keys, Sink sink) throws IOException {
-        List<Request> queries = opening();
-        for (DatabaseKey key : keys) {
-            queries.add(select(key));
-            queries.add(Request.of("TYPE").arg(key.bytes()));
-            queries.add(NodeRequests.of("MEMORY", "USAGE").arg(key.bytes()));
-        }
-        List<NodeReply> replies = node.run(queries);
+        // An exact size takes time in proportion to the elements, so a sample first rules out the huge keys.
+        List<Key> measured = measure(measure(keys, SAMPLED).stream().map(Key::key).toList(), EXACT);
         List<Key> group = new ArrayList<>();
         long groupBytes = 0;
-        for (int i = 0; i < keys.size(); i++) {
-            NodeReply type = replies.get(2 + 3 * i);
-            long bytes = replies.get(3 + 3 * i).number();
-            if (groupBytes + bytes > maxBytes) {
+        for (Key key : measured) {
+            if (groupBytes + key.limit() > maxBytes && !group.isEmpty()) {
                 if (!dump(group, sink)) {
                     return false;
                 }
                 group.clear();
                 groupBytes = 0;
             }
-            if (!type.isError() && bytes <= maxBytes) {
-                group.add(new Key(keys.get(i), type.text()));
-                groupBytes += bytes;
-            }
+            group.add(key);
+            groupBytes += key.limit() + PREVIEW_BYTES;
         }
         return dump(group, sink);
+    }
+
+    /** Returns the keys that are small enough. */
+    private List<Key> measure(List<DatabaseKey> keys, int samples) throws IOException {
+        List<Request> queries = opening();
+        for (DatabaseKey key : keys) {
+            queries.add(select(key));
+            queries.add(Request.of("TYPE").arg(key.bytes()));
+            queries.add(NodeRequests.of("MEMORY", "USAGE").arg(key.bytes()).arg("SAMPLES").arg(samples));
+        }
+        List<NodeReply> replies = node.run(queries);
+        List<Key> small = new ArrayList<>();
+        for (int i = 0; i < keys.size(); i++) {
+            NodeReply type = replies.get(2 + 3 * i);
+            long bytes = replies.get(3 + 3 * i).number();
+            if (!type.isError() && bytes <= maxBytes) {
+                small.add(new Key(keys.get(i), type.text(), Math.max(0, bytes) + DUMP_OVERHEAD_BYTES));
+            }
+        }
+        return small;
     }
 
     /** A cluster replica serves its keys only after this command. Other servers reject it, which is harmless. */
@@ -94,8 +110,8 @@ final class ValueReader {
             words.stream().skip(1).forEach(preview::arg);
             queries.add(select(each.key()));
             queries.add(Request.of("PTTL").arg(each.key().bytes()));
-            queries.add(Request.of("DUMP").arg(each.key().bytes()).truncateReplyAfter(2L * maxBytes));
-            queries.add(preview);
+            queries.add(Request.of("DUMP").arg(each.key().bytes()).cutReplyAfter(each.limit()));
+            queries.add(preview.cutReplyAfter(PREVIEW_BYTES));
         }
         queries.add(NodeRequests.of("INFO"));
         long now = System.currentTimeMillis();
@@ -103,16 +119,28 @@ final class ValueReader {
         if (!hasOwnData(replies.get(replies.size() - 1).text())) {
             return false;
         }
+        List<Key> underestimated = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             NodeReply ttl = replies.get(2 + 4 * i);
             NodeReply dump = replies.get(3 + 4 * i);
-            if (!ttl.isError() && !dump.isError() && dump.bytes().length < 2L * maxBytes) {
+            Key key = keys.get(i);
+            if (dump.bytes().length >= key.limit()) {
+                // A module need not report the memory of its values.
+                if (key.limit() < maxBytes) {
+                    underestimated.add(new Key(key.key(), key.type(), maxBytes));
+                }
+            } else if (!ttl.isError() && !dump.isError()) {
                 sink.accept(new SavedEntry.Value(
-                        keys.get(i).key(),
-                        dump.isAbsent() ? "none" : keys.get(i).type(),
+                        key.key(),
+                        dump.isAbsent() ? "none" : key.type(),
                         ttl.number() < 0 ? 0 : now + ttl.number(),
                         dump.isAbsent() ? "" : ValuePreview.of(parts(replies.get(4 + 4 * i))),
                         new String(dump.bytes(), StandardCharsets.ISO_8859_1)));
+            }
+        }
+        for (Key key : underestimated) {
+            if (!dump(List.of(key), sink)) {
+                return false;
             }
         }
         return true;

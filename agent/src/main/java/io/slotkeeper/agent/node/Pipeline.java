@@ -38,7 +38,7 @@ final class Pipeline implements NodeCommands {
     private final NetSocket socket;
     private final RedisAddress address;
     private final RenamedCommands renamed;
-    private final ReplyDecoder decoder = new ReplyDecoder(MAX_BULK_BYTES, this::keptBytes, this::onReply);
+    private final ReplyDecoder decoder = new ReplyDecoder(MAX_BULK_BYTES, this::limit, this::onReply);
     private final Deque<Batch> unanswered = new ArrayDeque<>();
 
     /**
@@ -54,14 +54,12 @@ final class Pipeline implements NodeCommands {
 
     /** Commands that were sent together. */
     private static final class Batch {
-        /** The reply size limit of each command; see {@link Request#truncateReplyAfter}. */
-        final long[] keptBytes;
-
+        final ReplyLimit[] limits;
         final List<NodeReply> replies;
         final Promise<List<NodeReply>> promise = Promise.promise();
 
         Batch(int size) {
-            keptBytes = new long[size];
+            limits = new ReplyLimit[size];
             replies = new ArrayList<>(size);
         }
     }
@@ -139,7 +137,7 @@ final class Pipeline implements NodeCommands {
         unanswered.add(batch);
         int index = 0;
         for (Request request : requests) {
-            batch.keptBytes[index++] = request.keptBytes();
+            batch.limits[index++] = request.limit();
             append(request.as(renamed), out);
         }
     }
@@ -172,9 +170,9 @@ final class Pipeline implements NodeCommands {
         }
     }
 
-    private long keptBytes() {
+    private ReplyLimit limit() {
         Batch batch = unanswered.peek();
-        return batch == null ? 0 : batch.keptBytes[batch.replies.size()];
+        return batch == null ? ReplyLimit.NONE : batch.limits[batch.replies.size()];
     }
 
     private void onReply(NodeReply reply) {
@@ -184,7 +182,7 @@ final class Pipeline implements NodeCommands {
             return;
         }
         batch.replies.add(reply);
-        if (batch.replies.size() == batch.keptBytes.length) {
+        if (batch.replies.size() == batch.limits.length) {
             unanswered.remove();
             sendHeld();
             complete(batch, null);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Decodes the RESP2 replies of one connection from chunks of any size. Not thread-safe. */
 final class ReplyDecoder {
@@ -16,13 +16,14 @@ final class ReplyDecoder {
 
     private final RespParser parser = new RespParser();
     private final long maxBulkBytes;
-    private final LongSupplier keptBytes;
+    private final Supplier<ReplyLimit> limit;
     private final Consumer<NodeReply> replies;
 
     /** The incomplete arrays, innermost first. */
     private final Deque<OpenArray> arrays = new ArrayDeque<>();
 
     private byte[] text = NO_TEXT;
+    private long bulkLength;
     /** The length of the bulk string or array that the last header line announced; -1 for nil. */
     private long length;
 
@@ -49,11 +50,11 @@ final class ReplyDecoder {
      * Creates a decoder.
      *
      * @param maxBulkBytes the size limit of a bulk string in bytes; its buffer is allocated before the data arrives
-     * @param keptBytes supplies the size limit of the next reply; see {@link Request#truncateReplyAfter}
+     * @param limit supplies the limit of the next reply
      * @param replies receives each complete reply
      */
-    ReplyDecoder(long maxBulkBytes, LongSupplier keptBytes, Consumer<NodeReply> replies) {
-        this.keptBytes = keptBytes;
+    ReplyDecoder(long maxBulkBytes, Supplier<ReplyLimit> limit, Consumer<NodeReply> replies) {
+        this.limit = limit;
         this.maxBulkBytes = Math.min(maxBulkBytes, Integer.MAX_VALUE - 8);
         this.replies = replies;
     }
@@ -71,8 +72,7 @@ final class ReplyDecoder {
             at = parse(data, from);
             switch (parser.token()) {
                 case LINE -> onLine();
-                case BULK_PART ->
-                    System.arraycopy(data, from, text, text.length - (int) parser.bulkLeft() - (at - from), at - from);
+                case BULK_PART -> keep(data, from, at - from);
                 case BULK_END -> endBulk();
                 case NONE, BLANK -> {}
             }
@@ -108,6 +108,13 @@ final class ReplyDecoder {
         }
     }
 
+    private void keep(byte[] data, int from, int count) {
+        long position = bulkLength - parser.bulkLeft() - count;
+        if (position < text.length) {
+            System.arraycopy(data, from, text, (int) position, (int) Math.min(count, text.length - position));
+        }
+    }
+
     private void endBulk() {
         byte[] whole = text;
         text = NO_TEXT;
@@ -115,19 +122,21 @@ final class ReplyDecoder {
     }
 
     private void beginBulk() throws ProtocolException {
-        if (length > maxBulkBytes) {
+        long kept = Math.min(length, limit.get().stringBytes());
+        if (kept > maxBulkBytes) {
             throw new ProtocolException(
                     "a reply of " + length + " bytes exceeds the agent's limit of " + maxBulkBytes + " bytes");
         } else if (length < 0) {
             onElement(NodeReply.NIL);
         } else {
-            text = new byte[(int) length];
+            bulkLength = length;
+            text = new byte[(int) kept];
         }
     }
 
     private void beginArray() {
         if (length > 0) {
-            arrays.push(new OpenArray(length, keptBytes.getAsLong()));
+            arrays.push(new OpenArray(length, limit.get().arrayBytes()));
         } else {
             onElement(length < 0 ? NodeReply.NIL : NodeReply.of(List.of()));
         }

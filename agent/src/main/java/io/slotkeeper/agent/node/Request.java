@@ -21,7 +21,7 @@ public final class Request {
     private final String command;
     private final RespWriter words = new RespWriter(INITIAL_BYTES);
     private int count;
-    private long keptBytes = Long.MAX_VALUE;
+    private ReplyLimit limit = ReplyLimit.NONE;
 
     private Request(String command) {
         this.command = command;
@@ -55,7 +55,13 @@ public final class Request {
      * Truncates an array reply: once the kept elements reach the given size, later elements are dropped as they arrive.
      */
     public Request truncateReplyAfter(long bytes) {
-        keptBytes = bytes;
+        limit = new ReplyLimit(bytes, Long.MAX_VALUE);
+        return this;
+    }
+
+    /** Like {@link #truncateReplyAfter}, but also cuts each string at that size. */
+    public Request cutReplyAfter(long bytes) {
+        limit = new ReplyLimit(bytes, bytes);
         return this;
     }
 
@@ -65,7 +71,8 @@ public final class Request {
         if (name.equals(command)) {
             return this;
         }
-        Request copy = new Request(command).arg(name).truncateReplyAfter(keptBytes);
+        Request copy = new Request(command).arg(name);
+        copy.limit = limit;
         arguments().forEach(copy::arg);
         return copy;
     }
@@ -74,8 +81,8 @@ public final class Request {
         return command.equals("AUTH");
     }
 
-    long keptBytes() {
-        return keptBytes;
+    ReplyLimit limit() {
+        return limit;
     }
 
     /** Returns the number of words, including the command name. */

@@ -69,7 +69,7 @@ public final class Subscription {
 
     private Future<Void> subscribe(NodeSockets sockets, NetSocket socket) {
         ReplyDecoder decoder =
-                new ReplyDecoder(MAX_MESSAGE_BYTES, () -> Long.MAX_VALUE, reply -> onReply(sockets, reply));
+                new ReplyDecoder(MAX_MESSAGE_BYTES, () -> ReplyLimit.NONE, reply -> onReply(sockets, reply));
         socket.closeHandler(closed -> end(sockets));
         socket.exceptionHandler(failure -> end(sockets));
         socket.handler(chunk -> {

@@ -46,6 +46,19 @@ class AofTailTest {
         assertThat(start(WRITE, 0, -1)).isEqualTo(new AofTail.Start(0, Long.MAX_VALUE));
     }
 
+    @Test
+    void onlyTheDeletionsOfTheRestartedProcessAreRemoved() throws IOException {
+        String delete = "*2\r\n$3\r\nDEL\r\n$1\r\na\r\n";
+        String select = "*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n";
+        Path file = Files.writeString(directory.resolve("commands"), delete + WRITE + delete + select + delete + delete);
+
+        AofTail.removeLastDeletions(file, 2);
+        assertThat(Files.readString(file)).isEqualTo(delete + WRITE + delete + select);
+
+        AofTail.removeLastDeletions(file, 100);
+        assertThat(Files.readString(file)).isEqualTo(delete + WRITE);
+    }
+
     private AofTail.Start start(String content, long limit, long received) throws IOException {
         Path file = Files.writeString(directory.resolve("a.incr.aof"), content);
         return AofTail.findStart(file, content.length(), limit, STREAM, received);

@@ -72,6 +72,13 @@ class PipelineIT {
     }
 
     @Test
+    void aStringIsCutWithoutAffectingTheNextReply() throws TimeoutException {
+        List<Request> requests = List.of(echo("abc".repeat(500_000)).cutReplyAfter(4), echo("next"));
+
+        assertThat(withPipeline(node -> node.run(requests))).map(NodeReply::text).containsExactly("abca", "next");
+    }
+
+    @Test
     void callersOnOtherThreadsGetTheirOwnReplies() throws TimeoutException {
         Pipeline node = withPipeline(Future::succeededFuture);
         List<String> words =

@@ -89,7 +89,7 @@ class ReplyDecoderTest {
 
     private static List<NodeReply> decode(byte[] stream, int chunk) throws ProtocolException {
         List<NodeReply> replies = new ArrayList<>();
-        ReplyDecoder decoder = new ReplyDecoder(MAX_TEXT_BYTES, () -> Long.MAX_VALUE, replies::add);
+        ReplyDecoder decoder = new ReplyDecoder(MAX_TEXT_BYTES, () -> ReplyLimit.NONE, replies::add);
         for (int from = 0; from < stream.length; from += chunk) {
             decoder.read(Arrays.copyOfRange(stream, from, Math.min(stream.length, from + chunk)));
         }

@@ -6,11 +6,16 @@ import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.resp.DatabaseKey;
+import io.slotkeeper.transfer.lostwrites.ApplyPlan;
+import io.slotkeeper.transfer.lostwrites.ApplyPlan.Action;
+import io.slotkeeper.transfer.lostwrites.ApplyPlan.Step;
 import io.slotkeeper.transfer.lostwrites.LostWritesRecord;
 import io.slotkeeper.transfer.lostwrites.QuotedText;
 import io.slotkeeper.transfer.lostwrites.Reapplier;
 import io.slotkeeper.transfer.node.DataSet;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,11 +23,12 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** {@code slotkeeper lost-writes apply}. */
 @Command(
         name = "lost-writes apply",
-        description = "Restores the keys of a record of lost writes that nothing has written since the failover.")
+        description = "Compares a record of lost writes with the current keys. Writes only with --overwrite or --prefix.")
 public final class LostWritesApplyCommand extends LostWritesCommand {
     @Mixin
     Match match;
@@ -30,13 +36,16 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
     @Option(
             names = "--overwrite",
             paramLabel = "PATTERN",
-            description = "Restores the conflicting keys that match too, and gives up their newer data. Repeatable.")
+            description = "Gives the keys that match their saved state, and gives up whatever happened to them since. Repeatable.")
     List<String> overwrite = List.of();
 
     @Option(
-            names = "--dry-run",
-            fallbackValue = "true",
-            description = "Only shows what would be restored, and the conflicts.")
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "Copies the other saved values to new keys whose names begin with this text. Replaces no key.")
+    String prefix;
+
+    @Option(names = "--dry-run", fallbackValue = "true", description = "Only shows what would be written.")
     boolean dryRun;
 
     @Option(names = "--yes", fallbackValue = "true", description = "Does not ask for confirmation.")
@@ -50,64 +59,87 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
 
     @Override
     void run(CoordinatorClient client, Terminal terminal, JsonNode summary) throws IOException {
-        LostWritesRecord record = LostWritesRecord.download(client, summary);
-        boolean group = Json.elements(Json.parse(client.get("/v1/slots")).path("shards"))
-                .anyMatch(shard -> Json.text(shard.path("mode")).equals("standalone"));
-        DataSet target = DataSet.select(client, Optional.of(record.shard()).filter(name -> group));
-        if (!dryRun && !yes) {
-            Reapplier.Result plan = pass(record, target, true);
-            terminal.message(counts(plan, true));
-            confirm(terminal, plan.restored() == 0, "Type yes to restore them:");
+        if ("".equals(prefix)) {
+            throw new ParameterException(spec.commandLine(), "--prefix must not be empty.");
         }
-        Reapplier.Result result = pass(record, target, dryRun);
-        output.print(terminal, () -> json(record, result), (screen, json) -> {
-            Json.elements(json.path("conflicts"))
-                    .forEach(conflict -> screen.line(Json.text(conflict.path("key")) + ": "
-                            + Json.text(conflict.path("reason")) + "\n  saved: "
-                            + conflict.path("saved").asText()
-                            + "\n  now:   " + conflict.path("current").asText()));
-            screen.line(counts(result, dryRun));
-        });
+        LostWritesRecord record = LostWritesRecord.download(client, summary);
+        ApplyPlan result = apply(client, terminal, record);
         Json.elements(summary.path("gaps"))
                 .forEach(gap -> terminal.message("Warning: the record is incomplete: " + Json.text(gap) + "."));
-        if (!result.conflicts().isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "The conflicts were left alone. Name those whose saved value should win with --overwrite.");
-        }
-        if (!dryRun && match.pattern == null) {
+        String apply = "`slotkeeper lost-writes apply " + record.id();
+        if (!result.steps(Action.REFUSE).isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, "Some of the requested keys cannot be written.");
+        } else if (!result.steps(Action.LEAVE).isEmpty()) {
+            if (!dryRun && overwrite.isEmpty() && prefix == null) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "Nothing was changed, because only the application knows which value is right. " + apply
+                                + " --prefix lost:` copies the saved values to new keys. " + apply
+                                + " --overwrite PATTERN` replaces the keys that match.");
+            }
+            terminal.message("`slotkeeper lost-writes discard " + record.id() + "` deletes the record when you are done.");
+        } else if (!dryRun && match.pattern == null) {
             client.post(LostWritesRecord.PATH + "/" + record.id() + "/review", "{}", ELECTION_ALLOWANCE);
         }
     }
 
-    private Reapplier.Result pass(LostWritesRecord record, DataSet target, boolean onlyPlan) throws IOException {
-        try (Reapplier reapplier = new Reapplier(record, target.map(), tls.access(login), matching(overwrite))) {
-            return reapplier.run(match.keys(), onlyPlan);
+    private ApplyPlan apply(CoordinatorClient client, Terminal terminal, LostWritesRecord record) throws IOException {
+        boolean group = Json.elements(Json.parse(client.get("/v1/slots")).path("shards"))
+                .anyMatch(shard -> Json.text(shard.path("mode")).equals("standalone"));
+        DataSet target = DataSet.select(client, Optional.of(record.shard()).filter(name -> group));
+        ApplyPlan.Request request = new ApplyPlan.Request(
+                match.keys(),
+                matching(overwrite),
+                Optional.ofNullable(prefix).map(text -> DatabaseKey.of(0, text.getBytes(StandardCharsets.UTF_8)).name()));
+        try (Reapplier reapplier = new Reapplier(record, request, target.map(), tls.access(login))) {
+            ApplyPlan plan = reapplier.plan();
+            if (!dryRun && !yes && !plan.steps(Action.OVERWRITE, Action.COPY).isEmpty()) {
+                terminal.message(counts(plan, true));
+                confirm(terminal, false, "Type yes to write them:");
+            }
+            ApplyPlan result = dryRun ? plan : reapplier.execute(plan);
+            List<Step> shown = dryRun
+                    ? result.steps(Action.OVERWRITE, Action.COPY, Action.LEAVE, Action.REFUSE)
+                    : result.steps(Action.LEAVE, Action.REFUSE);
+            Map<DatabaseKey, String> current = reapplier.previews(shown);
+            output.print(terminal, () -> json(record, result, shown, current), (screen, json) -> {
+                Json.elements(json.path("conflicts"))
+                        .forEach(key -> screen.line(Json.text(key.path("key")) + ": " + Json.text(key.path("reason"))
+                                + "\n  saved: " + key.path("saved").asText()
+                                + "\n  now:   " + key.path("current").asText()));
+                screen.line(counts(result, dryRun));
+            });
+            return result;
         }
     }
 
-    private static String counts(Reapplier.Result result, boolean planned) {
-        return "Keys " + (planned ? "to restore: " : "restored: ") + result.restored() + "; already in place: "
-                + result.unchanged() + "; conflicts: " + result.conflicts().size() + ".";
+    private static String counts(ApplyPlan plan, boolean planned) {
+        return "Keys " + (planned ? "to restore: " : "restored: ") + plan.steps(Action.OVERWRITE).size()
+                + (planned ? "; to copy: " : "; copied: ") + plan.steps(Action.COPY).size()
+                + "; already in place: " + plan.steps(Action.UNCHANGED).size()
+                + "; left alone: " + plan.steps(Action.LEAVE, Action.REFUSE).size() + ".";
     }
 
-    private String json(LostWritesRecord record, Reapplier.Result result) {
+    private String json(LostWritesRecord record, ApplyPlan result, List<Step> shown, Map<DatabaseKey, String> current) {
         return Json.write(new TreeMap<>(Map.of(
                 "dryRun", dryRun,
-                "restored", result.restored(),
-                "unchanged", result.unchanged(),
-                "conflicts",
-                        result.conflicts().stream()
-                                .map(conflict -> new TreeMap<>(Map.of(
-                                        "key", QuotedText.of(conflict.key()),
-                                        "reason", conflict.reason(),
-                                        "saved",
-                                                describe(Optional.ofNullable(
-                                                        record.values().get(conflict.key()))),
-                                        "current",
-                                                conflict.current()
-                                                        .map(QuotedText::of)
-                                                        .orElse("(absent)"))))
-                                .toList())));
+                "restored", result.steps(Action.OVERWRITE).size(),
+                "copied", result.steps(Action.COPY).size(),
+                "unchanged", result.steps(Action.UNCHANGED).size(),
+                "conflicts", shown.stream()
+                        .map(step -> new TreeMap<>(Map.of(
+                                "key", QuotedText.of(step.key()),
+                                "reason", reason(step),
+                                "saved", describe(record, step.key()),
+                                "current", QuotedText.of(current.getOrDefault(step.key(), "(absent)")))))
+                        .toList())));
+    }
+
+    private static String reason(Step step) {
+        return switch (step.action()) {
+            case OVERWRITE -> "it would be restored";
+            case COPY -> "it would be copied";
+            default -> step.reason();
+        };
     }
 }

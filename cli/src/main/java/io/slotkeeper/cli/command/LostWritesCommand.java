@@ -7,7 +7,6 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.resp.DatabaseKey;
-import io.slotkeeper.resp.SavedEntry;
 import io.slotkeeper.transfer.backup.KeyPattern;
 import io.slotkeeper.transfer.lostwrites.LostWritesRecord;
 import io.slotkeeper.transfer.lostwrites.QuotedText;
@@ -69,8 +68,8 @@ abstract class LostWritesCommand extends ClientCommand {
     /** @param summary the record's entry in the list */
     abstract void run(CoordinatorClient client, Terminal terminal, JsonNode summary) throws IOException;
 
-    static String describe(Optional<SavedEntry.Value> saved) {
-        return saved.map(value -> value.dump().isEmpty()
+    static String describe(LostWritesRecord record, DatabaseKey key) {
+        return Optional.ofNullable(record.values().get(key)).map(value -> value.dump().isEmpty()
                         ? "(deleted)"
                         : value.type() + " " + QuotedText.of(value.preview())
                                 + (value.expiresAtMillis() == 0

@@ -44,7 +44,7 @@ public final class LostWritesExportCommand extends LostWritesCommand {
             values(record, match.keys())
                     .forEach(value -> System.out.writeBytes(new RespWriter()
                             .command("SELECT", Integer.toString(value.key().database()))
-                            .command(LostWritesRecord.restoreCommand(value))
+                            .command(LostWritesRecord.restoreCommand(value.key(), value.expiresAtMillis(), value.dump(), true))
                             .toArray()));
         } else {
             writeJson(record, match.keys(), terminal.out());
@@ -73,6 +73,7 @@ public final class LostWritesExportCommand extends LostWritesCommand {
                                     .mapToObj(i -> QuotedText.of(command.word(i)))
                                     .toList(),
                     "truncated", command.truncated(),
+                    "certainlyLost", record.isCertainlyLost(write),
                     "databases",
                             write.keys().stream()
                                     .map(DatabaseKey::database)

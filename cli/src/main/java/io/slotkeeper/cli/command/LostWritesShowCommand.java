@@ -1,5 +1,7 @@
 package io.slotkeeper.cli.command;
 
+import java.util.HashSet;
+import io.slotkeeper.resp.SavedEntry;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
@@ -11,7 +13,6 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
@@ -33,11 +34,15 @@ public final class LostWritesShowCommand extends LostWritesCommand {
         terminal.line(record.shard() + ": " + Json.text(summary.path("text")));
         Predicate<DatabaseKey> selected = match.keys();
         Map<DatabaseKey, Set<String>> commands = new LinkedHashMap<>();
-        record.writes().forEach(write -> write.keys().stream().filter(selected).forEach(key -> commands.computeIfAbsent(
-                        key, any -> new LinkedHashSet<>())
-                .add(write.command().name())));
-        commands.forEach(
-                (key, names) -> terminal.line(QuotedText.of(key) + "  [" + QuotedText.of(String.join(", ", names))
-                        + "]  " + describe(Optional.ofNullable(record.values().get(key)))));
+        Set<DatabaseKey> certain = new HashSet<>();
+        for (SavedEntry.Write write : record.writes()) {
+            write.keys().stream().filter(selected).forEach(key -> commands.computeIfAbsent(key, any -> new LinkedHashSet<>())
+                    .add(write.command().name()));
+            if (record.isCertainlyLost(write)) {
+                certain.addAll(write.keys());
+            }
+        }
+        commands.forEach((key, names) -> terminal.line(QuotedText.of(key) + "  [" + QuotedText.of(String.join(", ", names)) + "]  "
+                + describe(record, key) + (certain.contains(key) ? "" : "  (may be older than the primary's value)")));
     }
 }

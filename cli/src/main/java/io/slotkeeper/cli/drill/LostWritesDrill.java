@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.drill;
 
+import io.slotkeeper.transfer.lostwrites.ApplyPlan;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
@@ -68,17 +69,17 @@ final class LostWritesDrill {
         DataSet data = DataSet.select(client, Optional.of(target.shard()).filter(name -> target.standalone()));
         try {
             LostWritesRecord record = LostWritesRecord.download(client, summary);
-            try (Reapplier reapplier =
-                    new Reapplier(record, data.map(), new NodeAccess(access, Optional.empty(), false), key -> false)) {
-                progress.accept("  Keys restored: "
-                        + reapplier.run(LostWritesDrill::isOwn, false).restored()
-                        + ". See `slotkeeper lost-writes show " + record.id() + "`.");
+            ApplyPlan.Request own = new ApplyPlan.Request(LostWritesDrill::isOwn, LostWritesDrill::isOwn, Optional.empty());
+            try (Reapplier reapplier = new Reapplier(record, own, data.map(), new NodeAccess(access, Optional.empty(), false))) {
+                progress.accept("  Keys restored: " + reapplier.execute(reapplier.plan()).steps(ApplyPlan.Action.OVERWRITE).size()
+                        + ", as by `slotkeeper lost-writes apply " + record.id() + " --overwrite '" + DrillRun.PREFIX
+                        + "*'`. See `slotkeeper lost-writes show " + record.id() + "`.");
             }
             if (record.units(key -> !isOwn(key)).isEmpty()) {
                 client.post(LostWritesRecord.PATH + "/" + record.id() + "/review", "{}", TIMEOUT);
             } else {
-                progress.accept("  Other clients lost writes too. Put them back with `slotkeeper lost-writes apply "
-                        + record.id() + " --match PATTERN`.");
+                progress.accept("  Other clients lost writes too. Compare them with `slotkeeper lost-writes apply "
+                        + record.id() + "`.");
             }
         } catch (IOException e) {
             throw DrillCluster.refused("The lost writes could not be restored: " + e.getMessage() + ".");

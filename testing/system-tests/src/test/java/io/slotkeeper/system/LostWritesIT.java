@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 
-/** A replica misses writes and is promoted. The writes come back, except where the successor has newer data. */
+/** A replica misses writes and is promoted. The writes come back where the operator asks for them. */
 @ExtendWith(PrintLogs.class)
 class LostWritesIT implements PrintLogs.Source {
     @TempDir
@@ -128,29 +128,25 @@ class LostWritesIT implements PrintLogs.Source {
                                 .extracting(JsonNode::asText)
                                 .containsExactly("RPUSH", key.apply("list"), "a", "\\x1b[2J"),
                         value -> assertThat(value.path("type").asText()).isEqualTo("list"));
-        assertThat(lostWrites("apply", "--dry-run", "--match=*" + prefix + "*").out())
-                .contains("Keys to restore: 5;", "conflicts: 4.");
-        assertThat(lostWrites("apply").code()).as("without a confirmation").isOne();
+        String match = "--match=*" + prefix + "*";
+        CommandResult compared = lostWrites("apply", "--yes", match);
+        assertThat(compared.code()).isOne();
+        assertThat(compared.out()).contains("now:   string newer", "Keys restored: 0;", "left alone: 9.");
+        assertThat(lostWrites("apply", "--dry-run", match, "--overwrite=*").out()).contains("Keys to restore: 9;");
+        assertThat(lostWrites("apply", "--overwrite=*").code()).as("without a confirmation").isOne();
         assertThat(shard.command(successor, "GET", key.apply("counter"))).isEqualTo("1");
-        CommandResult applied = lostWrites("apply", "--yes", "--match=*" + prefix + "*");
-        assertThat(applied.code()).isOne();
-        assertThat(applied.out()).contains("Keys restored: 5;", "conflicts: 4.");
-        assertThat(Stream.of("counter", "changed", "second")
-                        .map(name -> shard.command(successor, "GET", key.apply(name))))
-                .containsExactly("2", "newer", "newer");
-        assertThat(shard.command(successor, "EXISTS", key.apply("deleted"), key.apply("revived"), key.apply("first")))
-                .isEqualTo(0L);
-        assertThat(shard.command(successor, "XLEN", key.apply("stream"))).isEqualTo(1L);
-        assertThat((Long) shard.command(successor, "TTL", key.apply("expiring")))
-                .isBetween(800L, 1000L);
 
-        shard.command(successor, "INCR", key.apply("counter"));
-        assertThat(lostWrites("apply", "--yes").out()).contains("Keys restored: 0;");
-        assertThat(lostWrites("apply", "--yes", "--match=*" + prefix + "changed", "--overwrite=*changed")
-                        .code())
-                .isZero();
-        assertThat(shard.command(successor, "GET", key.apply("changed"))).isEqualTo("2");
-        assertThat(shard.command(successor, "GET", key.apply("counter"))).isEqualTo("3");
+        assertThat(lostWrites("apply", "--yes", match, "--prefix=lost:").out()).contains("copied: 8;");
+        assertThat(shard.command(successor, "GET", "lost:" + key.apply("changed"))).isEqualTo("2");
+        assertThat(shard.command(successor, "XLEN", "lost:" + key.apply("stream"))).isEqualTo(1L);
+        assertThat(lostWrites("apply", "--yes", match, "--overwrite=*first").code()).as("half of a script").isOne();
+        assertThat(shard.command(successor, "EXISTS", key.apply("revived"), key.apply("first"))).isEqualTo(0L);
+
+        assertThat(lostWrites("apply", "--yes", match, "--overwrite=*deleted", "--overwrite=*expiring").code()).isZero();
+        assertThat(Stream.of("counter", "changed", "second").map(name -> shard.command(successor, "GET", key.apply(name))))
+                .containsExactly("1", "newer", "newer");
+        assertThat(shard.command(successor, "EXISTS", key.apply("deleted"))).isEqualTo(0L);
+        assertThat((Long) shard.command(successor, "TTL", key.apply("expiring"))).isBetween(800L, 1000L);
 
         pipeExport(successor, "*" + prefix + "counter");
         assertThat(shard.command(successor, "GET", key.apply("counter"))).isEqualTo("2");

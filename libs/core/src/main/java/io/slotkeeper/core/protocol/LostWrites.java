@@ -28,11 +28,11 @@ public record LostWrites(
     private static final int FORMAT = 1;
 
     /**
-     * Where the writes after the failover can be read.
+     * The promoted node.
      *
      * @param replicationId the stream of the promoted node
      * @param forkOffset the last offset that it shares with the former primary; -1 if unknown
-     * @param configEpoch its config epoch, which changes if it receives slots
+     * @param configEpoch its config epoch
      */
     public record Successor(String shard, String replicationId, long forkOffset, long configEpoch) {}
 
@@ -49,6 +49,7 @@ public record LostWrites(
         String counts = writes + (writes == 1 ? " write to " : " writes to ") + keys + (keys == 1 ? " key" : " keys");
         String verb = writes == 1 ? " was" : " were";
         return counts + (exact ? verb + " not" : " may not have been") + " replicated; saved as " + id + "."
+                + (exact ? "" : " The primary may have newer values.")
                 + (gaps.isEmpty() ? "" : " The record is incomplete: " + String.join("; ", gaps) + ".");
     }
 

@@ -1,10 +1,10 @@
 package io.slotkeeper.transfer.lostwrites;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.resp.DatabaseKey;
-import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.SavedEntry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -111,18 +111,21 @@ public record LostWritesRecord(
         return units;
     }
 
-    /** Returns the command that gives a key its saved state, in the selected database. */
-    public static byte[][] restoreCommand(SavedEntry.Value value) {
-        if (value.dump().isEmpty()) {
-            return new byte[][] {RespWriter.bytes("DEL"), value.key().bytes()};
-        }
-        return new byte[][] {
-            RespWriter.bytes("RESTORE"),
-            value.key().bytes(),
-            RespWriter.bytes(Long.toString(value.expiresAtMillis())),
-            value.dump().getBytes(StandardCharsets.ISO_8859_1),
-            RespWriter.bytes("REPLACE"),
-            RespWriter.bytes("ABSTTL")
-        };
+    /** Returns whether the successor has certainly not received a write. Otherwise the saved values may be older than the primary's. */
+    public boolean isCertainlyLost(SavedEntry.Write write) {
+        // In an AOF, a position is the offset of the marker before the write. The first one may be a guess.
+        long fork = summary.path("forkOffset").asLong(-1);
+        return summary.path("exact").asBoolean()
+                || (fork >= 0 && write.position() >= fork && write.position() > writes.get(0).position());
+    }
+
+    /** Returns the command that gives a key in the selected database a saved state. An empty dump deletes the key. */
+    public static byte[][] restoreCommand(DatabaseKey key, long expiresAtMillis, String dump, boolean replace) {
+        List<String> words = dump.isEmpty()
+                ? List.of("DEL", key.name())
+                : List.of("RESTORE", key.name(), Long.toString(expiresAtMillis), dump, "ABSTTL");
+        return Stream.concat(words.stream(), Stream.of("REPLACE").filter(word -> replace && !dump.isEmpty()))
+                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
+                .toArray(byte[][]::new);
     }
 }

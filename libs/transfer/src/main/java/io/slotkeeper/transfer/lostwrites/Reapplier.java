@@ -1,13 +1,14 @@
 package io.slotkeeper.transfer.lostwrites;
 
-import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.resp.DatabaseKey;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.SavedEntry;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.resp.ValuePreview;
+import io.slotkeeper.transfer.lostwrites.ApplyPlan.Action;
+import io.slotkeeper.transfer.lostwrites.ApplyPlan.State;
+import io.slotkeeper.transfer.lostwrites.ApplyPlan.Step;
 import io.slotkeeper.transfer.node.NodeAccess;
-import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.Closeable;
 import java.io.IOException;
@@ -18,166 +19,153 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Puts lost writes back, one {@linkplain LostWritesRecord#units unit} at a time. It watches the keys first, and then reads the
- * replication stream up to that moment. Each later write is thus either found by {@link LaterWrites}, or aborts the transaction. Used
- * for one pass, by one thread.
- */
+/** Compares a record with the primaries, and carries out an {@link ApplyPlan}. Used by one thread. */
 public final class Reapplier implements Closeable {
+    private static final long EXPIRY_TOLERANCE_MILLIS = 1000;
+
     private final LostWritesRecord record;
-    private final NodeAccess access;
-    private final ShardMap.Shard[] owners;
-    private final Predicate<DatabaseKey> overwrite;
-    private final Map<String, NodeLink> links = new HashMap<>();
-    private Optional<LaterWrites> later = Optional.empty();
+    private final ApplyPlan.Request request;
+    private final Primaries primaries;
 
-    /**
-     * A key that is left alone.
-     *
-     * @param reason a clause
-     * @param current a preview of its value on the primary; empty if it does not exist
-     */
-    public record Conflict(DatabaseKey key, String reason, Optional<String> current) {}
-
-    /**
-     * What a pass has done, or would do.
-     *
-     * @param restored the number of keys that got their saved state
-     * @param unchanged the number of keys that already had it, or got it from an earlier run
-     */
-    public record Result(long restored, long unchanged, List<Conflict> conflicts) {}
-
-    /** Prepares a pass, in which the operator gives up the newer data of the keys that {@code overwrite} selects. */
-    public Reapplier(LostWritesRecord record, ShardMap map, NodeAccess access, Predicate<DatabaseKey> overwrite) {
+    public Reapplier(LostWritesRecord record, ApplyPlan.Request request, ShardMap map, NodeAccess access) {
         this.record = record;
-        this.access = access;
-        this.owners = map.owners();
-        this.overwrite = overwrite;
+        this.request = request;
+        this.primaries = new Primaries(map, access);
     }
 
-    public Result run(Predicate<DatabaseKey> selected, boolean dryRun) throws IOException {
-        long restored = 0;
-        long unchanged = 0;
-        List<Conflict> conflicts = new ArrayList<>();
-        for (Set<DatabaseKey> unit : record.units(selected)) {
-            Result result = apply(List.copyOf(unit), dryRun);
-            restored += result.restored();
-            unchanged += result.unchanged();
-            conflicts.addAll(result.conflicts());
-        }
-        return new Result(restored, unchanged, conflicts);
-    }
-
-    private Result apply(List<DatabaseKey> unit, boolean dryRun) throws IOException {
-        if (!record.values().keySet().containsAll(unit)) {
-            return refuse(unit, key -> Optional.of("its value was not saved")
-                    .filter(text -> !record.values().containsKey(key)));
-        }
-        ShardMap.Shard shard = ownerOf(unit.get(0));
-        if (unit.stream().anyMatch(key -> !ownerOf(key).equals(shard))) {
-            return refuse(unit, key -> Optional.of("the keys of its transaction are now on different shards"));
-        }
-        NodeLink primary = linkTo(shard);
-        boolean moved = !shard.id().equals(record.shard());
-        if (!moved && later.isEmpty()) {
-            later = Optional.of(LaterWrites.open(record, primary, access));
-        }
-        List<DatabaseKey> differing = watch(primary, unit);
-        Function<DatabaseKey, Optional<String>> conflict = key -> Optional.of("its slot has moved since the failover");
-        if (!moved) {
-            LaterWrites writes = later.orElseThrow();
-            writes.catchUp(primary.require("INFO", "replication"));
-            differing.removeIf(key -> writes.wasRestored(key) && !overwrite.test(key));
-            conflict = writes::conflict;
-        }
-        Map<DatabaseKey, String> reasons = new HashMap<>();
-        for (DatabaseKey key : differing) {
-            conflict.apply(key).filter(reason -> !overwrite.test(key)).ifPresent(reason -> reasons.put(key, reason));
-        }
-        if (!reasons.isEmpty()) {
-            return refuse(differing, key -> Optional.ofNullable(reasons.get(key)));
-        }
-        Optional<String> failure = dryRun || differing.isEmpty() ? Optional.empty() : restore(primary, differing);
-        return failure.isPresent()
-                ? refuse(differing, key -> failure)
-                : new Result(differing.size(), (long) unit.size() - differing.size(), List.of());
-    }
-
-    /** Watches the keys, and returns those that do not have their saved value. */
-    private List<DatabaseKey> watch(NodeLink primary, List<DatabaseKey> unit) throws IOException {
-        primary.require("UNWATCH");
-        List<DatabaseKey> differing = new ArrayList<>();
-        for (DatabaseKey key : unit) {
-            select(primary, key);
-            // Further writes to a key that is to be overwritten must not abort the transaction.
-            primary.send(RespWriter.bytes(overwrite.test(key) ? "EXISTS" : "WATCH"), key.bytes());
-            primary.send(RespWriter.bytes("DUMP"), key.bytes());
-            primary.send(RespWriter.bytes("PTTL"), key.bytes());
-            List<ServerReply> replies = read(primary, 4);
-            Optional<ServerReply> error =
-                    replies.stream().filter(ServerReply::isError).findFirst();
-            if (error.isPresent()) {
-                throw new IOException(primary.node() + " replied " + error.get().errorCode() + "; repeat the command");
-            }
-            if (!hasState(
-                    record.values().get(key), replies.get(2), replies.get(3).integer())) {
-                differing.add(key);
+    /**
+     * Makes the plan, and changes nothing.
+     *
+     * @throws IOException if a primary cannot read one of the values that it would get, because {@code EXEC} does not roll back
+     */
+    public ApplyPlan plan() throws IOException {
+        Map<DatabaseKey, State> live = new HashMap<>();
+        Map<DatabaseKey, State> copies = new HashMap<>();
+        for (Set<DatabaseKey> unit : record.units(request.selected())) {
+            for (DatabaseKey key : unit) {
+                SavedEntry.Value saved = record.values().get(key);
+                if (saved != null) {
+                    compare(key, saved, live);
+                    if (request.prefix().isPresent()) {
+                        compare(request.copyOf(key).orElseThrow(), saved, copies);
+                    }
+                }
             }
         }
-        return differing;
+        primaries.finish();
+        ApplyPlan plan = ApplyPlan.of(record, request, live, copies);
+        for (Step step : plan.steps(Action.OVERWRITE, Action.COPY)) {
+            requireReadable(step);
+        }
+        primaries.finish();
+        return plan;
     }
 
-    private static boolean hasState(SavedEntry.Value saved, ServerReply dump, long ttlMillis) {
+    private void compare(DatabaseKey key, SavedEntry.Value saved, Map<DatabaseKey, State> states) throws IOException {
+        read(key, List.of(command("DUMP", key), command("PTTL", key)), saved.dump().length(), replies ->
+                states.put(saved.key(), stateOf(saved, replies.get(0), replies.get(1).integer())));
+    }
+
+    private static State stateOf(SavedEntry.Value saved, ServerReply dump, long ttlMillis) {
         long now = System.currentTimeMillis();
         if (dump.isNil()) {
-            return saved.dump().isEmpty() || (saved.expiresAtMillis() > 0 && saved.expiresAtMillis() <= now);
+            boolean expired = saved.expiresAtMillis() > 0 && saved.expiresAtMillis() <= now;
+            return saved.dump().isEmpty() || expired ? State.SAME : State.ABSENT;
         }
         long expiresAtMillis = ttlMillis < 0 ? 0 : now + ttlMillis;
         return saved.dump().equals(new String(dump.bytes(), StandardCharsets.ISO_8859_1))
-                && Math.abs(saved.expiresAtMillis() - expiresAtMillis) <= 1000;
+                        && Math.abs(saved.expiresAtMillis() - expiresAtMillis) <= EXPIRY_TOLERANCE_MILLIS
+                ? State.SAME
+                : State.OTHER;
     }
 
-    /** Returns why the transaction has not run, as a clause. */
-    private Optional<String> restore(NodeLink primary, List<DatabaseKey> keys) throws IOException {
-        primary.send(RespWriter.bytes("MULTI"));
-        for (DatabaseKey key : keys) {
-            select(primary, key);
-            primary.send(LostWritesRecord.restoreCommand(record.values().get(key)));
+    /** A server loads a restored value before it notices that the value has expired, and then stores and replicates nothing. */
+    private void requireReadable(Step step) throws IOException {
+        SavedEntry.Value saved = record.values().get(step.key());
+        if (saved.dump().isEmpty()) {
+            return;
         }
-        primary.send(RespWriter.bytes("EXEC"));
-        List<ServerReply> replies = read(primary, 2 * keys.size() + 2);
-        ServerReply executed = replies.get(replies.size() - 1);
-        return executed.isNil()
-                ? Optional.of("it was written after the failover")
-                : Stream.concat(replies.stream(), executed.elements().stream())
-                        .filter(ServerReply::isError)
-                        .findFirst()
-                        .map(error -> "the server replied " + error.text());
+        DatabaseKey unused = unusedNameBeside(targetOf(step));
+        byte[][] trial = LostWritesRecord.restoreCommand(unused, 1, saved.dump(), false);
+        primaries.send(unused, List.of(select(unused), trial), saved.dump().length(), replies -> {
+            Optional<ServerReply> error = firstError(replies);
+            if (error.isPresent()) {
+                throw new IOException("Nothing was changed, because " + primaries.ownerOf(unused) + " refuses the saved value of "
+                        + QuotedText.of(step.key()) + ": " + QuotedText.of(error.get().text()) + ".");
+            }
+        });
     }
 
-    private Result refuse(List<DatabaseKey> keys, Function<DatabaseKey, Optional<String>> reason) throws IOException {
-        List<Conflict> conflicts = new ArrayList<>();
-        for (DatabaseKey key : keys) {
-            conflicts.add(new Conflict(
-                    key, reason.apply(key).orElse("another key of its transaction is a conflict"), preview(key)));
+    /** The name begins as the key's does, so that the same ACL patterns allow it. */
+    private DatabaseKey unusedNameBeside(DatabaseKey key) {
+        for (int number = 0; ; number++) {
+            DatabaseKey name = new DatabaseKey(key.database(), key.name() + ":slotkeeper-trial-" + number);
+            if (primaries.ownerOf(name).equals(primaries.ownerOf(key))) {
+                return name;
+            }
         }
-        return new Result(0, 0, conflicts);
     }
 
-    private Optional<String> preview(DatabaseKey key) throws IOException {
-        NodeLink primary = linkTo(ownerOf(key));
-        select(primary, key);
-        primary.send(RespWriter.bytes("TYPE"), key.bytes());
-        String type = read(primary, 2).get(1).text();
-        if (type.equals("none")) {
-            return Optional.empty();
+    /** Runs the plan, and returns it with the writes that a server has rejected as refusals. */
+    public ApplyPlan execute(ApplyPlan plan) throws IOException {
+        List<List<Step>> done = new ArrayList<>();
+        for (List<Step> unit : plan.units()) {
+            Action action = unit.get(0).action();
+            if (action == Action.OVERWRITE || action == Action.COPY) {
+                write(unit, done);
+            } else {
+                done.add(unit);
+            }
         }
-        primary.send(ValuePreview.command(type, key.bytes()).toArray(byte[][]::new));
-        return Optional.of(ValuePreview.of(parts(primary.read())));
+        primaries.finish();
+        return new ApplyPlan(done);
+    }
+
+    private void write(List<Step> unit, List<List<Step>> done) throws IOException {
+        List<byte[][]> commands = new ArrayList<>();
+        commands.add(new byte[][] {RespWriter.bytes("MULTI")});
+        long size = 0;
+        for (Step step : unit) {
+            SavedEntry.Value saved = record.values().get(step.key());
+            commands.add(select(step.key()));
+            commands.add(LostWritesRecord.restoreCommand(
+                    targetOf(step), saved.expiresAtMillis(), saved.dump(), step.action() == Action.OVERWRITE));
+            size += saved.dump().length();
+        }
+        commands.add(new byte[][] {RespWriter.bytes("EXEC")});
+        primaries.send(targetOf(unit.get(0)), commands, size, replies -> done.add(firstError(replies)
+                .or(() -> firstError(replies.get(replies.size() - 1).elements()))
+                .map(error -> unit.stream()
+                        .map(step -> new Step(step.key(), Action.REFUSE, "the server replied " + QuotedText.of(error.text())))
+                        .toList())
+                .orElse(unit)));
+    }
+
+    private DatabaseKey targetOf(Step step) {
+        return step.action() == Action.COPY ? request.copyOf(step.key()).orElseThrow() : step.key();
+    }
+
+    /** Returns the beginning of the current value of each of these keys that exists. */
+    public Map<DatabaseKey, String> previews(List<Step> steps) throws IOException {
+        Map<DatabaseKey, String> types = new HashMap<>();
+        for (Step step : steps) {
+            read(step.key(), List.<byte[][]>of(command("TYPE", step.key())), 0, replies ->
+                    types.put(step.key(), replies.get(0).text()));
+        }
+        primaries.finish();
+        types.values().removeIf("none"::equals);
+        Map<DatabaseKey, String> previews = new HashMap<>();
+        for (Map.Entry<DatabaseKey, String> typed : types.entrySet()) {
+            DatabaseKey key = typed.getKey();
+            byte[][] preview = ValuePreview.command(typed.getValue(), key.bytes()).toArray(byte[][]::new);
+            SavedEntry.Value saved = record.values().get(key);
+            primaries.send(key, List.of(select(key), preview), saved == null ? 0 : saved.dump().length(), replies ->
+                    previews.put(key, typed.getValue() + " " + ValuePreview.of(parts(replies.get(1)))));
+        }
+        primaries.finish();
+        return previews;
     }
 
     private static Stream<byte[]> parts(ServerReply reply) {
@@ -186,32 +174,33 @@ public final class Reapplier implements Closeable {
                 : reply.elements().stream().flatMap(Reapplier::parts);
     }
 
-    private static void select(NodeLink primary, DatabaseKey key) throws IOException {
-        primary.send(RespWriter.bytes("SELECT"), RespWriter.bytes(Integer.toString(key.database())));
+    /** Runs commands in the key's database, and fails if the server rejects one. */
+    private void read(DatabaseKey key, List<byte[][]> commands, long size, Primaries.Replies receiver) throws IOException {
+        List<byte[][]> all = new ArrayList<>(commands);
+        all.add(0, select(key));
+        primaries.send(key, all, size, replies -> {
+            Optional<ServerReply> error = firstError(replies);
+            if (error.isPresent()) {
+                throw new IOException(primaries.ownerOf(key) + " replied " + QuotedText.of(error.get().text()) + ".");
+            }
+            receiver.accept(replies.subList(1, replies.size()));
+        });
     }
 
-    private static List<ServerReply> read(NodeLink primary, int count) throws IOException {
-        List<ServerReply> replies = new ArrayList<>();
-        while (replies.size() < count) {
-            replies.add(primary.read());
-        }
-        return replies;
+    private static Optional<ServerReply> firstError(List<ServerReply> replies) {
+        return replies.stream().filter(ServerReply::isError).findFirst();
     }
 
-    private ShardMap.Shard ownerOf(DatabaseKey key) {
-        return owners[KeySlot.of(key.bytes())];
+    private static byte[][] select(DatabaseKey key) {
+        return new byte[][] {RespWriter.bytes("SELECT"), RespWriter.bytes(Integer.toString(key.database()))};
     }
 
-    private NodeLink linkTo(ShardMap.Shard shard) throws IOException {
-        if (!links.containsKey(shard.id())) {
-            links.put(shard.id(), NodeLink.open(shard.primary(), access));
-        }
-        return links.get(shard.id());
+    private static byte[][] command(String name, DatabaseKey key) {
+        return new byte[][] {RespWriter.bytes(name), key.bytes()};
     }
 
     @Override
     public void close() {
-        later.ifPresent(LaterWrites::close);
-        links.values().forEach(NodeLink::close);
+        primaries.close();
     }
 }
