@@ -796,6 +796,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/HistorySince'
+        - {name: group, in: query, schema: {type: string}, description: Only the events of this group or shard}
       responses:
         '200':
           description: The most recent events
@@ -1426,8 +1427,14 @@ components:
         text: {type: string}
         figures:
           type: object
-          description: Measurements by name, e.g. detectMicros, estimatedLossBytes
+          description: Measurements by name, e.g. detectMicros. estimatedLossBytes is the replication lag before a failover, and no bound
           additionalProperties: {type: integer, format: int64}
+        loss:
+          type: string
+          description: >-
+            The writes that a promotion has lost: none, unknown, a number, or a number after "at least" or "at most". The loss
+            of a failover is unknown until its former primary reports it.
+        corrects: {type: integer, format: int64, description: The sequence number of the failover whose loss this event reports}
     History:
       type: object
       required: [history]
@@ -1660,6 +1667,7 @@ components:
               id: {type: string}
               address: {type: string, description: Raft address as host:port}
               votes: {type: boolean, description: 'True if the coordinator is a voter, false if it is waiting to be added'}
+              present: {type: boolean, description: False if this coordinator cannot reach that voter}
               leads: {type: boolean}
       example: {coordinators: [{id: c1, address: '10.0.0.1:6701', votes: true, leads: true}]}
     Voter:
@@ -1710,6 +1718,7 @@ components:
       additionalProperties: false
       properties:
         to: {type: string, minLength: 1, description: 'Node ID or agent name of the replica. If omitted, the best replica is chosen'}
+        epoch: {type: integer, format: int64, description: Refuse the request unless the shard still has this epoch from a dry run}
         timeoutMillis:
           type: integer
           minimum: 100
@@ -1876,6 +1885,7 @@ components:
         dryRun: {type: boolean, enum: [true]}
         version: {$ref: '#/components/schemas/Version'}
         primary: {$ref: '#/components/schemas/NodeRef'}
+        epoch: {type: integer, format: int64, description: The shard's epoch. Send it with the request that confirms this plan}
         loss: {type: string, description: 'The estimated data loss, described in one sentence'}
       example:
         dryRun: true

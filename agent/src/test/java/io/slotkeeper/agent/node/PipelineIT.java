@@ -75,7 +75,9 @@ class PipelineIT {
     void aStringIsCutWithoutAffectingTheNextReply() throws TimeoutException {
         List<Request> requests = List.of(echo("abc".repeat(500_000)).cutReplyAfter(4), echo("next"));
 
-        assertThat(withPipeline(node -> node.run(requests))).map(NodeReply::text).containsExactly("abca", "next");
+        List<NodeReply> replies = withPipeline(node -> node.run(requests));
+
+        assertThat(replies).map(NodeReply::text).containsExactly("abca", "next");
     }
 
     @Test

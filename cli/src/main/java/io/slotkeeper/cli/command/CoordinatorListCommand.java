@@ -29,6 +29,9 @@ public final class CoordinatorListCommand extends ClientCommand {
     }
 
     private static String role(JsonNode coordinator) {
+        if (!coordinator.path("present").asBoolean(true)) {
+            return "unreachable";
+        }
         if (coordinator.path("leads").asBoolean()) {
             return "leads";
         }

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.command;
 
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,15 +12,15 @@ import java.util.Map;
 final class EventStats {
     private static final List<String> PHASES =
             List.of("detectMicros", "commitMicros", "promoteMicros", "publishMicros", "blockedMicros");
-    /** Left out, because the event's text already contains the epoch. */
-    private static final String EPOCH = "epoch";
+    /** The event's text has the epoch. The replication lag before a failover would be mistaken for its loss. */
+    private static final Set<String> OMITTED = Set.of("epoch", "estimatedLossBytes");
 
     private EventStats() {}
 
     static String format(JsonNode stats) {
         List<String> parts = new ArrayList<>();
         stats.properties().stream()
-                .filter(stat -> !stat.getKey().equals(EPOCH))
+                .filter(stat -> !OMITTED.contains(stat.getKey()))
                 .sorted(Comparator.comparingInt(EventStats::sortOrder).thenComparing(Map.Entry::getKey))
                 .forEach(stat -> parts.add(text(stat.getKey(), stat.getValue().asLong())));
         return String.join(", ", parts);
@@ -40,7 +41,7 @@ final class EventStats {
         return name.endsWith("Bytes") ? label(name, "Bytes") + " " + Units.bytes(value) : label(name, "") + " " + value;
     }
 
-    /** Converts a field name to a label: {@code estimatedLossBytes} becomes {@code estimated loss}. */
+    /** Converts a field name to a label: {@code movedKeys} becomes {@code moved keys}. */
     private static String label(String name, String unit) {
         String bare = name.substring(0, name.length() - unit.length());
         return bare.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);

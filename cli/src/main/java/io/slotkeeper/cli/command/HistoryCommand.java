@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.command;
 
+import picocli.CommandLine.Mixin;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.commandline.Terminal;
@@ -9,7 +10,7 @@ import picocli.CommandLine.Option;
 /** {@code slotkeeper history}. */
 @Command(
         name = "history",
-        description = "Lists recent events, newest last, with their reason, phase durations and estimated data loss.")
+        description = "Lists recent events, newest last, with their reason, phase durations and lost writes.")
 public final class HistoryCommand extends ClientCommand {
     @Option(
             names = "--limit",
@@ -19,8 +20,11 @@ public final class HistoryCommand extends ClientCommand {
             description = "Number of events, 1 to 1000. Default: ${DEFAULT-VALUE}.")
     int limit;
 
+    @Mixin
+    GroupOption group;
+
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
-        output.print(terminal, () -> client.get("/v1/history?limit=" + limit), HistoryView::print);
+        output.print(terminal, () -> client.get(group.path("/v1/history?limit=" + limit)), HistoryView::print);
     }
 }

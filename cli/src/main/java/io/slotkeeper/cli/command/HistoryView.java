@@ -30,7 +30,7 @@ public final class HistoryView {
     /** Returns a compact table, in which a promotion shows its phase durations instead of its text. */
     public static Table brief(JsonNode answer) {
         return table(answer, entry -> {
-            String stats = EventStats.format(entry.path("figures"));
+            String stats = stats(entry);
             return stats.contains("promote") ? stats : Json.text(entry.path("text"));
         });
     }
@@ -50,9 +50,16 @@ public final class HistoryView {
 
     /** Returns the event's text, followed by its stats. */
     static String textWithStats(JsonNode entry) {
-        String stats = EventStats.format(entry.path("figures"));
+        String stats = stats(entry);
         String text = Json.text(entry.path("text"));
         return stats.isEmpty() ? text : text + " (" + stats + ")";
+    }
+
+    private static String stats(JsonNode entry) {
+        String stats = EventStats.format(entry.path("figures"));
+        return entry.has("loss") && !entry.has("corrects")
+                ? stats + (stats.isEmpty() ? "" : ", ") + "lost writes: " + Json.text(entry.path("loss"))
+                : stats;
     }
 
     private static boolean isAllFromToday(JsonNode answer) {

@@ -124,15 +124,17 @@ final class DrillCluster {
         JsonNode history =
                 Json.parse(client.get("/v1/history?limit=1000&since=" + since)).path("history");
         String cause = "";
-        Optional<Long> loss = Optional.empty();
+        Optional<Long> lag = Optional.empty();
+        String loss = "-";
         for (JsonNode entry : history) {
             boolean sameShard = Json.text(entry.path("shard")).equals(shard);
             if (sameShard && Json.text(entry.path("event")).equals("PRIMARY_ACTIVATED")) {
                 cause = Json.text(entry.path("code"));
-                loss = Optional.of(entry.at("/figures/estimatedLossBytes").asLong());
+                lag = Optional.of(entry.at("/figures/estimatedLossBytes").asLong());
+                loss = entry.path("loss").asText("unknown");
             }
         }
-        return new DrillOutcome.Reported(cause, loss);
+        return new DrillOutcome.Reported(cause, lag, loss);
     }
 
     static CommandFailure refused(String text) {

@@ -35,8 +35,9 @@ record DrillOutcome(
      *
      * @param cause the reason code of the election; empty if there was none
      * @param lossBytes the estimated replication gap in bytes; empty if no replica was promoted
+     * @param loss the lost writes according to the history
      */
-    record Reported(String cause, Optional<Long> lossBytes) {}
+    record Reported(String cause, Optional<Long> lossBytes, String loss) {}
 
     DrillOutcome {
         errors = Map.copyOf(errors);
@@ -67,7 +68,7 @@ record DrillOutcome(
         json.put("acknowledged", writes.acknowledged());
         json.put("lost", writes.lost());
         json.put("cause", reported.cause());
-        reported.lossBytes().ifPresent(bytes -> json.put("reportedLossBytes", bytes));
+        reported.lossBytes().ifPresent(bytes -> json.putAll(Map.of("reportedLossBytes", bytes, "reportedLoss", reported.loss())));
         json.put("healthyAfterMillis", recoveryMillis);
         json.put("ok", failure().isEmpty());
         failure().ifPresent(reason -> json.put("failure", reason));

@@ -48,10 +48,7 @@ public record DrillReport(List<DrillOutcome> outcomes, Optional<CommandFailure> 
                     Cell.of(errors(outcome)),
                     Cell.of(Long.toString(outcome.writes().acknowledged())),
                     Cell.of(Long.toString(outcome.writes().lost())),
-                    Cell.of(outcome.reported()
-                            .lossBytes()
-                            .map(bytes -> bytes + " B")
-                            .orElse("-")));
+                    Cell.of(outcome.reported().loss()));
         }
         return table;
     }

@@ -62,8 +62,7 @@ class ViewsTest {
                 "{\"epoch\":2,\"estimatedLossBytes\":0,\"publishMicros\":8400,"
                         + "\"promoteMicros\":31700,\"detectMicros\":6400,\"commitMicros\":53000,\"tookMillis\":1200,\"nodes\":6}");
         assertThat(EventStats.format(stats))
-                .isEqualTo("detect 6.4 ms, commit 53.0 ms, promote 31.7 ms, publish 8.4 ms, estimated loss 0 B,"
-                        + " nodes 6, took 1.2 s");
+                .isEqualTo("detect 6.4 ms, commit 53.0 ms, promote 31.7 ms, publish 8.4 ms, nodes 6, took 1.2 s");
     }
 
     private static JsonNode change(String cause, String... states) {

@@ -50,7 +50,7 @@ class WriteOutageTest {
                 fault.bound().toMillis(),
                 Map.of(),
                 new DrillOutcome.Writes(1000, lost),
-                new DrillOutcome.Reported("", Optional.empty()),
+                new DrillOutcome.Reported("", Optional.empty(), "-"),
                 2000);
     }
 

@@ -10,7 +10,6 @@ import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.raftlog.ClusterState;
-import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.core.request.RefusalCode;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -57,13 +56,15 @@ final class ClusterEndpoints {
         ApiException.requireServed(publisher.standing().serves(id));
         Responses.json(ctx, operations.status(), overview -> {
             SlotMap map = operations.state().map();
-            Shard shard = map.shard(id)
-                    .orElseThrow(() -> new ApiException(
-                            RefusalCode.UNKNOWN_SHARD,
-                            "there is no " + (map.isStandalone() ? "group" : "shard") + " '" + id
-                                    + "'; see /v1/shards"));
-            return ApiJson.shard(shard, ApiJson.statusOf(id, overview), map);
+            return ApiJson.shard(requireShard(map, id), ApiJson.statusOf(id, overview), map);
         });
+    }
+
+    private static Shard requireShard(SlotMap map, String id) {
+        return map.shard(id)
+                .orElseThrow(() -> new ApiException(
+                        RefusalCode.UNKNOWN_SHARD,
+                        "there is no " + (map.isStandalone() ? "group" : "shard") + " '" + id + "'; see /v1/shards"));
     }
 
     private void nodes(RoutingContext ctx) {
@@ -98,13 +99,18 @@ final class ClusterEndpoints {
         long limit = QueryParameter.number(ctx, "limit", 1, ClusterState.HISTORY_LIMIT)
                 .orElse(DEFAULT_HISTORY);
         long since = QueryParameter.number(ctx, "since", 0, Long.MAX_VALUE).orElse(0);
-        List<HistoryEntry> entries = operations.state().history().stream()
-                .filter(entry -> entry.sequence() > since)
+        String shard = ctx.queryParams().get("group");
+        if (shard != null) {
+            requireShard(operations.state().map(), shard);
+        }
+        List<ObjectNode> entries = HistoryJson.of(operations.state().history()).stream()
+                .filter(entry -> entry.path("sequence").asLong() > since)
+                .filter(entry -> shard == null || entry.path("shard").asText().equals(shard))
                 .toList();
         ObjectNode json = ApiJson.object();
         ArrayNode array = json.putArray("history");
         int skip = (int) Math.max(0, entries.size() - limit);
-        entries.stream().skip(skip).map(ApiJson::historyEntry).forEach(array::add);
+        entries.stream().skip(skip).forEach(array::add);
         Responses.json(ctx, json);
     }
 

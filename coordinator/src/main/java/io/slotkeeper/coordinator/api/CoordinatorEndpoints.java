@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.api;
 
+import io.slotkeeper.coordinator.group.GroupView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,10 +21,12 @@ final class CoordinatorEndpoints {
     private static final Pattern ID = Pattern.compile("[^\\s,=@]+");
 
     private final GroupOperations group;
+    private final GroupView view;
     private final CoordinatorOperations operations;
 
     CoordinatorEndpoints(ApiServices services) {
         this.group = services.groupOperations();
+        this.view = services.group();
         this.operations = services.operations();
     }
 
@@ -43,6 +46,7 @@ final class CoordinatorEndpoints {
                     .put("id", coordinator.id())
                     .put("address", coordinator.address())
                     .put("votes", coordinator.votes())
+                    .put("present", view.members().stream().noneMatch(member -> member.id().equals(coordinator.id()) && !member.present()))
                     .put(
                             "leads",
                             operations.leader().filter(coordinator.id()::equals).isPresent()));

@@ -141,10 +141,10 @@ final class Dashboard {
                 + "; frame-ancestors 'none'";
     }
 
+    /** Allows any port, because a coordinator that is down has announced none. */
     private String coordinatorOrigins() {
-        return group.members().stream()
-                .flatMap(member -> member.http().stream())
-                .map(http -> " " + scheme + http)
+        return group.hosts().stream()
+                .map(host -> " " + scheme + host + ":*")
                 .collect(Collectors.joining());
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.api;
 
+import java.util.OptionalLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.raftlog.ElectionKind;
@@ -10,7 +11,7 @@ import java.util.Set;
 
 /** Parses the bodies of failover and switchover requests. Stateless and thread-safe. */
 final class PromotionBody {
-    private static final Set<String> REST_FIELDS = Set.of("to", "timeoutMillis", "dryRun", "zone", "force");
+    private static final Set<String> REST_FIELDS = Set.of("to", "epoch", "timeoutMillis", "dryRun", "zone", "force");
     private static final Set<String> BUS_FIELDS = Set.of("shard", "to", "timeoutMillis", "dryRun", "zone", "force");
     private static final Set<String> ALL_SHARDS_FIELDS = Set.of("zone", "timeoutMillis", "dryRun");
 
@@ -23,6 +24,11 @@ final class PromotionBody {
      */
     static PromotionRequest ofRest(ElectionKind kind, String shard, byte[] body) {
         return request(kind, shard, JsonBody.read(body, REST_FIELDS));
+    }
+
+    /** Returns the shard epoch that the sender of a REST request has seen in a dry run. */
+    static OptionalLong epochOf(byte[] body) {
+        return JsonBody.number(JsonBody.read(body, REST_FIELDS), "epoch", "the epoch from a dry run");
     }
 
     /**

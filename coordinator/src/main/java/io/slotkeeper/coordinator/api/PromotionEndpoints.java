@@ -1,5 +1,8 @@
 package io.slotkeeper.coordinator.api;
 
+import java.util.Optional;
+import io.slotkeeper.core.request.RefusalCode;
+import io.slotkeeper.core.map.Shard;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionResult;
@@ -25,11 +28,20 @@ record PromotionEndpoints(CoordinatorOperations operations) {
 
     private void promote(RoutingContext ctx, ElectionKind kind) {
         var request = PromotionBody.ofRest(kind, ctx.pathParam("id"), JsonBody.bytesOf(ctx));
+        Optional<Long> epoch = operations.state().map().shard(request.shard()).map(Shard::epoch);
+        PromotionBody.epochOf(JsonBody.bytesOf(ctx)).ifPresent(previewed -> {
+            if (epoch.filter(current -> current != previewed).isPresent()) {
+                throw new ApiException(
+                        RefusalCode.WRONG_STATE,
+                        request.shard() + " has had another promotion since the preview, so nothing was changed; preview it again");
+            }
+        });
         Responses.json(
                 ctx,
                 operations.overview().compose(before -> HttpAccess.caller(ctx)
                         .submit(operations, request)
-                        .map(result -> ApiJson.withWarnings(reply(result), before))),
+                        .map(result -> ApiJson.withWarnings(
+                                result instanceof Planned planned ? ApiJson.planned(planned).put("epoch", epoch.orElse(0L)) : reply(result), before))),
                 answer -> answer);
     }
 

@@ -78,6 +78,11 @@ public final class GroupView {
         return voter.address().substring(0, voter.address().lastIndexOf(':'));
     }
 
+    /** Returns the hosts of all coordinators, as they are written in a URL. */
+    public List<String> hosts() {
+        return voters.get().stream().map(GroupView::host).distinct().toList();
+    }
+
     /** Returns all coordinators, sorted by ID. */
     public List<Member> members() {
         return voters.get().stream()

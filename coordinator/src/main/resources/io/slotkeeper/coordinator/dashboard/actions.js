@@ -28,7 +28,6 @@ function took(answer) {
 
 function promote(shard, kind, wanted, words) {
   const path = `/v1/shards/${segment(shard.id)}/${kind}`;
-  const body = ({ to }) => (to ? { to } : {});
   ask({
     ...words, eager: true, done: took,
     fields: [{
@@ -37,11 +36,11 @@ function promote(shard, kind, wanted, words) {
         ['', 'Best replica (automatic)'], ...shard.replicas.map((node) => [node.id, agentOf(node)]),
         wanted === shard.primary.id && [wanted, `${agentOf(shard.primary)} (current primary)`]].filter(Boolean),
     }],
-    plan: async (values) => {
-      const planned = await post(path, { ...body(values), dryRun: true });
-      return `${agentOf(planned.primary)} becomes the primary of ${shard.id}. ${kind === 'failover' ? 'Estimated loss: ' : ''}${planned.loss}`;
+    plan: async ({ to }) => {
+      const { primary, epoch, loss } = await post(path, { ...(to && { to }), dryRun: true });
+      return { text: `${agentOf(primary)} becomes the primary of ${shard.id}. ${loss}`, request: { to: primary.id, epoch } };
     },
-    act: (values) => post(path, body(values)),
+    act: (values, { request }) => post(path, request),
   });
 }
 

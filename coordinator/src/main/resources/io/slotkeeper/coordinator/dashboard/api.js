@@ -6,6 +6,8 @@ const FIRST_PAUSE_MILLIS = 250;
 const LONGEST_PAUSE_MILLIS = 5000;
 
 export const token = {
+  /** A header cannot carry other characters, such as the curly quotes of a word processor. */
+  isWellFormed: (value) => /^[!-~]+$/.test(value.trim()),
   get: () => sessionStorage.getItem(TOKEN) ?? '',
   set: (value) => sessionStorage.setItem(TOKEN, value.trim()),
   forget: () => sessionStorage.removeItem(TOKEN),
@@ -34,6 +36,8 @@ async function request(method, path, body, millis) {
   if (body !== undefined) headers['Content-Type'] = 'application/json';
   const reply = await fetch(path, {
     method, headers, body: body === undefined ? undefined : JSON.stringify(body), signal: AbortSignal.timeout(millis),
+  }).catch((cause) => {
+    throw new Error(`The coordinator did not answer.${method === 'GET' ? '' : ' Check the history before you try again.'}`, { cause });
   });
   const json = await reply.json().catch(() => ({}));
   if (!reply.ok) throw new Refusal(json, reply.status);

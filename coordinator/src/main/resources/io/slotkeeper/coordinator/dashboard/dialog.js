@@ -82,10 +82,11 @@ class Question extends Component {
     this.acting = true;
     this.setState({ busy: true, refusal: '' });
     try {
-      const answer = await this.props.act(valuesOf(this.form.current, this.fields()));
+      const answer = await this.props.act(valuesOf(this.form.current, this.fields()), this.state.plan);
       this.setState({ busy: false, done: this.props.done?.(answer) || answer.text || 'Done.' }, () => this.form.current?.querySelector('.actions button').focus());
     } catch (refusal) {
-      this.setState({ busy: false, refusal: refusal.message });
+      // The next attempt needs a new preview.
+      this.setState({ busy: false, refusal: refusal.message, plan: null });
     }
     this.acting = false;
     refresh();
@@ -99,7 +100,7 @@ class Question extends Component {
         h('p', null, text),
         fields.map((field) => h(Field, { key: field.name, field })),
         details && h('details', null, h('summary', null, 'More settings'), details.map((field) => h(Field, { key: field.name, field })))],
-      h('div', { class: 'plan', role: 'status' }, (done && advice(done)) || idle || (plan ? [h('h3', null, 'Preview (dry run)'), plan] : busy && planned && 'Checking …')),
+      h('div', { class: 'plan', role: 'status' }, (done && advice(done)) || idle || (plan ? [h('h3', null, 'Preview (dry run)'), plan.text ?? plan] : busy && planned && 'Checking …')),
       refusal && h('p', { class: 'finding', role: 'alert' }, advice(refusal)),
       h('div', { class: 'actions' },
         h('button', { type: 'button', onClick: close }, done ? 'Close' : 'Cancel'),
@@ -127,7 +128,7 @@ function open(content) {
 
 /**
  * Asks before anything is changed: `text` names the consequence, `plan` says by a dry run what would be done, `eager` at once and not only
- * when it is wanted, and `act` does it. What a plan says as `idle` is why there is nothing to do.
+ * when it is wanted, and `act` does it, given the values and the plan. What a plan says as `idle` is why there is nothing to do.
  */
 export const ask = (question) => open((close) => h(Question, { ...question, close }));
 

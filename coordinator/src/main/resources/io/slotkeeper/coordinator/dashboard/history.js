@@ -1,7 +1,7 @@
 // What was decided, why, how long each phase took, and what was lost.
 
 import { Component, h } from './preact.js';
-import { bytes, clock, counted, date, duration, naturally, prose, sum } from './format.js';
+import { clock, counted, date, duration, naturally, prose, sum } from './format.js';
 import { model, unit } from './model.js';
 import { ReasonCode } from './troubleshooting.js';
 
@@ -25,9 +25,10 @@ function Phases({ figures }) {
 }
 
 /** What else is worth telling; numbers that the sentence has are not repeated. */
-function facts({ figures }) {
+function facts({ figures, loss, corrects }) {
   return [
-    figures.estimatedLossBytes !== undefined && `estimated loss: ${figures.estimatedLossBytes < 0 ? 'unknown' : bytes(figures.estimatedLossBytes)}`,
+    loss && !corrects && `lost writes: ${loss}`,
+    figures.detectMicros > 0 && figures.promoteMicros > 0 && `took ${duration(sum(PHASES, (name) => figures[`${name}Micros`]) / 1000)} in total`,
     figures.tookMillis > 0 && `took ${duration(figures.tookMillis)}`,
     figures.forMillis > 0 && `duration: ${duration(figures.forMillis)}`,
   ].filter(Boolean).join(', ');
@@ -125,4 +126,13 @@ export class History extends Component {
       }), shown.length === 0 && h('li', { class: 'day' }, model.history.length ? 'No event matches the filters.' : 'There are no events yet.')),
       shown.length < rows.length && h('button', { class: 'wide', onClick: () => this.setState({ pages: pages + 1 }) }, 'Show older events'));
   }
+}
+
+/** The saved records. Their values are user data, so only the command line shows them. */
+export function LostWrites() {
+  return model.lostWrites.length > 0 && h('section', { 'aria-labelledby': 'lost-writes' },
+    h('h2', { id: 'lost-writes' }, 'Lost writes'),
+    h('ul', { class: 'card' }, model.lostWrites.toReversed().map(({ id, shard, text, reviewed }) => h('li', { key: id, class: 'ended' },
+      h('b', null, shard, ' '), h('span', { class: reviewed ? 'badge good' : 'badge busy' }, reviewed ? 'applied' : 'not applied'), ' ', text, ' ',
+      h('code', null, `slotkeeper lost-writes show ${id}`)))));
 }

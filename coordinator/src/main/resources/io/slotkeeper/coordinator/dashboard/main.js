@@ -7,7 +7,8 @@ import { managed, model, onChange, standalone, start, tell, unit, unitTitle } fr
 import { custody, pause, resume } from './actions.js';
 import './commands.js';
 import { addReplica, addShard, moveSlots, rebalance, removeShards } from './reshape.js';
-import { History } from './history.js';
+import { clock } from './format.js';
+import { History, LostWrites } from './history.js';
 import { EndedOperations, LiveOperations } from './operations.js';
 import { Shards } from './shards.js';
 import { Slots } from './slots.js';
@@ -25,22 +26,41 @@ const SHORT_ID_LENGTH = 8;
 /** Returns the cluster's name, or else the start of its ID. A new cluster has no ID until its first leader is elected. */
 const clusterName = (status) => status.clusterName || status.clusterId.slice(0, SHORT_ID_LENGTH);
 
-function Login() {
-  const enter = (event) => {
+/** `close` is given if the cluster can also be viewed without a token. */
+class Login extends Component {
+  enter(event) {
     event.preventDefault();
-    token.set(new FormData(event.target).get('token'));
+    const entered = new FormData(event.target).get('token');
     event.target.reset();
+    const malformed = !token.isWellFormed(entered);
+    this.setState({ malformed });
+    if (malformed) return;
+    token.set(entered);
     model.login = false;
+    this.props.close?.();
     start();
-  };
-  return h('main', { class: 'login card' },
-    h('h1', null, 'Slotkeeper'),
-    h('p', null, token.get() ? 'The token is not valid for this coordinator.' : 'This coordinator requires an API token.'),
-    h('form', { onSubmit: enter },
-      h('label', { class: 'field' }, h('span', null, 'Token'), h('input', { name: 'token', type: 'password', autocomplete: 'off', required: true, autofocus: true })),
-      h('button', { class: 'primary' }, 'Log in')),
-    h('p', { class: 'quiet' }, 'The token is stored only until you close this tab. A "read" token lets you view the cluster, but not change it.'));
+  }
+
+  render({ close }, { malformed }) {
+    const prompt = close ? 'Changes require an "admin" token.' : 'This coordinator requires an API token.';
+    const refusal = malformed ? 'The token is not valid: it has spaces, curly quotes or other special characters.' : token.get() && 'The token is not valid for this coordinator.';
+    return h('main', { class: 'login card' },
+      h('h1', null, 'Slotkeeper'),
+      h('p', { role: 'status' }, refusal || prompt),
+      h('form', { onSubmit: (event) => this.enter(event) },
+        h('label', { class: 'field' }, h('span', null, 'Token'), h('input', { name: 'token', type: 'password', autocomplete: 'off', required: true, autofocus: true })),
+        h('button', { class: 'primary' }, 'Log in'), ' ',
+        (close || token.get()) && h('button', { type: 'button', onClick: close ?? logOut }, 'Cancel')),
+      h('p', { class: 'quiet' }, 'The token is stored only until you close this tab. A "read" token lets you view the cluster, but not change it.'));
+  }
 }
+
+function logOut() {
+  token.forget();
+  location.reload();
+}
+
+const disconnection = () => `disconnected, last update ${clock(model.updatedAt)}`;
 
 function Coordinators({ status }) {
   return h('ul', { class: 'coordinators', 'aria-label': 'Coordinators' }, status.coordinators.map(({ id, present, url }) =>
@@ -66,25 +86,23 @@ function actions(status, paused) {
   ];
 }
 
-function Header({ status }) {
-  const leave = () => {
-    token.forget();
-    location.reload();
-  };
+function Header({ status, logIn }) {
   const paused = status.pauses.some((each) => each.shard === null);
-  const well = status.phase === 'active' && status.ready;
+  const well = status.phase === 'active' && status.ready && !model.disconnected;
   return h('header', { class: 'top' },
     h('h1', { title: `Cluster ID: ${status.clusterId || 'not assigned yet'}` }, h('span', { class: 'product' }, 'Slotkeeper '), h('span', { class: 'cluster' }, clusterName(status))),
-    h('span', { class: well ? 'badge good' : 'badge bad' }, PHASES[status.phase] ?? status.phase),
+    h('span', { class: well ? 'badge good' : 'badge bad', role: 'status' }, model.disconnected ? disconnection() : PHASES[status.phase] ?? status.phase),
     paused && h('span', { class: 'badge busy' }, 'failovers paused'),
-    !model.streaming && h('span', { class: 'badge busy' }, 'connecting …'),
+    !model.streaming && !model.disconnected && h('span', { class: 'badge busy' }, 'connecting …'),
     h('nav', { 'aria-label': 'Page sections' }, h('a', { href: '#shards' }, `${unitTitle()}s`), h('a', { href: '#history' }, 'History')),
     h('span', { class: 'push' }),
     h(Coordinators, { status }),
     status.access === 'read' && h('span', { class: 'badge', title: 'This token has read-only access' }, 'read only'),
     newcomer(status) && h(Button, { class: 'primary', label: 'Adopt …', act: () => custody('adopt') }),
     (!standalone() || model.shards.some(managed)) && h(Menu, { label: 'Actions', name: standalone() ? 'Actions for all groups' : 'Cluster actions', items: () => actions(status, paused) }),
-    token.get() && h('button', { onClick: leave }, 'Log out'));
+    token.get() ? h('button', { onClick: logOut }, 'Log out') : status.access === 'read' && h('button', { onClick: logIn }, 'Log in'),
+    model.problem && h('p', { class: 'notice', role: 'alert' }, model.problem),
+    h('div', { class: 'notices', role: 'status' }, model.notice && h('p', { class: 'notice' }, model.notice, ' ', h('button', { class: 'small', onClick: () => tell('') }, 'Close'))));
 }
 
 /** The status names each shard before its trouble; a line for each is easier to read. */
@@ -101,20 +119,18 @@ function State({ status }) {
 }
 
 class Page extends Component {
-  render(_, { wanted = '' }) {
-    if (model.login) return h(Login);
-    const { status, problem, notice } = model;
-    if (!status) return h('p', { class: 'quiet' }, problem || 'Loading the cluster …');
+  render(_, { wanted = '', loggingIn }) {
+    if (model.login || loggingIn) return h(Login, { close: model.login ? undefined : () => this.setState({ loggingIn: false }) });
+    const { status, problem, disconnected } = model;
+    if (!status) return h('p', { class: 'quiet' }, problem || (disconnected ? 'The coordinator is not responding.' : 'Loading the cluster …'));
     const want = (text) => this.setState({ wanted: text });
     return h('div', null,
-      h(Header, { status }),
-      problem && h('p', { class: 'notice', role: 'alert' }, problem),
-      h('div', { role: 'status' }, notice && h('p', { class: 'notice' }, notice, ' ', h('button', { class: 'small', onClick: () => tell('') }, 'Close'))),
-      h('main', null,
+      h(Header, { status, logIn: () => this.setState({ loggingIn: true }) }),
+      h('main', { class: disconnected ? 'outdated' : undefined },
         h(State, { status }), h(LiveOperations), !standalone() && h(Slots), h(Trends),
         h('div', { class: 'columns' },
           h('div', null, h(Shards, { wanted, want }), h(Zones, { want })),
-          h('div', null, h(History), h(EndedOperations)))));
+          h('div', null, h(LostWrites), h(History), h(EndedOperations)))));
   }
 }
 
@@ -123,7 +139,7 @@ page.replaceChildren();
 onChange(() => {
   const ill = model.status && !(model.status.ready && model.status.phase === 'active');
   const name = model.status && !model.login && clusterName(model.status);
-  document.title = [ill && 'Needs attention', name, 'Slotkeeper'].filter(Boolean).join(' · ');
+  document.title = [model.status && model.disconnected ? disconnection() : ill && 'Needs attention', name, 'Slotkeeper'].filter(Boolean).join(' · ');
   render(h(Page), page);
 });
 start();

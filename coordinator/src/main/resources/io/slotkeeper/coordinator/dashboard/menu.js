@@ -3,13 +3,19 @@
 import { Component, createRef, h } from './preact.js';
 import { model, tell } from './model.js';
 
-const READ_ONLY = 'This token has read-only access. To make changes, log out and log in with an "admin" token.';
+const READ_ONLY = 'This token has read-only access. To make changes, log in with an "admin" token.';
 
 const may = () => model.status?.access !== 'read';
 
 export function Button({ label, act, ...more }) {
   const allowed = may();
-  return h('button', { type: 'button', 'aria-disabled': allowed ? undefined : 'true', title: allowed ? undefined : READ_ONLY, ...more, onClick: allowed ? act : () => tell(READ_ONLY) }, label);
+  const click = (event) => {
+    // The second click of a double click may hit a button that the first one has put there.
+    if (event.detail > 1) return;
+    if (allowed) act();
+    else tell(READ_ONLY);
+  };
+  return h('button', { type: 'button', 'aria-disabled': allowed ? undefined : 'true', title: allowed ? undefined : READ_ONLY, ...more, onClick: click }, label);
 }
 
 /** What the commands that sentences of the coordinators name do on this page: by name, with the words behind it. */

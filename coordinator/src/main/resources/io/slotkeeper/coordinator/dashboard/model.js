@@ -5,7 +5,10 @@ import { naturally } from './format.js';
 
 const HISTORY_KEPT = 1000;
 const LIVE_MILLIS = 1000;
-const CALM_MILLIS = 2000;
+const CALM_MILLIS = 1500;
+/** With the pause between two reads, the page notices a frozen coordinator within three seconds. */
+const OVERDUE_MILLIS = 1300;
+const NOTICE_MILLIS = 10_000;
 const RARE_MILLIS = 10_000;
 /** A large cluster is asked less often: nobody is kept busy for more than a tenth of the time. */
 const REST = 9;
@@ -24,6 +27,9 @@ export const model = {
   history: [],
   trends: null,
   losses: [],
+  lostWrites: [],
+  disconnected: false,
+  updatedAt: 0,
   streaming: false,
   login: false,
   problem: '',
@@ -49,7 +55,8 @@ let rendering = false;
 export function changed() {
   if (rendering) return;
   rendering = true;
-  requestAnimationFrame(() => {
+  // A hidden page gets no animation frames, but its title is visible.
+  (document.hidden ? setTimeout : requestAnimationFrame)(() => {
     rendering = false;
     listeners.forEach((listener) => listener());
   });
@@ -59,8 +66,12 @@ export const onChange = (listener) => listeners.add(listener);
 
 export const offChange = (listener) => listeners.delete(listener);
 
-/** Says something to whoever sits there. */
+let noticeTimer = 0;
+
+/** Shows a notice for a few seconds. */
 export function tell(text) {
+  clearTimeout(noticeTimer);
+  noticeTimer = text && setTimeout(() => tell(''), NOTICE_MILLIS);
   model.notice = text;
   changed();
 }
@@ -96,10 +107,13 @@ function takeState({ shards, nodes = model.status.nodes, figures, ...status }) {
     node.load = known ? Object.fromEntries(FIGURES.map((name) => [name, figures[name][index]])) : null;
   });
   model.status = { ...status, nodes };
+  model.disconnected = false;
+  model.updatedAt = Date.now();
   if (status.lastEntry < lastEntry()) model.history = [];
   if (status.lastEntry > lastEntry()) {
     readers.history.read();
     readers.operations.read();
+    readers.lostWrites.read();
   }
 }
 
@@ -108,7 +122,11 @@ const lastEntry = () => model.history.at(-1)?.sequence ?? 0;
 function takeHistory({ history }) {
   const last = lastEntry();
   const fresh = history.filter((entry) => entry.sequence > last);
-  if (fresh.length) model.history = [...model.history, ...fresh].slice(-HISTORY_KEPT);
+  if (!fresh.length) return;
+  // A former primary's report corrects the loss of its failover.
+  const corrections = new Map(fresh.filter(({ corrects }) => corrects).map(({ corrects, loss }) => [corrects, loss]));
+  const known = model.history.map((entry) => (corrections.has(entry.sequence) ? { ...entry, loss: corrections.get(entry.sequence) } : entry));
+  model.history = [...known, ...fresh].slice(-HISTORY_KEPT);
 }
 
 let silences = 0;
@@ -118,13 +136,18 @@ const others = () => model.status?.coordinators.filter(({ id, url }) => url && i
 /** What was asked with a token that has been replaced since says nothing. */
 function failed(failure, asked) {
   if (!(failure instanceof Refusal)) {
-    model.problem = 'This coordinator is not responding, so the data below may be outdated. Looking for another coordinator …';
+    model.disconnected = true;
     if (++silences >= SILENT_AFTER) leaveFor(others());
   } else if (failure.status === 401) {
     if (asked === token.get()) model.login = true;
   } else {
     model.problem = failure.message;
   }
+}
+
+function overdue() {
+  model.disconnected = true;
+  changed();
 }
 
 /** Reads something: in its rhythm, if it has one, and at once when there is news; never twice at the same time. */
@@ -147,6 +170,7 @@ class Reader {
     this.busy = true;
     this.again = false;
     const asked = token.get();
+    const watch = this === readers.status && setTimeout(overdue, OVERDUE_MILLIS);
     try {
       this.take(await get(this.path()));
       model.problem = '';
@@ -155,6 +179,7 @@ class Reader {
     } catch (failure) {
       failed(failure, asked);
     }
+    clearTimeout(watch);
     this.busy = false;
     const ended = performance.now();
     this.restUntil = ended + Math.min(LONGEST_REST_MILLIS, REST * (ended - began));
@@ -165,9 +190,9 @@ class Reader {
     else if (pause) this.timer = setTimeout(() => this.look(), pause);
   }
 
-  /** Nobody looks at a hidden page. */
+  /** A hidden page shows only its title. */
   look() {
-    if (!document.hidden) this.read();
+    if (!document.hidden || this === readers.status) this.read();
   }
 }
 
@@ -179,6 +204,7 @@ const readers = {
   operations: new Reader(() => '/v1/operations', (reply) => (model.operations = reply.operations), () => moving() && LIVE_MILLIS),
   history: new Reader(() => `/v1/history?since=${lastEntry()}&limit=${HISTORY_KEPT}`, takeHistory, () => false),
   trends: new Reader(() => '/v1/trends', (reply) => (model.trends = reply), () => RARE_MILLIS),
+  lostWrites: new Reader(() => '/v1/lost-writes', (reply) => (model.lostWrites = reply.records), () => model.lostWrites.some(({ reviewed }) => !reviewed) && CALM_MILLIS),
   placement: new Reader(() => '/v1/placement', (reply) => (model.losses = reply.losses), () => false),
 };
 
@@ -208,6 +234,7 @@ export async function start() {
     },
     connected: (yes) => {
       model.streaming = yes;
+      readers.status.read();
       changed();
     },
     gone: () => leaveFor(others()),

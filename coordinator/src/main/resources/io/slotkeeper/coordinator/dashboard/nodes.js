@@ -18,7 +18,14 @@ const choices = (shard, node, known) => [
   ['Run a failure drill …', () => drill(known)],
 ];
 
-const lag = ({ lagBytes }) => (lagBytes < 0 ? 'lag unknown' : lagBytes === 0 ? 'in sync' : `${bytes(lagBytes)} behind`);
+const speaks = (node) => node?.agentAlive && node.process === 'up';
+
+/** The lag behind a silent primary is only the last one that was seen. */
+function lag({ shard, lagBytes }) {
+  const primary = model.nodes.get(model.shards.find(({ id }) => id === shard)?.primary.id);
+  if (lagBytes < 0 || !speaks(primary)) return 'lag unknown';
+  return lagBytes === 0 ? 'in sync' : `${bytes(lagBytes)} behind`;
+}
 
 const priority = (node) => (node?.priority ?? DEFAULT_PRIORITY) !== DEFAULT_PRIORITY && `priority ${node.priority}`;
 
@@ -80,13 +87,12 @@ export function Node({ shard, node }) {
   // Priority 0 already explains why a replica is not in the in-sync set.
   const outside = !primary && shard.inSync?.includes(node.id) === false && known?.priority !== 0;
   const note = [known?.note, outside && 'outside the in-sync set', ...strains(known?.load)].filter(Boolean).join(', ');
-  // What a node had to do before it fell silent says nothing.
-  const speaks = known?.agentAlive && known.process === 'up';
   return h('li', { class: 'node' },
     h('span', { class: primary ? 'role primary' : 'role' }, primary ? 'Primary' : 'Replica'),
     h('span', { class: 'who' }, known ? h(Name, { agent: known.agent }) : h('b', { class: 'name' }, node.id.slice(0, 8)), ' ', h('span', { class: 'quiet' }, `${node.host}:${node.port}`)),
     h('span', { class: 'quiet zone' }, [node.zone && `zone ${node.zone}`, priority(known)].filter(Boolean).join(', ')),
-    speaks && h(Figures, { node: known, primary }),
+    // The figures of a silent node are outdated.
+    speaks(known) && h(Figures, { node: known, primary }),
     known && managed(shard) && h(Menu, { label: '⋯', name: `Actions for ${known.agent}`, items: () => choices(shard, node, known) }),
     note && h('span', { class: 'finding note' }, note));
 }

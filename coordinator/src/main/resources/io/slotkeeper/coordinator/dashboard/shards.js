@@ -1,7 +1,7 @@
 // Shards with their nodes: how they are, what they have to do, what is wrong with them, and what can be done.
 
 import { Component, h } from './preact.js';
-import { counted, duration, size, sum } from './format.js';
+import { counted, duration, ranges, size, sum } from './format.js';
 import { show } from './dialog.js';
 import { advice, Button, Menu } from './menu.js';
 import { managed, model, standalone, unit, unitTitle } from './model.js';
@@ -16,6 +16,7 @@ const FEW = 30;
 const GROUP = 5;
 /** So many addresses are enough for a client to begin with. */
 const SOME = 5;
+const SOME_RANGES = 3;
 /** Figures change all the time, and nobody can read what jumps about. */
 const SORTED_FOR_MILLIS = 15_000;
 
@@ -69,7 +70,7 @@ function Card({ shard, index }) {
       !standalone() && h('span', { class: 'swatch', style: { background: colour(index) } }),
       h('h3', null, shard.id),
       h('span', { class: `badge ${mood}` }, word),
-      !standalone() && h('span', { class: 'quiet' }, counted(size(shard.slots), 'slot')),
+      !standalone() && h('span', { class: 'quiet', title: ranges(shard.slots) }, counted(size(shard.slots), 'slot'), shard.slots.length > 0 && `: ${ranges(shard.slots.slice(0, SOME_RANGES))}${shard.slots.length > SOME_RANGES ? ' …' : ''}`),
       state?.leaseMillis > 0 && managed(shard) && model.status.phase !== 'observing' && h('span', { class: 'quiet', title: leaseText(state) }, `lease ${duration(state.leaseMillis)}`),
       shard.acks > 0 && h('span', { class: shard.inSync.length < shard.acks ? 'badge bad' : 'quiet', title: `A write is confirmed when WAIT ${shard.acks} returns at least ${shard.acks}.` }, `acks ${shard.acks}, ${shard.inSync.length} in sync`),
       paused && h('span', { class: 'badge busy' }, 'failovers paused'),

@@ -75,6 +75,7 @@ function Found({ found }) {
   return h('span', null,
     found.key !== undefined && ['Key ', h('b', null, found.key), ' is in '], `${found.key === undefined ? 'Slot' : 'slot'} `, h('b', null, found.slot),
     ' of ', h('b', null, owner.id), `, primary ${model.nodes.get(owner.primary.id)?.agent ?? ''} ${owner.primary.host}:${owner.primary.port}. ${holds} `,
+    found.asKey && [h('button', { class: 'small', onClick: found.asKey }, 'Find the key of that name'), ' '],
     model.shards.length > 1 && h(Button, { class: 'small', label: 'Move slot …', act: () => moveSlots({ slots: String(found.slot), shard: model.shards.find(({ id }) => id !== owner.id).id }) }));
 }
 
@@ -106,20 +107,25 @@ export class Slots extends Component {
     draw(this.canvas.current, model.shards, model.migrations, this.state.at);
   }
 
-  async look(slot, key) {
-    this.setState({ at: slot, found: { slot, key } });
+  async look(slot, key, asKey) {
+    this.setState({ at: slot, found: { slot, key, asKey } });
     try {
       const content = await get(`/v1/slots/${slot}/content`);
-      if (this.state.at === slot) this.setState({ found: { slot, key, content } });
+      if (this.state.at === slot) this.setState({ found: { slot, key, asKey, content } });
     } catch (refusal) {
       if (this.state.at === slot) this.setState({ found: { refusal: refusal.message } });
     }
   }
 
-  async search(event) {
+  /** A number may be a slot or a key, so the result offers the other reading. */
+  search(event) {
     event.preventDefault();
-    const key = new FormData(event.target).get('key');
-    if (!key) return;
+    const text = new FormData(event.target).get('key');
+    if (/^[0-9]+$/.test(text) && Number(text) < SLOTS) this.look(Number(text), undefined, () => this.findKey(text));
+    else if (text) this.findKey(text);
+  }
+
+  async findKey(key) {
     try {
       this.look((await get(`/v1/keys/${encodeURIComponent(key)}`)).slot, key);
     } catch (refusal) {
@@ -150,7 +156,7 @@ export class Slots extends Component {
         h('h2', { id: 'slots' }, 'Slots'),
         moving > 0 && h('span', { class: 'badge busy' }, `Migrating ${counted(moving, 'slot')}: ${migrations.slice(0, 3).map((m) => `${ranges(m.slots).slice(0, 30)} from ${m.from} to ${m.to}`).join('; ')}${migrations.length > 3 ? ' …' : ''}`),
         h('form', { class: 'find', onSubmit: (event) => this.search(event) },
-          h('input', { name: 'key', 'aria-label': 'Find a key', placeholder: 'Find a key', autocomplete: 'off', spellcheck: false }),
+          h('input', { name: 'key', 'aria-label': 'Find a key or slot', placeholder: 'Find a key or slot', autocomplete: 'off', spellcheck: false }),
           h('button', null, 'Find'))),
       h('canvas', {
         class: 'band', ref: this.canvas, tabIndex: 0, role: 'slider', 'aria-label': 'Slot', 'aria-valuemin': 0, 'aria-valuemax': SLOTS - 1,

@@ -127,6 +127,7 @@ class DashboardDialogsTest {
         soon().untilAsserted(() -> browser.press("dialog", "Pause"));
         awaitDialog("It is paused.");
         assertThat(api.operations.maintenanceRequests)
+                .filteredOn(MaintenanceRequest.Pause.class::isInstance)
                 .containsExactly(new MaintenanceRequest.Pause("", 300_000, "new <b>kernel</b>"));
         browser.type(Browser.ESCAPE);
         soon().until(() -> browser.one(".state").getText().contains("paused for another 5 min: new <b>kernel</b>"));

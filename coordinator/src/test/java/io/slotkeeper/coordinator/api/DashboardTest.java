@@ -124,6 +124,41 @@ class DashboardTest {
     }
 
     @Test
+    void anAnonymousReaderCanLogInAndAMalformedTokenIsRefused() throws IOException {
+        needsABrowser();
+        Path tokens = Files.writeString(dir.resolve("tokens"), "admin 0123456789abcdefADMIN\nread *\n");
+        try (RunningApi api = new RunningApi(new AccessOptions(Optional.of(tokens), Optional.empty()))) {
+            api.operations.form(3);
+            try (Browser browser = Browser.open(api.uri("/").toString())) {
+                soon().until(() -> browser.text().contains("read only"));
+                browser.press(".top", "Log in");
+                soon().until(() -> browser.text().contains("Changes require"));
+
+                browser.one("input[name=token]").sendKeys("“0123456789abcdefADMIN”\n");
+                soon().until(() -> browser.text().contains("The token is not valid"));
+                browser.one("input[name=token]").sendKeys("0123456789abcdefADMIN\n");
+
+                soon().untilAsserted(() -> assertThat(browser.text()).contains("Log out").doesNotContain("read only"));
+            }
+        }
+    }
+
+    @Test
+    void aPageWithoutItsCoordinatorSaysSoAndDimsItsFigures() {
+        needsABrowser();
+        try (Browser browser = Browser.open("about:blank")) {
+            try (RunningApi api = RunningApi.formed()) {
+                browser.run("location.href = '" + api.uri("/") + "'");
+                soon().until(() -> browser.text().contains("Shards (3)"));
+            }
+
+            soon().until(() -> browser.one(".top").getText().contains("disconnected, last update"));
+            assertThat((String) browser.run("return document.title")).startsWith("disconnected");
+            assertThat(browser.all("main.outdated")).hasSize(1);
+        }
+    }
+
+    @Test
     void userTextIsNeverRenderedAsMarkup() {
         needsABrowser();
         String markup = "<img src=x onerror=\"document.title='hacked'\"><b>bold</b>";
@@ -132,7 +167,7 @@ class DashboardTest {
             try (Browser browser = Browser.open(api.uri("/").toString())) {
                 soon().until(() -> browser.text().contains(markup));
                 assertThat(browser.all(".history img, .history b b")).isEmpty();
-                assertThat(browser.run("return document.title")).isEqualTo("01234567 · Slotkeeper");
+                soon().untilAsserted(() -> assertThat(browser.run("return document.title")).isEqualTo("01234567 · Slotkeeper"));
             }
         }
     }
@@ -147,6 +182,13 @@ class DashboardTest {
             soon().until(() -> browser.one(".found").getText().contains("The slot holds 3 keys, 300 B"));
             browser.one("input[name=key]").sendKeys("foo\n");
             soon().until(() -> browser.one(".found").getText().startsWith("Key foo is in slot 12182 of s3"));
+
+            browser.one("input[name=key]").clear();
+            browser.one("input[name=key]").sendKeys("5000\n");
+            soon().until(() -> browser.one(".found").getText().startsWith("Slot 5000 of s1"));
+            browser.press(".found", "Find the key of that name");
+            soon().until(() -> browser.one(".found").getText().startsWith("Key 5000 is in slot"));
+            assertThat(browser.one("[aria-label='Shard s1'] header").getText()).contains("slots: 0-546");
         }
     }
 

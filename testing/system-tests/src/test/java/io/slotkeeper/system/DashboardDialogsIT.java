@@ -44,7 +44,7 @@ class DashboardDialogsIT {
         String second = cluster.replicas("s1").get(0);
         choose(browser, SHARD_MENU, "Fail over");
         soon().until(() -> browser.one("dialog").getText().contains(second + " becomes the primary of s1"));
-        assertThat(browser.one("dialog .plan").getText()).contains("Estimated loss: ");
+        assertThat(browser.one("dialog .plan").getText()).contains("last heartbeat");
         assertThat(confirm(browser, "Fail over")).contains(second + " is now the primary");
 
         choose(browser, NODE_MENU + second, "Drain");

@@ -88,7 +88,7 @@ class DashboardIT {
                         .path("sequence")
                         .asLong();
                 soon().until(() -> !browser.all("#entry-" + entry + " .phases").isEmpty());
-                assertThat(browser.one("#entry-" + entry).getText()).contains("critical", "estimated loss: ");
+                assertThat(browser.one("#entry-" + entry).getText()).contains("critical", "lost writes: ", " in total");
             }
         }
     }

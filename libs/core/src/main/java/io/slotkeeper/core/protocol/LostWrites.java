@@ -1,5 +1,7 @@
 package io.slotkeeper.core.protocol;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import java.util.Base64;
 import java.util.List;
@@ -25,7 +27,12 @@ public record LostWrites(
         long cut,
         Successor successor,
         boolean reviewed) {
+    public static final String NONE = "none";
+    public static final String UNKNOWN = "unknown";
+
     private static final int FORMAT = 1;
+    private static final String INCOMPLETE = " The record is incomplete: ";
+    private static final Pattern COUNTS = Pattern.compile("([0-9]+) writes? to [0-9]+ keys? (may|was|were) not");
 
     /**
      * The promoted node.
@@ -50,7 +57,20 @@ public record LostWrites(
         String verb = writes == 1 ? " was" : " were";
         return counts + (exact ? verb + " not" : " may not have been") + " replicated; saved as " + id + "."
                 + (exact ? "" : " The primary may have newer values.")
-                + (gaps.isEmpty() ? "" : " The record is incomplete: " + String.join("; ", gaps) + ".");
+                + (gaps.isEmpty() ? "" : INCOMPLETE + String.join("; ", gaps) + ".");
+    }
+
+    /** Returns what a text with a {@link #describe description} proves about the number of lost writes. */
+    public static String amountIn(String text) {
+        Matcher counts = COUNTS.matcher(text);
+        if (!counts.find()) {
+            return UNKNOWN;
+        }
+        boolean complete = !text.contains(INCOMPLETE);
+        if (counts.group(2).equals("may")) {
+            return complete ? "at most " + counts.group(1) : UNKNOWN;
+        }
+        return (complete ? "" : "at least ") + counts.group(1);
     }
 
     /** Returns the encoding for heartbeats and files. */
