@@ -103,8 +103,10 @@ public final class ApiJson {
         });
         json.put(
                 "serverVersion",
-                status.reportedState()
-                        .map(nodeState -> nodeState.serverVersion())
+                status.release()
+                        .filter(release -> release.valkey())
+                        .map(valkey -> valkey.major() + "." + valkey.minor() + "." + valkey.patch())
+                        .or(() -> status.reportedState().map(nodeState -> nodeState.serverVersion()))
                         .orElse(null));
         json.put(
                 "offset",

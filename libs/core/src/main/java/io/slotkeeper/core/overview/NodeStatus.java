@@ -1,5 +1,6 @@
 package io.slotkeeper.core.overview;
 
+import io.slotkeeper.core.protocol.ServerRelease;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.NodeCondition;
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param groupReport what the agent reports about the node's group and its Sentinels; absent in cluster mode
  * @param priority the promotion priority. A lower number is preferred, and 0 means never automatically
  * @param removed the operator has removed this spare from its shard, so it is used again only by a request that names it
+ * @param release the server's product and own version, which Valkey does not give in its reported state
  */
 public record NodeStatus(
         String agent,
@@ -43,7 +45,8 @@ public record NodeStatus(
         String note,
         Optional<GroupReport> groupReport,
         int priority,
-        boolean removed) {
+        boolean removed,
+        Optional<ServerRelease> release) {
     /** Creates the status of a node in cluster mode that has the default priority. */
     public NodeStatus(
             String agent,
@@ -73,7 +76,8 @@ public record NodeStatus(
                 note,
                 Optional.empty(),
                 NodeCondition.DEFAULT_PRIORITY,
-                false);
+                false,
+                Optional.empty());
     }
 
     /** Creates the status of a node that has the default priority. */
@@ -106,7 +110,8 @@ public record NodeStatus(
                 note,
                 groupReport,
                 NodeCondition.DEFAULT_PRIORITY,
-                false);
+                false,
+                Optional.empty());
     }
 
     /** Returns the node's group: the one in the map, or else the one that its agent names. Empty in cluster mode. */

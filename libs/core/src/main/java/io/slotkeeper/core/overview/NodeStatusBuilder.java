@@ -89,7 +89,8 @@ final class NodeStatusBuilder {
                 note(observed, process, problem),
                 context.groupOf(node),
                 context.eligibility().isStandby(observed) ? 0 : observed.priority(),
-                isRemoved(node.id()));
+                isRemoved(node.id()),
+                observed.release());
     }
 
     /**
@@ -125,7 +126,8 @@ final class NodeStatusBuilder {
                         .flatMap(Heartbeat::group)
                         .filter(group -> problem != NodeProblem.CLUSTER_DISABLED),
                 NodeCondition.DEFAULT_PRIORITY,
-                false);
+                false,
+                Optional.empty());
     }
 
     private String note(ObservedNode observed, ProcessState process, NodeProblem problem) {
