@@ -9,6 +9,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionFactory;
 import redis.clients.jedis.HostAndPort;
@@ -37,6 +39,8 @@ final class NodeConnectionFactory extends ConnectionFactory {
 
     /** The period after a demotion in which the node may close connections. It normally does so after 250 ms. */
     private static final long CLOSING_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeConnectionFactory.class);
 
     private final HostAndPort address;
     private final JedisClientConfig config;
@@ -82,6 +86,17 @@ final class NodeConnectionFactory extends ConnectionFactory {
         if (pooled instanceof CheckedConnection connection && connection.openAtNanos - trustedFromNanos < 0) {
             connection.check();
         }
+    }
+
+    /** A TLS socket waits for its peer when it is closed, up to the read timeout. That must not block the thread that delivers maps. */
+    @Override
+    public void destroyObject(PooledObject<Connection> pooled) throws Exception {
+        try {
+            pooled.getObject().setSoTimeout(1);
+        } catch (JedisConnectionException alreadyClosed) {
+            LOG.trace("A connection to {} is closed already", address, alreadyClosed);
+        }
+        super.destroyObject(pooled);
     }
 
     /** Throws if the node is suspect, so that callers stop waiting for it. */

@@ -91,6 +91,11 @@ final class NodePool extends ConnectionPool {
         BACKGROUND.execute(this::close);
     }
 
+    /** Closes the idle connections of one of Jedis's own pools in the background, because TLS sockets wait for a hung node. */
+    static void clearLater(ConnectionPool pool) {
+        BACKGROUND.execute(pool::clear);
+    }
+
     /**
      * Borrows a connection. If the node has left the map, throws a connection exception, so that the caller looks up
      * the slot's owner again.

@@ -376,6 +376,6 @@ final class SlotMapConnectionProvider extends ClusterConnectionProvider {
      */
     void dropIdle(HostAndPort address) {
         existingPool(address).ifPresent(NodePool::clear);
-        Optional.ofNullable(cache.getNode(address)).ifPresent(ConnectionPool::clear);
+        Optional.ofNullable(cache.getNode(address)).ifPresent(NodePool::clearLater);
     }
 }
