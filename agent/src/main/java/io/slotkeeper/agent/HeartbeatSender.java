@@ -4,6 +4,7 @@ import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ServerProcess;
+import io.slotkeeper.agent.process.StartFailureWatch;
 import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.PeriodicTimer;
@@ -25,6 +26,7 @@ import io.slotkeeper.core.protocol.ServerRelease;
 import io.slotkeeper.core.protocol.ShardSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +52,7 @@ final class HeartbeatSender {
     private Optional<NodeState> lastSentState = Optional.empty();
     private final HeartbeatPacer schedule;
     private final LeaseGuard guard;
+    private final StartFailureWatch startFailure;
     private Optional<PeriodicTimer> ticker = Optional.empty();
     private Optional<PeriodicTimer> outsideReload = Optional.empty();
     private final SoleProcess soleProcess = new SoleProcess();
@@ -85,6 +88,7 @@ final class HeartbeatSender {
         this.reporter = reporter;
         this.schedule = new HeartbeatPacer(options.timing().heartbeat().toMillis());
         this.guard = guard;
+        this.startFailure = new StartFailureWatch(vertx);
         this.onSent = onSent;
     }
 
@@ -153,6 +157,10 @@ final class HeartbeatSender {
     }
 
     private void probeAndSend() {
+        startFailure.check(
+                node.state().process(),
+                node.server().filter(known -> !known.logFile().isEmpty()).map(known -> Path.of(known.directory())
+                        .resolve(known.logFile())));
         Future<Void> answered = node.tick();
         schedule.probeTimeoutMillis(System.nanoTime()).ifPresent(millis -> {
             long timer = vertx.setTimer(millis, unanswered -> report());
@@ -208,14 +216,23 @@ final class HeartbeatSender {
                 .map(guard.decisions()::addTimers)
                 .map(this::withKnownNodes)
                 .or(() -> condition);
+        Optional<NodeCondition> withCause = startFailure
+                .cause()
+                .map(cause -> current.orElseGet(base).withStartFailure(cause))
+                .or(() -> current);
         return loss == ContactLoss.NONE
-                ? current
-                : Optional.of(current.orElseGet(base).withContactLoss(loss));
+                ? withCause
+                : Optional.of(withCause.orElseGet(base).withContactLoss(loss));
     }
 
     private NodeCondition withKnownNodes(NodeCondition facts) {
         return node.clusterNodes()
-                .map(nodes -> facts.withKnownNodes(nodes.knownNodesDigest()))
+                .map(nodes -> {
+                    NodeCondition known = facts.withKnownNodes(nodes.knownNodesDigest());
+                    return nodes.ownerAddressesDigest()
+                            .map(known::withOwnerAddresses)
+                            .orElse(known);
+                })
                 .orElse(facts);
     }
 

@@ -29,6 +29,7 @@ import io.slotkeeper.coordinator.group.GroupReconfigurer;
 import io.slotkeeper.coordinator.group.GroupView;
 import io.slotkeeper.coordinator.group.KnownSeeds;
 import io.slotkeeper.coordinator.group.PeerAddresses;
+import io.slotkeeper.coordinator.group.PresenceRecorder;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.notify.Notifications;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
@@ -237,6 +238,7 @@ public final class Coordinator {
                     parts.add(api::close);
                     PeerAddresses peerAddresses = view.start(bus, consensus, httpPort());
                     parts.addImmediate(peerAddresses::stop);
+                    recordPresence(vertx);
                     return busApi.start();
                 })
                 .compose(v -> startBridge(vertx, publisher))
@@ -247,6 +249,13 @@ public final class Coordinator {
                         access.isEncrypted() ? "https" : "http",
                         options.host(),
                         httpPort()));
+    }
+
+    private void recordPresence(Vertx vertx) {
+        PresenceRecorder recorder = new PresenceRecorder(control::submit);
+        long timer = vertx.setPeriodic(
+                PresenceRecorder.INTERVAL_MILLIS, due -> recorder.check(view.members(), control.isLeader()));
+        parts.addImmediate(() -> vertx.cancelTimer(timer));
     }
 
     private MemberStates trackMembers(ClusterBus bus, ConsensusLog consensus) {

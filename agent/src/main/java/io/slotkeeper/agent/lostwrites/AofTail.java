@@ -1,27 +1,27 @@
 package io.slotkeeper.agent.lostwrites;
 
-import java.util.Set;
-import java.nio.file.StandardOpenOption;
-import java.io.InputStream;
-import java.io.EOFException;
-import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.history.AofReader;
+import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.ProcessFiles;
 import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.resp.CommandStream;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Copies the end of the AOF of a primary that has restarted. All methods block. */
 final class AofTail {
@@ -99,7 +99,10 @@ final class AofTail {
                     break;
                 }
                 boolean continues = deletes > 0 || FRAMES.contains(next.get().name());
-                seen = new Scan(commands.position(), seen.deletions() + deletes, continues ? seen.deletionsAtEnd() + deletes : 0);
+                seen = new Scan(
+                        commands.position(),
+                        seen.deletions() + deletes,
+                        continues ? seen.deletionsAtEnd() + deletes : 0);
             }
             return seen;
         } catch (EOFException cutCommand) {

@@ -1,15 +1,15 @@
 package io.slotkeeper.agent.lostwrites;
 
-import java.util.regex.MatchResult;
-import java.io.ByteArrayInputStream;
-import io.slotkeeper.resp.CommandStream;
 import io.slotkeeper.agent.node.InfoReply;
+import io.slotkeeper.resp.CommandStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Copies the part of a fenced primary's backlog that a replica has not acknowledged. All methods block. */

@@ -56,7 +56,8 @@ final class ValueReader {
     /** Passes on the values that can be read, and returns whether the node still has its own data. */
     boolean read(List<DatabaseKey> keys, Sink sink) throws IOException {
         // An exact size takes time in proportion to the elements, so a sample first rules out the huge keys.
-        List<Key> measured = measure(measure(keys, SAMPLED).stream().map(Key::key).toList(), EXACT);
+        List<Key> measured =
+                measure(measure(keys, SAMPLED).stream().map(Key::key).toList(), EXACT);
         List<Key> group = new ArrayList<>();
         long groupBytes = 0;
         for (Key key : measured) {
@@ -79,7 +80,10 @@ final class ValueReader {
         for (DatabaseKey key : keys) {
             queries.add(select(key));
             queries.add(Request.of("TYPE").arg(key.bytes()));
-            queries.add(NodeRequests.of("MEMORY", "USAGE").arg(key.bytes()).arg("SAMPLES").arg(samples));
+            queries.add(NodeRequests.of("MEMORY", "USAGE")
+                    .arg(key.bytes())
+                    .arg("SAMPLES")
+                    .arg(samples));
         }
         List<NodeReply> replies = node.run(queries);
         List<Key> small = new ArrayList<>();

@@ -88,6 +88,16 @@ public record ClusterNodesReply(List<ClusterNodeLine> lines) {
                 .toList());
     }
 
+    /** Returns a digest of the hosts of all slot owners; empty for a single node, which never learns its own. */
+    public Optional<Long> ownerAddressesDigest() {
+        Map<NodeId, String> hosts = lines.stream()
+                .filter(line -> !line.slots().isEmpty())
+                .collect(Collectors.toMap(ClusterNodeLine::id, ClusterNodeLine::host));
+        return lines.size() == 1 && myself().host().isEmpty()
+                ? Optional.empty()
+                : Optional.of(ViewDigest.ofHosts(hosts));
+    }
+
     /** Returns the conditions that should be temporary: IMPORTING or MIGRATING slots, and unreachable nodes. */
     public TopologyAnomalies anomalies() {
         return new TopologyAnomalies(

@@ -28,7 +28,6 @@ public record OrderlyExits(String current, List<String> predecessors) {
     private static final String STARTS = "orderly-starts";
     private static final int TAIL_BYTES = 1 << 20;
     private static final int MAX_PROCESSES = 8;
-    private static final Pattern START = Pattern.compile("oO0OoO0OoO0Oo \\w+ is starting");
     private static final String SHUTDOWN = "User requested shutdown";
     private static final String EXIT = "is now ready to exit";
 
@@ -65,7 +64,7 @@ public record OrderlyExits(String current, List<String> predecessors) {
 
     /** Containers reuse PIDs, so a PID does not count if the last process that crashed had it too. */
     static List<String> ofLog(String log, boolean fromAof) {
-        String[] runs = START.split(log, -1);
+        String[] runs = ServerLog.START.split(log, -1);
         List<String> orderly = new ArrayList<>();
         for (int i = runs.length - 2; i >= 0; i--) {
             Optional<String> pid = orderlyExit(runs[i], fromAof);

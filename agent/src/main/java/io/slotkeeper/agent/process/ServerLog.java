@@ -6,9 +6,13 @@ import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** Reads the log of a server. */
 final class ServerLog {
+    /** Matches the first message of each process. */
+    static final Pattern START = Pattern.compile("oO0OoO0OoO0Oo \\w+ is starting");
+
     private ServerLog() {}
 
     /**
@@ -20,6 +24,10 @@ final class ServerLog {
         Path log = logFile.isEmpty()
                 ? process.standardOutput()
                 : process.resolve(Path.of(directory).resolve(logFile).toString());
+        return tail(log, maxBytes);
+    }
+
+    static String tail(Path log, int maxBytes) throws IOException {
         if (!Files.isRegularFile(log)) {
             return "";
         }

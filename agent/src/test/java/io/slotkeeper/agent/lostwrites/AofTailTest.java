@@ -50,7 +50,8 @@ class AofTailTest {
     void onlyTheDeletionsOfTheRestartedProcessAreRemoved() throws IOException {
         String delete = "*2\r\n$3\r\nDEL\r\n$1\r\na\r\n";
         String select = "*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n";
-        Path file = Files.writeString(directory.resolve("commands"), delete + WRITE + delete + select + delete + delete);
+        Path file =
+                Files.writeString(directory.resolve("commands"), delete + WRITE + delete + select + delete + delete);
 
         AofTail.removeLastDeletions(file, 2);
         assertThat(Files.readString(file)).isEqualTo(delete + WRITE + delete + select);

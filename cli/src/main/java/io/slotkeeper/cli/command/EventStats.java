@@ -1,12 +1,12 @@
 package io.slotkeeper.cli.command;
 
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Formats the stats of a history event. Phase durations come first, in the order in which the phases run. */
 final class EventStats {

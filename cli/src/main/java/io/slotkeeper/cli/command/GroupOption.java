@@ -26,6 +26,8 @@ final class GroupOption {
 
     /** Returns the path of a query, with the group. */
     String path(String path) {
-        return group == null ? path : path + (path.contains("?") ? "&" : "?") + "group=" + URLEncoder.encode(group, StandardCharsets.UTF_8);
+        return group == null
+                ? path
+                : path + (path.contains("?") ? "&" : "?") + "group=" + URLEncoder.encode(group, StandardCharsets.UTF_8);
     }
 }

@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.command;
 
-import picocli.CommandLine.Mixin;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code slotkeeper history}. */

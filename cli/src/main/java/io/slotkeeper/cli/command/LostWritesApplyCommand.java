@@ -28,7 +28,8 @@ import picocli.CommandLine.ParameterException;
 /** {@code slotkeeper lost-writes apply}. */
 @Command(
         name = "lost-writes apply",
-        description = "Compares a record of lost writes with the current keys. Writes only with --overwrite or --prefix.")
+        description =
+                "Compares a record of lost writes with the current keys. Writes only with --overwrite or --prefix.")
 public final class LostWritesApplyCommand extends LostWritesCommand {
     @Mixin
     Match match;
@@ -36,13 +37,15 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
     @Option(
             names = "--overwrite",
             paramLabel = "PATTERN",
-            description = "Gives the keys that match their saved state, and gives up whatever happened to them since. Repeatable.")
+            description =
+                    "Gives the keys that match their saved state, and gives up whatever happened to them since. Repeatable.")
     List<String> overwrite = List.of();
 
     @Option(
             names = "--prefix",
             paramLabel = "TEXT",
-            description = "Copies the other saved values to new keys whose names begin with this text. Replaces no key.")
+            description =
+                    "Copies the other saved values to new keys whose names begin with this text. Replaces no key.")
     String prefix;
 
     @Option(names = "--dry-run", fallbackValue = "true", description = "Only shows what would be written.")
@@ -77,7 +80,8 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
                                 + " --prefix lost:` copies the saved values to new keys. " + apply
                                 + " --overwrite PATTERN` replaces the keys that match.");
             }
-            terminal.message("`slotkeeper lost-writes discard " + record.id() + "` deletes the record when you are done.");
+            terminal.message(
+                    "`slotkeeper lost-writes discard " + record.id() + "` deletes the record when you are done.");
         } else if (!dryRun && match.pattern == null) {
             client.post(LostWritesRecord.PATH + "/" + record.id() + "/review", "{}", ELECTION_ALLOWANCE);
         }
@@ -88,9 +92,9 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
                 .anyMatch(shard -> Json.text(shard.path("mode")).equals("standalone"));
         DataSet target = DataSet.select(client, Optional.of(record.shard()).filter(name -> group));
         ApplyPlan.Request request = new ApplyPlan.Request(
-                match.keys(),
-                matching(overwrite),
-                Optional.ofNullable(prefix).map(text -> DatabaseKey.of(0, text.getBytes(StandardCharsets.UTF_8)).name()));
+                match.keys(), matching(overwrite), Optional.ofNullable(prefix).map(text -> DatabaseKey.of(
+                                0, text.getBytes(StandardCharsets.UTF_8))
+                        .name()));
         try (Reapplier reapplier = new Reapplier(record, request, target.map(), tls.access(login))) {
             ApplyPlan plan = reapplier.plan();
             if (!dryRun && !yes && !plan.steps(Action.OVERWRITE, Action.COPY).isEmpty()) {
@@ -114,8 +118,10 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
     }
 
     private static String counts(ApplyPlan plan, boolean planned) {
-        return "Keys " + (planned ? "to restore: " : "restored: ") + plan.steps(Action.OVERWRITE).size()
-                + (planned ? "; to copy: " : "; copied: ") + plan.steps(Action.COPY).size()
+        return "Keys " + (planned ? "to restore: " : "restored: ")
+                + plan.steps(Action.OVERWRITE).size()
+                + (planned ? "; to copy: " : "; copied: ")
+                + plan.steps(Action.COPY).size()
                 + "; already in place: " + plan.steps(Action.UNCHANGED).size()
                 + "; left alone: " + plan.steps(Action.LEAVE, Action.REFUSE).size() + ".";
     }
@@ -126,13 +132,14 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
                 "restored", result.steps(Action.OVERWRITE).size(),
                 "copied", result.steps(Action.COPY).size(),
                 "unchanged", result.steps(Action.UNCHANGED).size(),
-                "conflicts", shown.stream()
-                        .map(step -> new TreeMap<>(Map.of(
-                                "key", QuotedText.of(step.key()),
-                                "reason", reason(step),
-                                "saved", describe(record, step.key()),
-                                "current", QuotedText.of(current.getOrDefault(step.key(), "(absent)")))))
-                        .toList())));
+                "conflicts",
+                        shown.stream()
+                                .map(step -> new TreeMap<>(Map.of(
+                                        "key", QuotedText.of(step.key()),
+                                        "reason", reason(step),
+                                        "saved", describe(record, step.key()),
+                                        "current", QuotedText.of(current.getOrDefault(step.key(), "(absent)")))))
+                                .toList())));
     }
 
     private static String reason(Step step) {

@@ -69,7 +69,8 @@ abstract class LostWritesCommand extends ClientCommand {
     abstract void run(CoordinatorClient client, Terminal terminal, JsonNode summary) throws IOException;
 
     static String describe(LostWritesRecord record, DatabaseKey key) {
-        return Optional.ofNullable(record.values().get(key)).map(value -> value.dump().isEmpty()
+        return Optional.ofNullable(record.values().get(key))
+                .map(value -> value.dump().isEmpty()
                         ? "(deleted)"
                         : value.type() + " " + QuotedText.of(value.preview())
                                 + (value.expiresAtMillis() == 0

@@ -44,7 +44,8 @@ public final class LostWritesExportCommand extends LostWritesCommand {
             values(record, match.keys())
                     .forEach(value -> System.out.writeBytes(new RespWriter()
                             .command("SELECT", Integer.toString(value.key().database()))
-                            .command(LostWritesRecord.restoreCommand(value.key(), value.expiresAtMillis(), value.dump(), true))
+                            .command(LostWritesRecord.restoreCommand(
+                                    value.key(), value.expiresAtMillis(), value.dump(), true))
                             .toArray()));
         } else {
             writeJson(record, match.keys(), terminal.out());

@@ -1,15 +1,15 @@
 package io.slotkeeper.cli.command;
 
-import java.util.HashSet;
-import io.slotkeeper.resp.SavedEntry;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.resp.DatabaseKey;
+import io.slotkeeper.resp.SavedEntry;
 import io.slotkeeper.transfer.lostwrites.LostWritesRecord;
 import io.slotkeeper.transfer.lostwrites.QuotedText;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -36,13 +36,15 @@ public final class LostWritesShowCommand extends LostWritesCommand {
         Map<DatabaseKey, Set<String>> commands = new LinkedHashMap<>();
         Set<DatabaseKey> certain = new HashSet<>();
         for (SavedEntry.Write write : record.writes()) {
-            write.keys().stream().filter(selected).forEach(key -> commands.computeIfAbsent(key, any -> new LinkedHashSet<>())
+            write.keys().stream().filter(selected).forEach(key -> commands.computeIfAbsent(
+                            key, any -> new LinkedHashSet<>())
                     .add(write.command().name()));
             if (record.isCertainlyLost(write)) {
                 certain.addAll(write.keys());
             }
         }
-        commands.forEach((key, names) -> terminal.line(QuotedText.of(key) + "  [" + QuotedText.of(String.join(", ", names)) + "]  "
-                + describe(record, key) + (certain.contains(key) ? "" : "  (may be older than the primary's value)")));
+        commands.forEach((key, names) -> terminal.line(
+                QuotedText.of(key) + "  [" + QuotedText.of(String.join(", ", names)) + "]  " + describe(record, key)
+                        + (certain.contains(key) ? "" : "  (may be older than the primary's value)")));
     }
 }

@@ -17,7 +17,8 @@ public final class NodesView {
         Table table = table(answer);
         // A program that reads the output needs each node on one line.
         int width = terminal.ansi().enabled() ? Table.MAX_WIDTH : Integer.MAX_VALUE;
-        terminal.block(table.isEmpty() ? "No agent has registered a node yet.\n" : table.render(terminal.ansi(), width));
+        terminal.block(
+                table.isEmpty() ? "No agent has registered a node yet.\n" : table.render(terminal.ansi(), width));
     }
 
     /** Returns a table with one row per node, including nodes that have not joined the cluster yet. */

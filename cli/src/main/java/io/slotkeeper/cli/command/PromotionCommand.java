@@ -26,6 +26,13 @@ abstract class PromotionCommand extends ClientCommand {
     @Option(names = "--to-zone", paramLabel = "ZONE", description = "Zone of the replica to promote.")
     String toZone;
 
+    @Option(
+            names = "--epoch",
+            paramLabel = "N",
+            description =
+                    "Refuses the request if the shard has had a promotion since the dry run that showed this epoch.")
+    Long epoch;
+
     PromotionCommand(String kind) {
         this.kind = kind;
     }
@@ -53,6 +60,9 @@ abstract class PromotionCommand extends ClientCommand {
         if (toZone != null) {
             request.put("zone", toZone);
         }
+        if (epoch != null) {
+            request.put("epoch", epoch);
+        }
         addFields(request);
         String path = "/v1/shards/" + RestPaths.segment(shard) + "/" + kind;
         return client.post(path, Json.write(request), executionTimeout().plus(ELECTION_ALLOWANCE));
@@ -63,6 +73,9 @@ abstract class PromotionCommand extends ClientCommand {
         if (to != null && toZone != null) {
             throw new ParameterException(
                     spec.commandLine(), "--to and --to-zone cannot be combined. Use only one of them.");
+        }
+        if (epoch != null && toZone != null) {
+            throw new ParameterException(spec.commandLine(), "--epoch and --to-zone cannot be combined. Use --to.");
         }
         if (toZone != null && toZone.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--to-zone is empty. Name a zone.");
@@ -79,6 +92,10 @@ abstract class PromotionCommand extends ClientCommand {
                     Json.address(primary),
                     Json.shortId(primary),
                     Json.text(result.path("loss"))));
+            if (result.has("epoch")) {
+                terminal.line("To promote exactly this node, replace --dry-run with --to %s --epoch %s."
+                        .formatted(Json.text(primary.path("id")), Json.text(result.path("epoch"))));
+            }
             return;
         }
         StringBuilder text = new StringBuilder(String.format(

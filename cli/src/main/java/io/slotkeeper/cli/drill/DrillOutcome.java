@@ -68,7 +68,8 @@ record DrillOutcome(
         json.put("acknowledged", writes.acknowledged());
         json.put("lost", writes.lost());
         json.put("cause", reported.cause());
-        reported.lossBytes().ifPresent(bytes -> json.putAll(Map.of("reportedLossBytes", bytes, "reportedLoss", reported.loss())));
+        reported.lossBytes()
+                .ifPresent(bytes -> json.putAll(Map.of("reportedLossBytes", bytes, "reportedLoss", reported.loss())));
         json.put("healthyAfterMillis", recoveryMillis);
         json.put("ok", failure().isEmpty());
         failure().ifPresent(reason -> json.put("failure", reason));

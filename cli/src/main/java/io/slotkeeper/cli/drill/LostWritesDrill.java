@@ -1,6 +1,5 @@
 package io.slotkeeper.cli.drill;
 
-import io.slotkeeper.transfer.lostwrites.ApplyPlan;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
@@ -10,6 +9,7 @@ import io.slotkeeper.cli.redis.RedisCallException;
 import io.slotkeeper.cli.redis.RedisSession;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.resp.DatabaseKey;
+import io.slotkeeper.transfer.lostwrites.ApplyPlan;
 import io.slotkeeper.transfer.lostwrites.LostWritesRecord;
 import io.slotkeeper.transfer.lostwrites.Reapplier;
 import io.slotkeeper.transfer.node.DataSet;
@@ -69,9 +69,15 @@ final class LostWritesDrill {
         DataSet data = DataSet.select(client, Optional.of(target.shard()).filter(name -> target.standalone()));
         try {
             LostWritesRecord record = LostWritesRecord.download(client, summary);
-            ApplyPlan.Request own = new ApplyPlan.Request(LostWritesDrill::isOwn, LostWritesDrill::isOwn, Optional.empty());
-            try (Reapplier reapplier = new Reapplier(record, own, data.map(), new NodeAccess(access, Optional.empty(), false))) {
-                progress.accept("  Keys restored: " + reapplier.execute(reapplier.plan()).steps(ApplyPlan.Action.OVERWRITE).size()
+            ApplyPlan.Request own =
+                    new ApplyPlan.Request(LostWritesDrill::isOwn, LostWritesDrill::isOwn, Optional.empty());
+            try (Reapplier reapplier =
+                    new Reapplier(record, own, data.map(), new NodeAccess(access, Optional.empty(), false))) {
+                progress.accept("  Keys restored: "
+                        + reapplier
+                                .execute(reapplier.plan())
+                                .steps(ApplyPlan.Action.OVERWRITE)
+                                .size()
                         + ", as by `slotkeeper lost-writes apply " + record.id() + " --overwrite '" + DrillRun.PREFIX
                         + "*'`. See `slotkeeper lost-writes show " + record.id() + "`.");
             }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The settings of a coordinator, as parsed from its flags.
@@ -64,7 +65,7 @@ public record CoordinatorSettings(
     /**
      * The cluster to form, and its policies.
      *
-     * @param shards 1 to 500
+     * @param shards 1 to 500; empty if the operator has named no number
      * @param replicas replicas per shard, 0 to 5
      * @param grouping how nodes are grouped into shards
      * @param adopt whether to wait for a running cluster to be observed or adopted, instead of forming one
@@ -77,7 +78,7 @@ public record CoordinatorSettings(
      * @param backupMaxAge the age at which the newest good backup is overdue; 0 for never
      */
     public record ClusterSpec(
-            int shards,
+            OptionalInt shards,
             int replicas,
             Grouping grouping,
             boolean adopt,
@@ -87,7 +88,9 @@ public record CoordinatorSettings(
             DriftSettings drift,
             MigrationOptions migration,
             PreferenceSettings preference,
-            Duration backupMaxAge) {}
+            Duration backupMaxAge) {
+        public static final int DEFAULT_SHARDS = 3;
+    }
 
     /**
      * Where primaries should run.

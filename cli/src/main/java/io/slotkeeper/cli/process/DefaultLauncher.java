@@ -50,7 +50,9 @@ public final class DefaultLauncher implements ProcessLauncher {
 
     static CoordinatorOptions options(CoordinatorSettings settings) {
         CoordinatorSettings.ClusterSpec cluster = settings.cluster();
-        ControlOptions defaults = ControlOptions.of(new ClusterSettings(cluster.shards(), cluster.replicas()));
+        ControlOptions sized = ControlOptions.of(new ClusterSettings(
+                cluster.shards().orElse(CoordinatorSettings.ClusterSpec.DEFAULT_SHARDS), cluster.replicas()));
+        ControlOptions defaults = cluster.shards().isPresent() ? sized : sized.withAnyMode();
         ControlOptions control = defaults.withFailover(defaults.failover()
                         .withMinIntervalMillis(cluster.failoverMinInterval().toMillis())
                         .withPromotePartitioned(cluster.fencing().promotePartitioned())

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -186,7 +187,7 @@ public final class QuickstartCluster implements AutoCloseable {
                 directory.coordinator(id(index)),
                 Replacement.NEVER,
                 new CoordinatorSettings.ClusterSpec(
-                        topology.shards(),
+                        OptionalInt.of(topology.shards()),
                         topology.replicas(),
                         Grouping.SPREAD,
                         false,

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
@@ -116,10 +117,10 @@ public final class RunCoordinatorCommand extends ServerCommand {
     @Option(
             names = "--shards",
             paramLabel = "N",
-            defaultValue = "3",
             converter = CountConverter.Shards.class,
-            description = "Number of shards of a new cluster, 1 to 500. Default: ${DEFAULT-VALUE}.")
-    int shards;
+            description = "Number of shards of a new cluster, 1 to 500. Default: "
+                    + CoordinatorSettings.ClusterSpec.DEFAULT_SHARDS + ", unless the servers run without cluster mode.")
+    Integer shards;
 
     @Option(
             names = "--replicas",
@@ -334,7 +335,7 @@ public final class RunCoordinatorCommand extends ServerCommand {
                 dataDir,
                 replacement(),
                 new CoordinatorSettings.ClusterSpec(
-                        shards,
+                        shards == null ? OptionalInt.empty() : OptionalInt.of(shards),
                         replicas,
                         grouping,
                         adopt,

@@ -133,7 +133,9 @@ class ClientCommandsTest {
                 "{\"history\":[{\"atMillis\":0,\"version\":7,\"shard\":\"s1\",\"code\":\"PRIMARY_CRASHED\","
                         + "\"text\":\"Promoted.\",\"figures\":{\"detectMicros\":1500,\"estimatedLossBytes\":0}}]}",
                 "history");
-        assertThat(run.out()).contains("PRIMARY_CRASHED", "Promoted. (detect 1.5 ms, estimated", "01-01 ");
+        assertThat(run.out())
+                .contains("PRIMARY_CRASHED", "Promoted. (detect 1.5 ms)", "01-01 ")
+                .doesNotContain("0 B");
     }
 
     @Test

@@ -1,12 +1,12 @@
 package io.slotkeeper.coordinator.api;
 
-import io.slotkeeper.coordinator.group.GroupView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.coordinator.group.GroupChange;
 import io.slotkeeper.coordinator.group.GroupChangeResult;
 import io.slotkeeper.coordinator.group.GroupOperations;
+import io.slotkeeper.coordinator.group.GroupView;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -46,7 +46,10 @@ final class CoordinatorEndpoints {
                     .put("id", coordinator.id())
                     .put("address", coordinator.address())
                     .put("votes", coordinator.votes())
-                    .put("present", view.members().stream().noneMatch(member -> member.id().equals(coordinator.id()) && !member.present()))
+                    .put(
+                            "present",
+                            view.members().stream()
+                                    .noneMatch(member -> member.id().equals(coordinator.id()) && !member.present()))
                     .put(
                             "leads",
                             operations.leader().filter(coordinator.id()::equals).isPresent()));

@@ -143,8 +143,6 @@ final class Dashboard {
 
     /** Allows any port, because a coordinator that is down has announced none. */
     private String coordinatorOrigins() {
-        return group.hosts().stream()
-                .map(host -> " " + scheme + host + ":*")
-                .collect(Collectors.joining());
+        return group.hosts().stream().map(host -> " " + scheme + host + ":*").collect(Collectors.joining());
     }
 }

@@ -35,8 +35,11 @@ final class HistoryJson {
                         .map(lastReplacements::remove)
                         .filter(promotion -> promotion.path("loss").asText().equals(LostWrites.UNKNOWN))
                         .ifPresent(failover -> {
-                            String loss = entry.code().equals("NO_WRITES_LOST") ? LostWrites.NONE : LostWrites.amountIn(entry.text());
-                            json.put("loss", loss).set("corrects", failover.put("loss", loss).get("sequence"));
+                            String loss = entry.code().equals("NO_WRITES_LOST")
+                                    ? LostWrites.NONE
+                                    : LostWrites.amountIn(entry.text());
+                            json.put("loss", loss)
+                                    .set("corrects", failover.put("loss", loss).get("sequence"));
                         });
             }
             all.add(json);
@@ -46,6 +49,9 @@ final class HistoryJson {
 
     /** Events name a node only in their text. */
     private static Optional<String> nodeIn(HistoryEntry entry, Pattern pattern) {
-        return pattern.matcher(entry.text()).results().map(found -> found.group(1)).findFirst();
+        return pattern.matcher(entry.text())
+                .results()
+                .map(found -> found.group(1))
+                .findFirst();
     }
 }

@@ -36,7 +36,9 @@ final class MembersJson {
                 .put("url", member.http().map(http -> scheme + http).orElse(null)));
         group.missingCoordinators().ifPresent(missing -> addMissing(missing, status));
         if (!ServiceEndpoints.isServed(publisher.standing(), ctx)) {
-            status.put("ready", false).put("text", status.path("text").asText() + " " + MAY_BE_OUTDATED);
+            status.put("ready", false)
+                    .put("phase", "degraded")
+                    .put("text", status.path("text").asText() + " " + MAY_BE_OUTDATED);
         }
         return status;
     }

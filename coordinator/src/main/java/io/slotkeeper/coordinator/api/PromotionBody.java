@@ -1,12 +1,12 @@
 package io.slotkeeper.coordinator.api;
 
-import java.util.OptionalLong;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Parses the bodies of failover and switchover requests. Stateless and thread-safe. */

@@ -1,16 +1,16 @@
 package io.slotkeeper.coordinator.api;
 
-import java.util.Optional;
-import io.slotkeeper.core.request.RefusalCode;
-import io.slotkeeper.core.map.Shard;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionResult;
 import io.slotkeeper.core.request.PromotionResult.Planned;
 import io.slotkeeper.core.request.PromotionResult.Promoted;
+import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.Result.Refused;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Optional;
 
 /** Serves {@code POST /v1/shards/{id}/failover}, {@code /v1/shards/{id}/switchover} and {@code /v1/switchover}. */
 record PromotionEndpoints(CoordinatorOperations operations) {
@@ -33,7 +33,8 @@ record PromotionEndpoints(CoordinatorOperations operations) {
             if (epoch.filter(current -> current != previewed).isPresent()) {
                 throw new ApiException(
                         RefusalCode.WRONG_STATE,
-                        request.shard() + " has had another promotion since the preview, so nothing was changed; preview it again");
+                        request.shard()
+                                + " has had another promotion since the preview, so nothing was changed; preview it again");
             }
         });
         Responses.json(
@@ -41,7 +42,10 @@ record PromotionEndpoints(CoordinatorOperations operations) {
                 operations.overview().compose(before -> HttpAccess.caller(ctx)
                         .submit(operations, request)
                         .map(result -> ApiJson.withWarnings(
-                                result instanceof Planned planned ? ApiJson.planned(planned).put("epoch", epoch.orElse(0L)) : reply(result), before))),
+                                result instanceof Planned planned
+                                        ? ApiJson.planned(planned).put("epoch", epoch.orElse(0L))
+                                        : reply(result),
+                                before))),
                 answer -> answer);
     }
 

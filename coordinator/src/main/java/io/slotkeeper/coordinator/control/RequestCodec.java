@@ -58,6 +58,7 @@ enum RequestCodec {
                     MaintenanceRequest.Undrain.class,
                     MaintenanceRequest.ReportBackup.class,
                     MaintenanceRequest.RecordCaller.class,
+                    MaintenanceRequest.RecordPresence.class,
                     MaintenanceRequest.ListLostWrites.class,
                     MaintenanceRequest.AccessLostWrites.class,
                     MaintenanceRequest.SentinelLookup.class)) {

@@ -115,6 +115,42 @@ class DashboardDialogsTest {
     }
 
     @Test
+    void aDoubleClickOnPauseDoesNotResume() {
+        api.post(
+                "/v1/operations",
+                "{\"kind\":\"move\",\"slots\":\"0-99\",\"shard\":\"s2\"}",
+                "Content-Type",
+                "application/json");
+        soon().untilAsserted(() -> browser.press(".live", "Pause"));
+        soon().until(() -> browser.one(".live").getText().contains("Resume"));
+
+        Object requests = browser.run("""
+                let requests = 0;
+                const send = window.fetch;
+                window.fetch = (...all) => (requests++, send(...all));
+                [...document.querySelectorAll('.live button')].find((button) => button.textContent === 'Resume')
+                    .dispatchEvent(new MouseEvent('click', {bubbles: true, detail: 2}));
+                return requests;""");
+
+        assertThat(requests).isEqualTo(0L);
+        assertThat(api.operations.state().operations().find(1).orElseThrow().state())
+                .isEqualTo(OperationState.PAUSED);
+    }
+
+    @Test
+    void aSwitchoverIsRefusedIfThePrimaryHasChangedSinceItsPreview() {
+        browser.press("[aria-label='Shard s1']", "Switch over");
+        awaitDialog("becomes the primary of s1");
+        api.post("/v1/shards/s1/switchover", "{}", "Content-Type", "application/json");
+        long version = api.operations.state().map().version();
+
+        browser.press("dialog", "Switch over");
+
+        awaitDialog("has had another promotion since the preview");
+        assertThat(api.operations.state().map().version()).isEqualTo(version);
+    }
+
+    @Test
     void failoversArePausedForTheEnteredDuration() {
         choose(CLUSTER, "Pause failovers");
         awaitDialog("is not replaced automatically");

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.bus.access.AccessOptions;
+import io.slotkeeper.core.protocol.LostWrites;
 import io.slotkeeper.core.raftlog.DecisionRecorded;
 import io.slotkeeper.testkit.Browser;
+import io.slotkeeper.testkit.Certificates;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -138,7 +140,8 @@ class DashboardTest {
                 soon().until(() -> browser.text().contains("The token is not valid"));
                 browser.one("input[name=token]").sendKeys("0123456789abcdefADMIN\n");
 
-                soon().untilAsserted(() -> assertThat(browser.text()).contains("Log out").doesNotContain("read only"));
+                soon().untilAsserted(() ->
+                        assertThat(browser.text()).contains("Log out").doesNotContain("read only"));
             }
         }
     }
@@ -159,6 +162,35 @@ class DashboardTest {
     }
 
     @Test
+    void savedLostWritesAreListedWithTheCommandThatShowsThem() {
+        needsABrowser();
+        try (RunningApi api = RunningApi.formed()) {
+            LostWrites.Successor successor = new LostWrites.Successor("s1", "", 0, 0);
+            api.operations.lostWrites.add(
+                    new LostWrites("a1-20270115-080000", 0, 214, 87, true, List.of(), 0, successor, false));
+            try (Browser browser = Browser.open(api.uri("/").toString())) {
+                soon().until(() -> browser.text().contains("slotkeeper lost-writes show a1-20270115-080000"));
+                assertThat(browser.text()).contains("214 writes");
+            }
+        }
+    }
+
+    @Test
+    void thePageFollowsChangesOverHttps() {
+        needsABrowser();
+        Certificates files = Certificates.in(dir);
+        AccessOptions.Identity identity = new AccessOptions.Identity(files.certificate(), files.key());
+        try (RunningApi api = new RunningApi(new AccessOptions(Optional.empty(), Optional.of(identity)));
+                Browser browser = Browser.open("https://127.0.0.1:" + api.http.port())) {
+            soon().until(() -> !browser.all(".top").isEmpty());
+
+            api.operations.form(3);
+
+            soon().until(() -> browser.text().contains("Shards (3)"));
+        }
+    }
+
+    @Test
     void userTextIsNeverRenderedAsMarkup() {
         needsABrowser();
         String markup = "<img src=x onerror=\"document.title='hacked'\"><b>bold</b>";
@@ -167,7 +199,8 @@ class DashboardTest {
             try (Browser browser = Browser.open(api.uri("/").toString())) {
                 soon().until(() -> browser.text().contains(markup));
                 assertThat(browser.all(".history img, .history b b")).isEmpty();
-                soon().untilAsserted(() -> assertThat(browser.run("return document.title")).isEqualTo("01234567 · Slotkeeper"));
+                soon().untilAsserted(() ->
+                        assertThat(browser.run("return document.title")).isEqualTo("01234567 · Slotkeeper"));
             }
         }
     }

@@ -19,6 +19,7 @@ import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.plan.Placement;
 import io.slotkeeper.core.plan.SlotPlanner;
 import io.slotkeeper.core.protocol.DrillFault;
+import io.slotkeeper.core.protocol.LostWrites;
 import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
 import io.slotkeeper.core.raftlog.ClusterInitialized;
@@ -60,6 +61,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A fake coordinator without a log. It applies real records immediately and publishes the resulting changes. */
@@ -67,6 +69,8 @@ public class FakeOperations implements CoordinatorOperations {
     final Map<Integer, FakeServers.Condition> serverConditions = new ConcurrentHashMap<>();
     final List<ManagementRequest> managementRequests = new CopyOnWriteArrayList<>();
     final List<MaintenanceRequest> maintenanceRequests = new CopyOnWriteArrayList<>();
+
+    public final List<LostWrites> lostWrites = new CopyOnWriteArrayList<>();
     private final List<ClusterOverview.Pause> pauses = new CopyOnWriteArrayList<>();
     private static final long AT = 1_790_000_000_000L;
     /**
@@ -290,6 +294,10 @@ public class FakeOperations implements CoordinatorOperations {
     }
 
     private Future<MaintenanceResult> maintenance(MaintenanceRequest request) {
+        if (request instanceof MaintenanceRequest.ListLostWrites) {
+            String records = lostWrites.stream().map(LostWrites::toText).collect(Collectors.joining("\n"));
+            return Future.succeededFuture(new MaintenanceResult.Done("", Optional.empty(), 0, records));
+        }
         maintenanceRequests.add(request);
         if (request instanceof MaintenanceRequest.Pause pause) {
             pauses.add(new ClusterOverview.Pause(pause.shard(), pause.forMillis(), pause.reason()));
@@ -323,7 +331,10 @@ public class FakeOperations implements CoordinatorOperations {
         if (to.get().equals(shard.primary())) {
             return refused(RefusalCode.ALREADY_PRIMARY, to.get().agent() + " is primary; name a replica");
         }
-        return Future.succeededFuture(promoted(request.kind(), shard, to.get()));
+        return Future.succeededFuture(
+                request.dryRun()
+                        ? new PromotionResult.Planned(state.map().version(), to.get(), "No acknowledged write is lost.")
+                        : promoted(request.kind(), shard, to.get()));
     }
 
     private PromotionResult promoted(ElectionKind kind, Shard shard, Node to) {

@@ -24,7 +24,8 @@ class HistoryJsonTest {
         assertThat(losses()).containsExactly("unknown");
 
         List<String> gaps = complete ? List.of() : List.of("the backlog is too small");
-        LostWrites saved = new LostWrites("a1-1", 0, 37, 5, exact, gaps, 0, new LostWrites.Successor("s1", "", 0, 0), false);
+        LostWrites saved =
+                new LostWrites("a1-1", 0, 37, 5, exact, gaps, 0, new LostWrites.Successor("s1", "", 0, 0), false);
         report(FIRST, "LOST_WRITES_SAVED", saved.describe());
 
         assertThat(losses()).containsExactly(loss, loss);
@@ -41,7 +42,11 @@ class HistoryJsonTest {
     }
 
     private void promotion(String former, Map<String, Long> stats) {
-        add("PRIMARY_ACTIVATED", "REQUESTED", "10.0.0.3:6379 (a3) replaced " + former + " as primary of shard s1, epoch 2.", stats);
+        add(
+                "PRIMARY_ACTIVATED",
+                "REQUESTED",
+                "10.0.0.3:6379 (a3) replaced " + former + " as primary of shard s1, epoch 2.",
+                stats);
     }
 
     private void report(String former, String code, String text) {
@@ -53,6 +58,8 @@ class HistoryJsonTest {
     }
 
     private List<String> losses() {
-        return HistoryJson.of(history).stream().map(json -> json.path("loss").asText()).toList();
+        return HistoryJson.of(history).stream()
+                .map(json -> json.path("loss").asText())
+                .toList();
     }
 }

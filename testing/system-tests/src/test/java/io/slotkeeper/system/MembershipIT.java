@@ -117,6 +117,7 @@ class MembershipIT {
                 NotifyOptions.NONE,
                 new ControlOptions(
                         defaults.desiredSize(),
+                        defaults.clusterExpected(),
                         new DetectionSettings(HEARTBEAT_TIMEOUT_MILLIS, 0, 50),
                         defaults.failover(),
                         ControlOptions.DEFAULT_LEASE_MILLIS,

@@ -69,6 +69,7 @@ public final class Browser implements AutoCloseable {
         ChromeOptions options = new ChromeOptions();
         options.setBinary(chromium.toString());
         options.addArguments(FLAGS);
+        options.setAcceptInsecureCerts(true);
         options.addArguments("--user-data-dir=" + profile);
         if (System.getProperty("user.name").equals("root")) {
             // Chromium does not start as root otherwise.

@@ -3,6 +3,7 @@ package io.slotkeeper.core.diagnosis;
 import io.slotkeeper.core.map.ShardNames;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.DataReport;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.WriteObstacle;
@@ -27,7 +28,11 @@ final class FindingMessages {
         String others = view.anyNode(ObservedNode::isReplacedAtAddress)
                 ? " Different nodes, which do not have its data, now answer at their addresses."
                 : "";
-        return nodesDown + ". The " + noun(view) + " is unavailable until a node comes back." + others + " "
+        String causes = view.nodes()
+                .flatMap(node -> startFailure(node).stream())
+                .map(cause -> cause + " ")
+                .collect(Collectors.joining());
+        return nodesDown + ". The " + noun(view) + " is unavailable until a node comes back." + others + " " + causes
                 + DataLossAdvice.of(view);
     }
 
@@ -224,7 +229,11 @@ final class FindingMessages {
                             : " Do not restart it: it may hold the only copy of the data.");
         }
         if (!replica.isReplacedAtAddress()) {
-            return "Replica " + replica.name() + " is down. Restart it, or remove it with " + remove + ".";
+            return startFailure(replica)
+                            .map(cause -> "Replica " + cause + " Correct that")
+                            .orElse("Replica " + replica.name()
+                                    + " is down, and its log should name the cause. Start it")
+                    + ", or remove it with " + remove + ".";
         }
         boolean used = replica.report()
                 .flatMap(AgentReport::nodeState)
@@ -236,6 +245,13 @@ final class FindingMessages {
                         : "Add the new node as a replica with `slotkeeper add-replica "
                                 + view.shard().id() + " --nodes " + agent + "`. ")
                 + "Remove the lost replica with " + remove + ".";
+    }
+
+    /** Returns a sentence that starts with the node's name. */
+    private static Optional<String> startFailure(ObservedNode node) {
+        return node.condition()
+                .flatMap(NodeCondition::startFailure)
+                .map(cause -> node.name() + " cannot start: " + cause + ".");
     }
 
     static String awaitsFirstSync(ShardView view) {

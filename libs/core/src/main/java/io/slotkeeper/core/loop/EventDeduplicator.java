@@ -22,6 +22,9 @@ import java.util.Set;
  *   <li>the text of a finding or of a skipped failover has changed.
  * </ul>
  *
+ * <p>A finding that returns soon after its end is flapping, as when a supervisor keeps restarting a server that cannot start. It is
+ * recorded once more, and counts as resolved only after {@link #QUIET_MILLIS} without it.
+ *
  * <p>Findings that lead to a promotion are left out, because the promotion records them.
  */
 public final class EventDeduplicator {
@@ -32,12 +35,22 @@ public final class EventDeduplicator {
      */
     private static final long REPEAT_INTERVAL_MILLIS = 10_000;
 
+    private static final long QUIET_MILLIS = 5000;
+    private static final String FLAPPING = " This keeps recurring, and is not reported each time.";
+
     private final LoopContext context;
     private final Map<String, Map<AnalysisCode, ActiveFinding>> byShard = new HashMap<>();
+    /** When each finding's end was last recorded. */
+    private final Map<Subject, Long> recoveredNanos = new HashMap<>();
+    /** When each flapping finding was last seen. */
+    private final Map<Subject, Long> flappingNanos = new HashMap<>();
+
     private final Map<String, RecordedEvent> lastSkips = new HashMap<>();
 
     /** A current finding: its text, when it began, and the last event that was recorded for it, if any. */
     private record ActiveFinding(String text, long sinceNanos, Optional<RecordedEvent> recorded) {}
+
+    private record Subject(String shard, AnalysisCode code) {}
 
     private record RecordedEvent(String text, long atNanos) {}
 
@@ -66,8 +79,11 @@ public final class EventDeduplicator {
         resolved.removeAll(present);
         resolved.removeIf(code ->
                 seen.get(code).recorded.isPresent() && present.stream().anyMatch(other -> other.compareTo(code) < 0));
+        resolved.removeIf(code -> isRecent(flappingNanos.get(new Subject(shard, code))));
         resolved.forEach(code -> {
+            flappingNanos.remove(new Subject(shard, code));
             if (seen.remove(code).recorded.isPresent()) {
+                recoveredNanos.put(new Subject(shard, code), context.now().nanos());
                 context.recordEvent(
                         Level.INFO,
                         shard,
@@ -81,6 +97,10 @@ public final class EventDeduplicator {
     private void track(String shard, Map<AnalysisCode, ActiveFinding> seen, Finding finding) {
         long now = context.now().nanos();
         ActiveFinding before = seen.get(finding.code());
+        Subject subject = new Subject(shard, finding.code());
+        if (before == null ? isRecent(recoveredNanos.get(subject)) : flappingNanos.containsKey(subject)) {
+            flappingNanos.put(subject, now);
+        }
         if (before == null || !before.text.equals(finding.text())) {
             Optional<RecordedEvent> recorded = before == null ? Optional.empty() : before.recorded;
             long since = before == null || recorded.isEmpty() ? sinceOf(before, now) : now;
@@ -93,8 +113,16 @@ public final class EventDeduplicator {
                     finding.code(),
                     new ActiveFinding(
                             finding.text(), before.sinceNanos, Optional.of(new RecordedEvent(finding.text(), now))));
-            context.recordEvent(Level.WARNING, shard, finding.code().name(), finding.text());
+            context.recordEvent(
+                    Level.WARNING,
+                    shard,
+                    finding.code().name(),
+                    finding.text() + (flappingNanos.containsKey(subject) ? FLAPPING : ""));
         }
+    }
+
+    private boolean isRecent(Long nanos) {
+        return nanos != null && context.now().millisSince(nanos) < QUIET_MILLIS;
     }
 
     /** Returns when the finding first appeared, regardless of changes to its text. */

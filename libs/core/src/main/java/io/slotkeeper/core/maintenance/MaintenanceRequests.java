@@ -53,6 +53,7 @@ import java.util.Set;
  * Reassign         check that no node of the shard is left, then commit the new owners of its slots
  * ReportBackup     commit the outcome
  * RecordCaller     commit the history event
+ * RecordPresence   commit the history event, if it is news
  * </pre>
  */
 public final class MaintenanceRequests {
@@ -97,6 +98,29 @@ public final class MaintenanceRequests {
                             caller.text(),
                             context.now().epochMillis()),
                     () -> answerDone(id, caller.shard(), Optional.empty(), 0, caller.text()));
+        } else if (request instanceof MaintenanceRequest.RecordPresence presence) {
+            recordPresence(id, presence);
+        }
+    }
+
+    private void recordPresence(long id, MaintenanceRequest.RecordPresence presence) {
+        String subject = "Coordinator " + presence.coordinator() + " is ";
+        boolean recordedAsLost = context.state().history().stream()
+                .filter(entry ->
+                        entry.code().startsWith("COORDINATOR_") && entry.text().startsWith(subject))
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.code().equals("COORDINATOR_LOST"))
+                .isPresent();
+        String text = subject
+                + (presence.present()
+                        ? "back."
+                        : "unreachable. Start it again, because failovers need a quorum of the coordinators.");
+        Runnable answer = () -> answerDone(id, "", Optional.empty(), 0, text);
+        if (presence.present() == recordedAsLost) {
+            String code = presence.present() ? "COORDINATOR_BACK" : "COORDINATOR_LOST";
+            commit(id, new DecisionRecorded("", code, text, context.now().epochMillis()), answer);
+        } else {
+            answer.run();
         }
     }
 

@@ -13,6 +13,7 @@ import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.FencingToken;
@@ -72,6 +73,7 @@ public abstract class ClusterModel {
     /** The end of the writes that no replica may lack, by shard ID. */
     private final Map<String, Optional<StreamOffset>> requiredWrites = new HashMap<>();
 
+    private final MovedPrimaries movedPrimaries = new MovedPrimaries(this);
     private final boolean leader;
     private final long leaderSinceNanos;
     private long term;
@@ -100,6 +102,10 @@ public abstract class ClusterModel {
         this.term = term;
         this.now = previous.now;
         replaceState(previous.state);
+    }
+
+    public MovedPrimaries movedPrimaries() {
+        return movedPrimaries;
     }
 
     public ControlOptions options() {
@@ -207,7 +213,9 @@ public abstract class ClusterModel {
     }
 
     public void replaceState(ClusterState next) {
+        SlotMap before = state.map();
         state = next;
+        movedPrimaries.onMapChange(before, next.map());
         moving = OpenSlots.underMigration(next);
         views.clear();
     }

@@ -99,7 +99,7 @@ public final class ReportTranslator {
         }
         return group.map(GroupReport::group).orElse("").isEmpty()
                 && !model.options().adopt()
-                && (model.options().desiredSize().shards() > 1 || isClusterModeReported());
+                && (model.options().clusterExpected() || isClusterModeReported());
     }
 
     private boolean isClusterModeReported() {

@@ -9,6 +9,7 @@ import io.slotkeeper.core.protocol.LeaseTiming;
  * The configuration of the control loop.
  *
  * @param desiredSize the size of a new cluster. An existing cluster keeps the size in its log
+ * @param clusterExpected whether the operator has asked for several shards, so that a server without cluster mode is a mistake
  * @param detection the settings of failure detection
  * @param failover the conditions for automatic failovers
  * @param leaseMillis the shortest length of a lease timer, 50 to 60000; must be the same on all coordinators
@@ -19,6 +20,7 @@ import io.slotkeeper.core.protocol.LeaseTiming;
  */
 public record ControlOptions(
         ClusterSettings desiredSize,
+        boolean clusterExpected,
         DetectionSettings detection,
         FailoverSettings failover,
         long leaseMillis,
@@ -46,6 +48,7 @@ public record ControlOptions(
     public static ControlOptions of(ClusterSettings desiredSize) {
         return new ControlOptions(
                 desiredSize,
+                desiredSize.shards() > 1,
                 DetectionSettings.defaults(),
                 FailoverSettings.defaults(),
                 DEFAULT_LEASE_MILLIS,
@@ -60,39 +63,59 @@ public record ControlOptions(
         return LeaseTiming.defaults().atLeast(leaseMillis);
     }
 
+    /** Returns a copy that lets the servers' mode decide between a cluster and a group. */
+    public ControlOptions withAnyMode() {
+        return new ControlOptions(
+                desiredSize, false, detection, failover, leaseMillis, policies, adopt, warmUpRounds, migration);
+    }
+
     /** Returns a copy with other detection settings. */
     public ControlOptions withDetection(DetectionSettings other) {
-        return new ControlOptions(desiredSize, other, failover, leaseMillis, policies, adopt, warmUpRounds, migration);
+        return new ControlOptions(
+                desiredSize, clusterExpected, other, failover, leaseMillis, policies, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy with other failover settings. */
     public ControlOptions withFailover(FailoverSettings other) {
-        return new ControlOptions(desiredSize, detection, other, leaseMillis, policies, adopt, warmUpRounds, migration);
+        return new ControlOptions(
+                desiredSize, clusterExpected, detection, other, leaseMillis, policies, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy with another lease. */
     public ControlOptions withLeaseMillis(long other) {
-        return new ControlOptions(desiredSize, detection, failover, other, policies, adopt, warmUpRounds, migration);
+        return new ControlOptions(
+                desiredSize, clusterExpected, detection, failover, other, policies, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy with other policies. */
     public ControlOptions withPolicies(Policies other) {
-        return new ControlOptions(desiredSize, detection, failover, leaseMillis, other, adopt, warmUpRounds, migration);
+        return new ControlOptions(
+                desiredSize, clusterExpected, detection, failover, leaseMillis, other, adopt, warmUpRounds, migration);
     }
 
     /** Returns a copy that either waits to adopt a running cluster, or forms a new one. */
     public ControlOptions withAdopt(boolean enabled) {
         return new ControlOptions(
-                desiredSize, detection, failover, leaseMillis, policies, enabled, warmUpRounds, migration);
+                desiredSize,
+                clusterExpected,
+                detection,
+                failover,
+                leaseMillis,
+                policies,
+                enabled,
+                warmUpRounds,
+                migration);
     }
 
     /** Returns a copy with another number of JIT warm-up rounds. */
     public ControlOptions withWarmUpRounds(int rounds) {
-        return new ControlOptions(desiredSize, detection, failover, leaseMillis, policies, adopt, rounds, migration);
+        return new ControlOptions(
+                desiredSize, clusterExpected, detection, failover, leaseMillis, policies, adopt, rounds, migration);
     }
 
     /** Returns a copy with other limits for slot migrations. */
     public ControlOptions withMigration(MigrationOptions other) {
-        return new ControlOptions(desiredSize, detection, failover, leaseMillis, policies, adopt, warmUpRounds, other);
+        return new ControlOptions(
+                desiredSize, clusterExpected, detection, failover, leaseMillis, policies, adopt, warmUpRounds, other);
     }
 }

@@ -1,12 +1,12 @@
 package io.slotkeeper.core.overview;
 
-import io.slotkeeper.core.protocol.ServerRelease;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.protocol.ServerRelease;
 import java.util.List;
 import java.util.Optional;
 

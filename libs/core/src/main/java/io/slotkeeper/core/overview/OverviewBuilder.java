@@ -74,9 +74,14 @@ public final class OverviewBuilder {
         if (forming || !map.coversAllSlots()) {
             return overview(false, "forming", forming(), nodes, shards, warnings);
         }
-        List<String> problems =
-                shards.stream().flatMap(status -> problems(status).stream()).toList();
-        boolean serving = shards.stream().allMatch(status -> status.refusal().isEmpty());
+        Optional<String> misled = context.movedPrimaries().misledNodes().stream()
+                .findFirst()
+                .map(node -> node.label() + " still redirects clients to the former address of a primary.");
+        List<String> problems = Stream.concat(
+                        shards.stream().flatMap(status -> problems(status).stream()), misled.stream())
+                .toList();
+        boolean serving = misled.isEmpty()
+                && shards.stream().allMatch(status -> status.refusal().isEmpty());
         String text = Stream.of(
                         problems.isEmpty() ? Stream.of(allServing(shards.size())) : problems.stream(),
                         warnings.stream().map(ShardStatus.Finding::text),

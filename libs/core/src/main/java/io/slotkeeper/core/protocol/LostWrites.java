@@ -1,11 +1,11 @@
 package io.slotkeeper.core.protocol;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Describes the writes that an agent has saved from its former primary. It holds no user data.

@@ -54,6 +54,8 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String FAILED_CHECK = "failed-check:";
     private static final String AGENT_HOST = "agent-host";
     private static final String KNOWN_NODES = "known-nodes";
+    private static final String OWNER_ADDRESSES = "owner-addresses";
+    private static final String START_FAILURE = "start-failure";
     private static final String TIMER = "lease-timer";
     private static final String AWAITED_PEER = "awaited-peer:";
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
@@ -397,6 +399,30 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     /** Returns whether the peer is one of those in {@link #withTimers}. */
     public boolean awaits(NodeId peer) {
         return facts.containsKey(AWAITED_PEER + peer.hex());
+    }
+
+    /** Returns a copy with the {@link ViewDigest#ofHosts digest} of the hosts to which a cluster node redirects clients. */
+    public NodeCondition withOwnerAddresses(long digest) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(OWNER_ADDRESSES, Long.toHexString(digest));
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns whether the digest of {@link #withOwnerAddresses} differs from this one. */
+    public boolean knowsOtherAddressesThan(long digest) {
+        String reported = facts.get(OWNER_ADDRESSES);
+        return reported != null && !reported.equals(Long.toHexString(digest));
+    }
+
+    /** Returns a copy with the reason why the server's last start has failed, as a clause. */
+    public NodeCondition withStartFailure(String cause) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(START_FAILURE, cause);
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    public Optional<String> startFailure() {
+        return Optional.ofNullable(facts.get(START_FAILURE));
     }
 
     /** Returns whether the digest of {@link #withKnownNodes} differs from this one. */

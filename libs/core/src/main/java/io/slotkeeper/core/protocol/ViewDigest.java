@@ -33,6 +33,13 @@ public final class ViewDigest {
         return nodes.stream().mapToLong(node -> fnv1a(node.hex())).sum();
     }
 
+    /** Returns the digest of nodes and their IP addresses. */
+    public static long ofHosts(Map<NodeId, String> hosts) {
+        return hosts.entrySet().stream()
+                .mapToLong(node -> fnv1a(node.getKey().hex() + " " + node.getValue()))
+                .sum();
+    }
+
     static long fnv1a(String text) {
         long hash = FNV_OFFSET;
         for (byte b : text.getBytes(StandardCharsets.UTF_8)) {

@@ -301,7 +301,11 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
 
     /** Returns the slot map's nodes that this node has no link to, although their agents report that they are up. */
     Stream<Node> lostPeers() {
-        return reported.anomalies().disconnectedPeers().stream()
+        Stream<NodeId> moved = context.movedPrimaries().isMisled(observed())
+                ? context.movedPrimaries().owners().map(Node::id)
+                : Stream.empty();
+        return Stream.concat(reported.anomalies().disconnectedPeers().stream(), moved)
+                .distinct()
                 .flatMap(id ->
                         context
                                 .state()

@@ -102,7 +102,8 @@ final class RepairConditions {
 
     static boolean hasLostPeers(RepairCase c) {
         return !c.isForming()
-                && !c.reported().anomalies().disconnectedPeers().isEmpty()
+                && (!c.reported().anomalies().disconnectedPeers().isEmpty()
+                        || c.context().movedPrimaries().isMisled(c.observed()))
                 && c.lostPeers().findAny().isPresent();
     }
 

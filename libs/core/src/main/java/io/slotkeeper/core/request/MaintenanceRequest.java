@@ -199,6 +199,9 @@ public sealed interface MaintenanceRequest extends Request<MaintenanceResult> {
      */
     record RecordCaller(String shard, String text) implements MaintenanceRequest {}
 
+    /** Adds the loss or return of a coordinator to the history, unless it is there. Only the leader sends this request, to itself. */
+    record RecordPresence(String coordinator, boolean present) implements MaintenanceRequest {}
+
     /** Lists the saved lost writes of a shard, or of all if it is empty. The text of the result has one {@link LostWrites#toText} per line. */
     record ListLostWrites(String shard) implements MaintenanceRequest {}
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.fixture.FakeGroups;
 import io.slotkeeper.core.fixture.FakeServer;
 import io.slotkeeper.core.map.NodeId;
+import io.slotkeeper.core.options.ControlOptions;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.protocol.NodeProblem;
 import java.util.Optional;
@@ -36,6 +37,18 @@ class GroupRolesTest {
                 .extracting(NodeStatus::problem)
                 .containsExactly(NodeProblem.CLUSTER_DISABLED);
         assertThat(groups.overview().text()).startsWith("0 of 6 nodes");
+    }
+
+    @Test
+    void serversWithoutAGroupNameFormMymasterUnlessShardsWereRequested() {
+        FakeGroups anyMode = new FakeGroups(ControlOptions::withAnyMode);
+        anyMode.start("a1", "");
+        anyMode.start("a2", "");
+        anyMode.settle();
+
+        assertThat(anyMode.overview().shards())
+                .extracting(status -> status.shard().id())
+                .containsExactly("mymaster");
     }
 
     @Test

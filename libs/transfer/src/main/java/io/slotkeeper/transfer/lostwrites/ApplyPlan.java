@@ -39,7 +39,11 @@ public record ApplyPlan(List<List<Step>> units) {
         REFUSE
     }
 
-    /** @param reason a clause; empty unless the key is left or refused */
+    /**
+     * The decision for one key.
+     *
+     * @param reason a clause; empty unless the key is left or refused
+     */
     public record Step(DatabaseKey key, Action action, String reason) {}
 
     /** How a key on the primary compares with a saved value. */
@@ -60,21 +64,30 @@ public record ApplyPlan(List<List<Step>> units) {
         List<List<Step>> units = new ArrayList<>();
         for (Set<DatabaseKey> unit : record.units(request.selected)) {
             Optional<String> obstacle = unit.stream()
-                    .filter(key -> live.get(key) != State.SAME && !(live.containsKey(key) && request.overwrite.test(key)))
+                    .filter(key ->
+                            live.get(key) != State.SAME && !(live.containsKey(key) && request.overwrite.test(key)))
                     .findFirst()
                     .map(key -> "a transaction links it to " + QuotedText.of(key)
-                            + (live.containsKey(key) ? ", which --overwrite does not name" : ", whose value was not saved"));
+                            + (live.containsKey(key)
+                                    ? ", which --overwrite does not name"
+                                    : ", whose value was not saved"));
             List<Step> together = new ArrayList<>();
             for (DatabaseKey key : unit) {
                 boolean named = request.overwrite.test(key);
                 if (!named && !request.selected.test(key)) {
                     continue;
                 }
-                Step step = decide(key, named, Optional.ofNullable(record.values().get(key)), live.get(key), Optional.ofNullable(copies.get(key)));
+                Step step = decide(
+                        key,
+                        named,
+                        Optional.ofNullable(record.values().get(key)),
+                        live.get(key),
+                        Optional.ofNullable(copies.get(key)));
                 if (step.action != Action.OVERWRITE) {
                     units.add(List.of(step));
                 } else {
-                    together.add(obstacle.map(reason -> new Step(key, Action.REFUSE, reason)).orElse(step));
+                    together.add(obstacle.map(reason -> new Step(key, Action.REFUSE, reason))
+                            .orElse(step));
                 }
             }
             if (!together.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.slotkeeper.transfer.lostwrites;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A record of lost writes, as downloaded from its agent.
@@ -116,7 +116,9 @@ public record LostWritesRecord(
         // In an AOF, a position is the offset of the marker before the write. The first one may be a guess.
         long fork = summary.path("forkOffset").asLong(-1);
         return summary.path("exact").asBoolean()
-                || (fork >= 0 && write.position() >= fork && write.position() > writes.get(0).position());
+                || (fork >= 0
+                        && write.position() >= fork
+                        && write.position() > writes.get(0).position());
     }
 
     /** Returns the command that gives a key in the selected database a saved state. An empty dump deletes the key. */

@@ -64,8 +64,13 @@ public final class Reapplier implements Closeable {
     }
 
     private void compare(DatabaseKey key, SavedEntry.Value saved, Map<DatabaseKey, State> states) throws IOException {
-        read(key, List.of(command("DUMP", key), command("PTTL", key)), saved.dump().length(), replies ->
-                states.put(saved.key(), stateOf(saved, replies.get(0), replies.get(1).integer())));
+        read(
+                key,
+                List.of(command("DUMP", key), command("PTTL", key)),
+                saved.dump().length(),
+                replies -> states.put(
+                        saved.key(),
+                        stateOf(saved, replies.get(0), replies.get(1).integer())));
     }
 
     private static State stateOf(SavedEntry.Value saved, ServerReply dump, long ttlMillis) {
@@ -92,8 +97,9 @@ public final class Reapplier implements Closeable {
         primaries.send(unused, List.of(select(unused), trial), saved.dump().length(), replies -> {
             Optional<ServerReply> error = firstError(replies);
             if (error.isPresent()) {
-                throw new IOException("Nothing was changed, because " + primaries.ownerOf(unused) + " refuses the saved value of "
-                        + QuotedText.of(step.key()) + ": " + QuotedText.of(error.get().text()) + ".");
+                throw new IOException("Nothing was changed, because " + primaries.ownerOf(unused)
+                        + " refuses the saved value of " + QuotedText.of(step.key()) + ": "
+                        + QuotedText.of(error.get().text()) + ".");
             }
         });
     }
@@ -135,12 +141,17 @@ public final class Reapplier implements Closeable {
             size += saved.dump().length();
         }
         commands.add(new byte[][] {RespWriter.bytes("EXEC")});
-        primaries.send(targetOf(unit.get(0)), commands, size, replies -> done.add(firstError(replies)
-                .or(() -> firstError(replies.get(replies.size() - 1).elements()))
-                .map(error -> unit.stream()
-                        .map(step -> new Step(step.key(), Action.REFUSE, "the server replied " + QuotedText.of(error.text())))
-                        .toList())
-                .orElse(unit)));
+        primaries.send(
+                targetOf(unit.get(0)),
+                commands,
+                size,
+                replies -> done.add(firstError(replies)
+                        .or(() -> firstError(replies.get(replies.size() - 1).elements()))
+                        .map(error -> unit.stream()
+                                .map(step -> new Step(
+                                        step.key(), Action.REFUSE, "the server replied " + QuotedText.of(error.text())))
+                                .toList())
+                        .orElse(unit)));
     }
 
     private DatabaseKey targetOf(Step step) {
@@ -151,18 +162,25 @@ public final class Reapplier implements Closeable {
     public Map<DatabaseKey, String> previews(List<Step> steps) throws IOException {
         Map<DatabaseKey, String> types = new HashMap<>();
         for (Step step : steps) {
-            read(step.key(), List.<byte[][]>of(command("TYPE", step.key())), 0, replies ->
-                    types.put(step.key(), replies.get(0).text()));
+            read(
+                    step.key(),
+                    List.<byte[][]>of(command("TYPE", step.key())),
+                    0,
+                    replies -> types.put(step.key(), replies.get(0).text()));
         }
         primaries.finish();
         types.values().removeIf("none"::equals);
         Map<DatabaseKey, String> previews = new HashMap<>();
         for (Map.Entry<DatabaseKey, String> typed : types.entrySet()) {
             DatabaseKey key = typed.getKey();
-            byte[][] preview = ValuePreview.command(typed.getValue(), key.bytes()).toArray(byte[][]::new);
+            byte[][] preview =
+                    ValuePreview.command(typed.getValue(), key.bytes()).toArray(byte[][]::new);
             SavedEntry.Value saved = record.values().get(key);
-            primaries.send(key, List.of(select(key), preview), saved == null ? 0 : saved.dump().length(), replies ->
-                    previews.put(key, typed.getValue() + " " + ValuePreview.of(parts(replies.get(1)))));
+            primaries.send(
+                    key,
+                    List.of(select(key), preview),
+                    saved == null ? 0 : saved.dump().length(),
+                    replies -> previews.put(key, typed.getValue() + " " + ValuePreview.of(parts(replies.get(1)))));
         }
         primaries.finish();
         return previews;
@@ -175,13 +193,15 @@ public final class Reapplier implements Closeable {
     }
 
     /** Runs commands in the key's database, and fails if the server rejects one. */
-    private void read(DatabaseKey key, List<byte[][]> commands, long size, Primaries.Replies receiver) throws IOException {
+    private void read(DatabaseKey key, List<byte[][]> commands, long size, Primaries.Replies receiver)
+            throws IOException {
         List<byte[][]> all = new ArrayList<>(commands);
         all.add(0, select(key));
         primaries.send(key, all, size, replies -> {
             Optional<ServerReply> error = firstError(replies);
             if (error.isPresent()) {
-                throw new IOException(primaries.ownerOf(key) + " replied " + QuotedText.of(error.get().text()) + ".");
+                throw new IOException(primaries.ownerOf(key) + " replied "
+                        + QuotedText.of(error.get().text()) + ".");
             }
             receiver.accept(replies.subList(1, replies.size()));
         });

@@ -43,8 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("quick")
 class ReapplierIT {
     private static final NodeAccess OPEN = new NodeAccess(RedisAccess.none(), Optional.empty(), false);
-    private static final Predicate<DatabaseKey> NONE = key -> false;
-    private static final Predicate<DatabaseKey> ALL = key -> true;
 
     private final List<SavedEntry.Write> writes = new ArrayList<>();
     private final Map<DatabaseKey, SavedEntry.Value> values = new HashMap<>();
@@ -53,7 +51,8 @@ class ReapplierIT {
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        RedisServerOptions options = RedisServerOptions.in(directory, FreePorts.reserve()).withoutClusterMode();
+        RedisServerOptions options =
+                RedisServerOptions.in(directory, FreePorts.reserve()).withoutClusterMode();
         server = new RedisServer(RedisBinary.find(), options).start().awaitAnswering(Duration.ofSeconds(30));
         primary = NodeLink.open(new ShardNode("a", "127.0.0.1", server.port()), OPEN);
     }
@@ -77,7 +76,8 @@ class ReapplierIT {
             clear();
             Random random = new Random(seed);
             // Each name is the prefix of the next, so copies collide with live keys and with each other.
-            List<String> names = Stream.iterate("k", name -> "p" + name).limit(6).toList();
+            List<String> names =
+                    Stream.iterate("k", name -> "p" + name).limit(6).toList();
             for (String name : names) {
                 if (random.nextBoolean()) {
                     save(random.nextInt(3), name, random.nextInt(4) == 0 ? "" : dumpOf("v" + random.nextInt(3)));
@@ -89,11 +89,12 @@ class ReapplierIT {
             Map<String, String> before = contents();
             Optional<String> prefix = Optional.of("p").filter(text -> random.nextBoolean());
 
-            ApplyPlan result = apply(NONE, prefix);
+            ApplyPlan result = apply(key -> false, prefix);
 
             assertThat(contents())
                     .as("seed %d", seed)
-                    .hasSize(before.size() + (prefix.isPresent() ? result.steps(Action.COPY).size() : 0))
+                    .hasSize(before.size()
+                            + (prefix.isPresent() ? result.steps(Action.COPY).size() : 0))
                     .matches(after -> after.entrySet().containsAll(before.entrySet()));
         }
     }
@@ -103,10 +104,11 @@ class ReapplierIT {
         save(1, "order", dumpOf("pending"));
         primary.require("SET", "order", "paid");
 
-        apply(NONE, Optional.of("lost:"));
+        apply(key -> false, Optional.of("lost:"));
 
         assertThat(contents()).isEqualTo(Map.of("order", "paid", "lost:order", "pending"));
-        assertThat(apply(NONE, Optional.of("lost:")).steps(Action.UNCHANGED)).hasSize(1);
+        assertThat(apply(key -> false, Optional.of("lost:")).steps(Action.UNCHANGED))
+                .hasSize(1);
     }
 
     @Test
@@ -115,10 +117,11 @@ class ReapplierIT {
         save(1, "to", dumpOf("value"));
         primary.require("SET", "from", "value");
 
-        assertThat(apply(key -> key.name().equals("from"), Optional.empty()).steps(Action.REFUSE)).hasSize(1);
+        assertThat(apply(key -> key.name().equals("from"), Optional.empty()).steps(Action.REFUSE))
+                .hasSize(1);
         assertThat(contents()).isEqualTo(Map.of("from", "value"));
 
-        apply(ALL, Optional.empty());
+        apply(key -> true, Optional.empty());
         assertThat(contents()).isEqualTo(Map.of("to", "value"));
     }
 
@@ -130,10 +133,12 @@ class ReapplierIT {
         primary.require("SET", "from", "value");
         long changes = primary.require("INFO", "persistence").infoNumber("rdb_changes_since_last_save");
 
-        assertThatThrownBy(() -> apply(ALL, Optional.empty())).hasMessageContaining("refuses the saved value of to");
+        assertThatThrownBy(() -> apply(key -> true, Optional.empty()))
+                .hasMessageContaining("refuses the saved value of to");
 
         assertThat(contents()).isEqualTo(Map.of("from", "value"));
-        assertThat(primary.require("INFO", "persistence").infoNumber("rdb_changes_since_last_save")).isEqualTo(changes);
+        assertThat(primary.require("INFO", "persistence").infoNumber("rdb_changes_since_last_save"))
+                .isEqualTo(changes);
     }
 
     @Test
@@ -143,7 +148,7 @@ class ReapplierIT {
             save(i, "key" + i, dump);
         }
 
-        assertThat(apply(ALL, Optional.empty()).steps(Action.OVERWRITE)).hasSize(5000);
+        assertThat(apply(key -> true, Optional.empty()).steps(Action.OVERWRITE)).hasSize(5000);
         assertThat(primary.require("DBSIZE").integer()).isEqualTo(5000);
     }
 
@@ -163,7 +168,8 @@ class ReapplierIT {
     private ApplyPlan apply(Predicate<DatabaseKey> overwrite, Optional<String> prefix) throws IOException {
         ShardMap map = new ShardMap(1, List.of(new ShardMap.Shard("s1", 1, SlotSet.all(), List.of(primary.node()))));
         LostWritesRecord record = new LostWritesRecord(Json.parse("{}"), writes, values);
-        try (Reapplier reapplier = new Reapplier(record, new ApplyPlan.Request(ALL, overwrite, prefix), map, OPEN)) {
+        try (Reapplier reapplier =
+                new Reapplier(record, new ApplyPlan.Request(key -> true, overwrite, prefix), map, OPEN)) {
             return reapplier.execute(reapplier.plan());
         }
     }
