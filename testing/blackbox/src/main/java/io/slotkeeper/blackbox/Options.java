@@ -26,6 +26,7 @@ record Options(Map<String, String> values) {
               --launcher PATH     a slotkeeper launcher, or an archive to unpack (the archive in dist/target)
               --server PATH       the Redis or Valkey binary (redis-server)
               --safety MODE       confirmed or lease (confirmed)
+              --tls on|off        TLS to the servers, which makes the shortest lease 1 s (on)
               --mode MODE         group or cluster (they alternate)
               --agent-pids WHICH  own or shared: the agents' PID namespace (own in a third of the rounds)
               --seed N            picks faults, delays and layouts (that of the results file, or a random one)
@@ -46,6 +47,7 @@ record Options(Map<String, String> values) {
             "launcher",
             "server",
             "safety",
+            "tls",
             "mode",
             "agent-pids",
             "seed",
@@ -55,7 +57,8 @@ record Options(Map<String, String> values) {
             "results",
             "logs");
     /** The settings that decide what a round does. */
-    private static final List<String> REPLAYED = List.of("launcher", "server", "safety", "mode", "agent-pids", "seed");
+    private static final List<String> REPLAYED =
+            List.of("launcher", "server", "safety", "tls", "mode", "agent-pids", "seed");
 
     static Options parse(List<String> arguments) {
         return parse(arguments, FLAGS, SETTINGS);
@@ -120,7 +123,8 @@ record Options(Map<String, String> values) {
                 launcher,
                 module().resolve("target/product/cache"),
                 get("server").orElse("redis-server"),
-                choice("safety", "confirmed", "lease").orElse(true));
+                choice("safety", "confirmed", "lease").orElse(true),
+                choice("tls", "on", "off").orElse(true));
     }
 
     Generator generator() {

@@ -16,6 +16,7 @@ import io.slotkeeper.client.lettuce.FollowingClusterClient;
 import io.slotkeeper.client.vertx.FollowingRedis;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.NativeCluster;
 import io.slotkeeper.testkit.RedisProbe;
 import io.vertx.core.Vertx;
@@ -208,7 +209,8 @@ class AdaptersIT extends SingleShardAdapterFixture {
     @Test
     void shardChannelsLeaveAFrozenPrimaryEvenIfItsFailoverEventWasMissed() {
         assumeShardChannels();
-        try (ShardChannel channel = ShardChannel.open(coordinator.address(), List.of(primary.address()), "news")) {
+        try (ShardChannel channel =
+                ShardChannel.open(coordinator.address(), List.of(primary.address()), Login.NONE, "news")) {
             channel.awaitMessages("at first");
             replaceFrozenPrimary(() -> {}, () -> channel.awaitMessages("from the successor"));
             channel.assertUnsubscribes();

@@ -39,7 +39,9 @@ class AdoptIT implements PrintLogs.Source {
     @Test
     void aRunningClusterIsAdoptedAndReleasedUnderLoad() {
         // Six agents work at the same time in one cold JVM. On a busy machine that takes longer than the default lease.
-        SystemOptions options = SystemOptions.of("adopt", 3, 1).withCoordinatorFlags("--adopt", "--lease=3s");
+        SystemOptions options = SystemOptions.of("adopt", 3, 1)
+                .withSecurity(Security.NONE)
+                .withCoordinatorFlags("--adopt", "--lease=3s");
         NativeCluster running = NativeCluster.start(options.binary(), 3, 1, NODE_TIMEOUT);
         try (SystemCluster beside = SystemCluster.attachTo(running.group(), options)) {
             cluster = beside;
@@ -119,7 +121,7 @@ class AdoptIT implements PrintLogs.Source {
             cluster.awaitHistory(entries, "s2", "PRIMARY_ACTIVATED", "PRIMARY_CRASHED");
             cluster.heal();
             History history = load.stop();
-            HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+            HistoryChecker.Report report = cluster.checker().check(history);
             assertThat(report.lost().size()).as(report.toString()).isLessThan(10);
         }
         ClusterChecks.assertCleanForRedisCli(cluster);

@@ -5,9 +5,6 @@ import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.net.TestNetwork;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -185,13 +182,13 @@ final class AgentJvms implements AutoCloseable {
         } else {
             arguments.add("--redis=" + server.address());
         }
-        options.password().ifPresent(secret -> arguments.add("--redis-password-file=" + writePasswordFile(secret)));
-        options.tls()
-                .ifPresent(files -> arguments.addAll(List.of(
-                        "--redis-tls",
-                        "--redis-ca-file=" + files.authority(),
-                        "--redis-cert-file=" + files.certificate(),
-                        "--redis-key-file=" + files.key())));
+        Security security = options.security();
+        if (security.agentUser()) {
+            arguments.add("--redis-user=" + Security.AGENT_USER);
+        }
+        security.agentPassword()
+                .ifPresent(secret -> arguments.add("--redis-password-file=" + Security.write(passwordFile(), secret)));
+        arguments.addAll(security.tlsFlags());
         return arguments;
     }
 
@@ -208,13 +205,9 @@ final class AgentJvms implements AutoCloseable {
         return all;
     }
 
-    /** Writes the Redis password file of all agents. Running agents reread the file. */
-    Path writePasswordFile(String secret) {
-        try {
-            return Files.writeString(redis.directory().resolve("redis-password"), secret);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the password file", e);
-        }
+    /** Returns the Redis password file of all agents. Running agents reread it. */
+    Path passwordFile() {
+        return redis.directory().resolve("redis-password");
     }
 
     JavaProcess get(String name) {

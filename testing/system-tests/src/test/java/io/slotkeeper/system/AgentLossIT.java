@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.testkit.History;
-import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.WriteLoad;
 import java.time.Duration;
 import java.util.List;
@@ -77,8 +76,7 @@ class AgentLossIT {
     private static void assertNothingLost(SystemCluster cluster, History history, String... allowed) {
         System.out.println("Writes: " + history.blockedMillis() + " " + history.errors());
         assertThat(history.errors().keySet()).isSubsetOf(allowed);
-        assertThat(new HistoryChecker(cluster.addresses()).check(history).clean())
-                .isTrue();
+        assertThat(cluster.checker().check(history).clean()).isTrue();
     }
 
     private static void awaitFinding(SystemCluster cluster, String shard) {

@@ -12,6 +12,7 @@ import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.client.jedis.JedisAdapter;
 import io.slotkeeper.client.lettuce.FollowingClusterClient;
 import io.slotkeeper.client.vertx.FollowingRedis;
+import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.OutageMeter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -30,7 +31,6 @@ import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.ValueOperations;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
@@ -108,10 +108,11 @@ final class Applications implements AutoCloseable {
         Coordinators coordinators = Coordinators.at(coordinator);
         Set<HostAndPort> nodes = Set.copyOf(cluster.addresses());
         HostAndPort first = cluster.addresses().get(0);
-        run("Jedis", jedis(follow(coordinators), nodes));
-        run("Lettuce", lettuce(follow(coordinators), RedisURI.create(first.getHost(), first.getPort())));
-        run("Vert.x", vertx(follow(coordinators), "redis://" + first));
-        run("Spring", spring(follow(coordinators), RedisURI.create(first.getHost(), first.getPort())));
+        Login login = cluster.login();
+        run("Jedis", jedis(follow(coordinators), nodes, login));
+        run("Lettuce", lettuce(follow(coordinators), ClientSettings.lettuce(first, login)));
+        run("Vert.x", vertx(follow(coordinators), ClientSettings.vertx(first, login)));
+        run("Spring", spring(follow(coordinators), ClientSettings.lettuce(first, login)));
         running.forEach((name, meter) -> Await.until(
                 SystemCluster.SOON,
                 () -> name + " to get replies; errors: " + meter.errors(),
@@ -123,11 +124,10 @@ final class Applications implements AutoCloseable {
         return open(SlotMapSubscription.to(coordinators));
     }
 
-    private Client jedis(SlotMapSubscription slots, Set<HostAndPort> nodes) {
+    private Client jedis(SlotMapSubscription slots, Set<HostAndPort> nodes, Login login) {
         RedisClusterClient jedis = open(JedisAdapter.following(slots, nodes)
-                .withConfig(DefaultJedisClientConfig.builder()
-                        .timeoutMillis(JEDIS_TIMEOUT_MILLIS)
-                        .build())
+                .withConfig(
+                        login.jedisConfig().timeoutMillis(JEDIS_TIMEOUT_MILLIS).build())
                 .withPolicy(POLICY)
                 .builder()
                 .build());
@@ -187,11 +187,10 @@ final class Applications implements AutoCloseable {
         };
     }
 
-    private Client vertx(SlotMapSubscription slots, String node) {
+    private Client vertx(SlotMapSubscription slots, RedisOptions node) {
         Vertx vertx = Vertx.vertx();
         open(() -> await(vertx.close()));
-        RedisAPI redis =
-                RedisAPI.api(FollowingRedis.create(vertx, slots, new RedisOptions().setConnectionString(node), POLICY));
+        RedisAPI redis = RedisAPI.api(FollowingRedis.create(vertx, slots, node, POLICY));
         return new Client() {
             @Override
             public void set(String key, String value) throws Exception {

@@ -63,16 +63,17 @@ class ApplicationsIT {
         try (Applications applications = Applications.start(cluster)) {
             applications.assertTolerates("closed connections", MAX_OUTAGE, () -> {
                 for (String shard : List.of("s1", "s2", "s3")) {
-                    killConnections(cluster.server(cluster.primary(shard)).address());
+                    killConnections(
+                            cluster, cluster.server(cluster.primary(shard)).address());
                 }
             });
         }
     }
 
     /** Kills the applications' connections, which are those whose last command was GET or SET. */
-    private static void killConnections(HostAndPort node) {
+    private static void killConnections(SystemCluster cluster, HostAndPort node) {
         AtomicLong ended = new AtomicLong();
-        try (Jedis jedis = new Jedis(node)) {
+        try (Jedis jedis = cluster.jedis(node)) {
             Await.until(
                     SystemCluster.SOON,
                     () -> "20 killed connections, but only " + ended + " at " + node,
@@ -99,6 +100,7 @@ class ApplicationsIT {
         ExecutorService application = Executors.newFixedThreadPool(threads);
         try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + cluster.httpPort()));
                 RedisClusterClient redis = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
+                        .withConfig(cluster.login().jedisConfig().build())
                         .builder()
                         .build()) {
             List<Future<Object>> answers = IntStream.range(0, threads)
@@ -261,7 +263,7 @@ class ApplicationsIT {
 
     /** Returns how many GET commands a node has run. */
     private static long reads(SystemCluster cluster, String agent) {
-        try (Jedis jedis = new Jedis(cluster.server(agent).address())) {
+        try (Jedis jedis = cluster.jedis(cluster.server(agent).address())) {
             Matcher calls = GETS.matcher(jedis.info("commandstats"));
             return calls.find() ? Long.parseLong(calls.group(1)) : 0;
         }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.system.MigrationIT.Pair;
 import io.slotkeeper.system.MigrationIT.Victim;
-import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.check.CheckingClient;
 import io.slotkeeper.testkit.check.SlotData;
 import io.slotkeeper.testkit.check.StrayKeys;
@@ -46,9 +45,9 @@ class AtomicMigrationIT {
         long seed = System.nanoTime();
         Pair pair = MigrationIT.pair(cluster);
         MigrationIT.empty(cluster, pair.from());
-        try (SlotData data = new SlotData(cluster.addresses()).fill("k", MigrationIT.slots(), KEYS_PER_SLOT, seed);
-                CheckingClient client =
-                        new CheckingClient(cluster.addresses(), Login.NONE).start(2, MigrationIT.slots(), 300, seed)) {
+        try (SlotData data = cluster.slotData().fill("k", MigrationIT.slots(), KEYS_PER_SLOT, seed);
+                CheckingClient client = new CheckingClient(cluster.addresses(), cluster.login())
+                        .start(2, MigrationIT.slots(), 300, seed)) {
             Await.until(SystemCluster.SOON, client::toString, () -> client.answers() > 200);
             long id = MigrationIT.move(cluster, pair.to(), 0);
             int millis = new Random(seed).nextInt(DURATION_MILLIS);
@@ -66,7 +65,7 @@ class AtomicMigrationIT {
             assertThat(client.wrong()).as(client.toString()).isEmpty();
             assertThat(client.unexpected()).as(client.toString()).isEmpty();
             assertThat(data.differences()).isEmpty();
-            assertThat(StrayKeys.count(cluster.addresses())).isZero();
+            assertThat(StrayKeys.count(cluster.addresses(), cluster.login())).isZero();
             MigrationIT.assertNoOpenSlots(cluster);
         }
         Await.asserted(SystemCluster.SOON, () -> ClusterChecks.assertServes(cluster, 3, 1));

@@ -47,7 +47,7 @@ class BackupIT {
     @Test
     void aBackupSurvivesTheLossOfItsNodeAndFillsAnotherCluster(SystemCluster cluster) throws IOException {
         Path backup = temporary.resolve("backup");
-        try (SlotData data = new SlotData(cluster.addresses()).fill("saved", slots(), 4, 1)) {
+        try (SlotData data = cluster.slotData().fill("saved", slots(), 4, 1)) {
             int bigSlot = 100;
             fill(cluster, bigSlot);
             atPrimariesWithFunctions(cluster, probe -> probe.command("FUNCTION", "LOAD", "REPLACE", LIBRARY));
@@ -77,7 +77,7 @@ class BackupIT {
                 CommandResult restored = other.cli("restore", backup.toString());
                 assertThat(restored.code()).as(restored.toString()).isZero();
                 assertThat(other.cli("settings", "list").out()).contains("slowlog-max-len 77");
-                assertThat(data.differencesAt(other.addresses())).isEmpty();
+                assertThat(data.differencesAt(other.addresses(), other.login())).isEmpty();
                 atPrimariesWithFunctions(other, probe -> assertThat(probe.command("FCALL", "answer", "0"))
                         .isEqualTo(42L));
                 restoreSelectedKeys(other, backup, data, bigSlot);
@@ -90,7 +90,7 @@ class BackupIT {
 
     private static void fill(SystemCluster cluster, int slot) {
         Random random = new Random(1);
-        try (Jedis redis = new Jedis(cluster.server(cluster.primary("s1")).address())) {
+        try (Jedis redis = cluster.jedis(cluster.server(cluster.primary("s1")).address())) {
             for (int i = 0; i < BIG_KEYS; i++) {
                 byte[] value = new byte[1 << 20];
                 random.nextBytes(value);
@@ -134,7 +134,7 @@ class BackupIT {
         JsonNode answer = Rest.parse(chosen.out());
         assertThat(answer.path("restored").asInt()).as(chosen.toString()).isEqualTo(1);
         assertThat(answer.path("present").asInt()).isEqualTo(BIG_KEYS - 1);
-        assertThat(data.differencesAt(other.addresses())).isEmpty();
+        assertThat(data.differencesAt(other.addresses(), other.login())).isEmpty();
     }
 
     private static void clear(SystemCluster cluster) {
@@ -162,6 +162,7 @@ class BackupIT {
         Path backup = temporary.resolve("backup");
         try (SlotMapSubscription slots = SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + cluster.httpPort()));
                 RedisClusterClient client = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
+                        .withConfig(cluster.login().jedisConfig().build())
                         .builder()
                         .build();
                 RedisProbe slow = cluster.probe(cluster.primary("s3"))) {
@@ -258,7 +259,7 @@ class BackupIT {
 
     @Test
     void noKeyIsMissingOrDuplicatedWhileSlotsMigrate(SystemCluster cluster) throws IOException {
-        try (SlotData data = new SlotData(cluster.addresses()).fill("moving", slots(), 8, 2)) {
+        try (SlotData data = cluster.slotData().fill("moving", slots(), 8, 2)) {
             CommandResult move =
                     cluster.cli("move", "--slots=0-5000", "--to=s2", "--throttle=100", "--detach", "-ojson");
             String operation = "/v1/operations/" + move.json().path("id").asText();

@@ -42,7 +42,8 @@ class BadInputIT implements PrintLogs.Source {
 
     @BeforeAll
     void start() {
-        cluster = SystemCluster.coordinatorOnly(SystemOptions.of("bad-input", 1, 1));
+        cluster = SystemCluster.coordinatorOnly(
+                SystemOptions.of("bad-input", 1, 1).withSecurity(Security.NONE));
     }
 
     @AfterAll

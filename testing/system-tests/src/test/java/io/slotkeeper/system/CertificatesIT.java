@@ -122,7 +122,7 @@ class CertificatesIT implements PrintLogs.Source {
             long killed = cluster.server(cluster.primary("s1")).kill9();
             load.awaitAckSentAfter(killed, slot -> true, SystemCluster.SOON);
             cluster.heal();
-            HistoryChecker.Report report = new HistoryChecker(cluster.addresses(), cluster.login()).check(load.stop());
+            HistoryChecker.Report report = cluster.checker().check(load.stop());
             assertThat(report.unreadable()).isEmpty();
         }
     }

@@ -27,8 +27,11 @@ class ClockStepIT {
         Optional<WallClock> found = WallClock.in(directory);
         assumeThat(found).as("libfaketime; install the package faketime").isPresent();
         WallClock clock = found.orElseThrow();
-        SystemOptions options =
-                SystemOptions.of("clock", 1, 1).withBinary(clock.redis()).inOneJvm();
+        // A certificate is not valid before it was issued, so there is no TLS.
+        SystemOptions options = SystemOptions.of("clock", 1, 1)
+                .withBinary(clock.redis())
+                .withSecurity(Security.password(Security.PASSWORD))
+                .inOneJvm();
         try (SystemCluster cluster = SystemCluster.start(options)) {
             Map<String, Long> errors = ClusterChecks.errorsWithoutChange(cluster, () -> {
                 for (Duration ahead : new Duration[] {STEP, STEP.negated(), Duration.ZERO}) {

@@ -34,7 +34,7 @@ final class ClusterChecks {
             assertThat(history.errors()).isEmpty();
             assertThat(history.acks().stream().map(ack -> ack.node()).distinct())
                     .hasSize(shards);
-            HistoryChecker.Report report = new HistoryChecker(cluster.addresses(), cluster.login()).check(history);
+            HistoryChecker.Report report = cluster.checker().check(history);
             assertThat(report.clean()).as(report.toString()).isTrue();
         }
     }
@@ -59,8 +59,7 @@ final class ClusterChecks {
             load.awaitMore(200, SystemCluster.SOON);
             History writes = load.stop();
             errors = writes.errors();
-            assertThat(new HistoryChecker(cluster.addresses()).check(writes).clean())
-                    .isTrue();
+            assertThat(cluster.checker().check(writes).clean()).isTrue();
         }
         assertThat(cluster.version()).isEqualTo(version);
         assertThat(cluster.history(history))
@@ -119,15 +118,8 @@ final class ClusterChecks {
             return;
         }
         try {
-            List<String> arguments = new ArrayList<>(List.of("redis-cli", "--cluster", "check", node.toString()));
-            cluster.tls().ifPresent(files -> {
-                arguments.addAll(List.of("--tls", "--cacert", files.authority().toString()));
-                arguments.addAll(List.of("--cert", files.certificate().toString()));
-                arguments.addAll(List.of("--key", files.key().toString()));
-            });
-            ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
-            cluster.password().ifPresent(secret -> builder.environment().put("REDISCLI_AUTH", secret));
-            Process check = builder.start();
+            Process check = redisCli(cluster, List.of("--cluster", "check", node.toString()))
+                    .start();
             String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(check.waitFor(20, TimeUnit.SECONDS))
                     .as("redis-cli exits")
@@ -144,6 +136,20 @@ final class ClusterChecks {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while redis-cli runs", e);
         }
+    }
+
+    /** Prepares a run of {@code redis-cli} that logs in to the cluster's nodes. */
+    static ProcessBuilder redisCli(SystemCluster cluster, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of("redis-cli"));
+        cluster.tls().ifPresent(files -> {
+            command.addAll(List.of("--tls", "--cacert", files.authority().toString()));
+            command.addAll(List.of("--cert", files.certificate().toString()));
+            command.addAll(List.of("--key", files.key().toString()));
+        });
+        command.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        cluster.password().ifPresent(secret -> builder.environment().put("REDISCLI_AUTH", secret));
+        return builder;
     }
 
     static boolean redisCliInstalled() {

@@ -18,12 +18,14 @@ import redis.clients.jedis.HostAndPort;
 record ClusterMode(SystemCluster cluster) implements ServerMode {
     @Override
     public List<WriteLoadOptions> loadsOnAllShards(Duration pause) {
-        return List.of(WriteLoadOptions.to(cluster.addresses()).withPacing(pause));
+        return List.of(
+                WriteLoadOptions.to(cluster.addresses()).withPacing(pause).withLogin(cluster.login()));
     }
 
     @Override
     public WriteLoadOptions loadOn(String shard, List<HostAndPort> nodes) {
         return WriteLoadOptions.to(nodes)
+                .withLogin(cluster.login())
                 .withSlot(cluster.shard(shard).path("slots").path(0).path(0).asInt());
     }
 
@@ -40,14 +42,15 @@ record ClusterMode(SystemCluster cluster) implements ServerMode {
 
     @Override
     public HistoryChecker.Report check(History history) {
-        return new HistoryChecker(cluster.addresses()).check(history);
+        return cluster.checker().check(history);
     }
 
     @Override
     public void assertSameData(String primary, String replica) {
         assertThat(ReplicaCheck.differences(
                         cluster.server(primary).address(),
-                        cluster.server(replica).address()))
+                        cluster.server(replica).address(),
+                        cluster.login()))
                 .as("keys in which %s differs from its primary", replica)
                 .isEmpty();
     }

@@ -37,8 +37,9 @@ class ConfirmedMoveIT implements PrintLogs.Source {
     @Test
     void noConfirmedWriteIsLostWhenTheTargetFailsAtTheCutover() {
         cluster.shards().forEach(shard -> awaitInSync(shard, REPLICAS));
-        ConfirmedWrites writes = new ConfirmedWrites(cluster.addresses(), MigrationIT.slots(), REPLICAS);
-        try (SlotData data = new SlotData(cluster.addresses()).fill("k", MigrationIT.slots(), KEYS_PER_SLOT, 1)) {
+        ConfirmedWrites writes =
+                new ConfirmedWrites(cluster.addresses(), cluster.login(), MigrationIT.slots(), REPLICAS);
+        try (SlotData data = cluster.slotData().fill("k", MigrationIT.slots(), KEYS_PER_SLOT, 1)) {
             Pair pair = MigrationIT.pair(cluster);
             String primary = cluster.primary(pair.to());
             writes.start();
@@ -76,7 +77,7 @@ class ConfirmedMoveIT implements PrintLogs.Source {
             System.out.println(writes);
             assertThat(writes.toString()).doesNotStartWith("0 ");
             assertThat(writes.differencesAt(cluster.addresses())).isEmpty();
-            assertThat(data.differencesAt(cluster.addresses())).isEmpty();
+            assertThat(data.differencesAt(cluster.addresses(), cluster.login())).isEmpty();
             MigrationIT.assertNoOpenSlots(cluster);
         } finally {
             writes.stop();

@@ -1,12 +1,12 @@
 package io.slotkeeper.system;
 
 import io.slotkeeper.local.HashTags;
+import io.slotkeeper.testkit.Login;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import redis.clients.jedis.HostAndPort;
@@ -40,6 +40,7 @@ final class ConfirmedWrites {
 
     private final List<String> deleted = new ArrayList<>();
     private final List<HostAndPort> nodes;
+    private final Login login;
     private final List<Integer> slots;
     private final int replicas;
     private long made;
@@ -47,7 +48,8 @@ final class ConfirmedWrites {
     private volatile boolean writing;
     private Thread writer;
 
-    ConfirmedWrites(List<HostAndPort> nodes, List<Integer> slots, int replicas) {
+    ConfirmedWrites(List<HostAndPort> nodes, Login login, List<Integer> slots, int replicas) {
+        this.login = login;
         this.nodes = nodes;
         this.slots = slots;
         this.replicas = replicas;
@@ -76,7 +78,7 @@ final class ConfirmedWrites {
     /** Returns the differences between the confirmed writes and the cluster. The writer must be stopped. */
     List<String> differencesAt(List<HostAndPort> members) {
         List<String> differences = new ArrayList<>();
-        try (RedisClusterClient cluster = RedisClusterClient.create(Set.copyOf(members))) {
+        try (RedisClusterClient cluster = login.clusterClient(members)) {
             for (String key : present) {
                 long length = cluster.llen(key);
                 if (length < lengths.get(key)) {
@@ -126,8 +128,13 @@ final class ConfirmedWrites {
         boolean asking = false;
         for (int i = 0; i <= REDIRECTIONS; i++) {
             try {
-                Jedis node =
-                        connections.computeIfAbsent(at, to -> new Jedis(to.getHost(), to.getPort(), TIMEOUT_MILLIS));
+                Jedis node = connections.computeIfAbsent(
+                        at,
+                        to -> new Jedis(
+                                to,
+                                login.jedisConfig()
+                                        .timeoutMillis(TIMEOUT_MILLIS)
+                                        .build()));
                 if (asking) {
                     node.asking();
                 }

@@ -22,6 +22,7 @@ import io.slotkeeper.client.lettuce.FollowingGroupClient;
 import io.slotkeeper.client.vertx.FollowingGroupRedis;
 import io.slotkeeper.client.vertx.FollowingRedis;
 import io.slotkeeper.core.slot.KeySlot;
+import io.slotkeeper.testkit.Login;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
@@ -44,7 +45,6 @@ import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.Response;
@@ -56,19 +56,18 @@ import redis.clients.jedis.util.SafeEncoder;
 enum ConfirmingAdapter {
     JEDIS {
         @Override
-        Client connect(SlotMapSubscription slots, HostAndPort seed, RetryPolicy policy) {
+        Client connect(SlotMapSubscription slots, HostAndPort seed, Login login, RetryPolicy policy) {
             return new JedisClient(JedisAdapter.following(slots, Set.of(seed))
+                    .withConfig(login.jedisConfig().build())
                     .withPolicy(policy)
                     .builder()
                     .build());
         }
 
         @Override
-        Client connect(SlotMapSubscription slots, String group, int database, RetryPolicy policy) {
+        Client connect(SlotMapSubscription slots, String group, Login login, RetryPolicy policy) {
             return new JedisClient(JedisGroupAdapter.following(slots, group)
-                    .withConfig(DefaultJedisClientConfig.builder()
-                            .database(database)
-                            .build())
+                    .withConfig(login.jedisConfig().build())
                     .withPolicy(policy)
                     .build());
         }
@@ -76,9 +75,9 @@ enum ConfirmingAdapter {
     LETTUCE {
         @Override
         @SuppressWarnings("deprecation") // Spring's reactive API uses this method with every Lettuce release.
-        Client connect(SlotMapSubscription slots, HostAndPort seed, RetryPolicy policy) {
-            FollowingClusterClient client = FollowingClusterClient.create(
-                    slots, List.of(RedisURI.create(seed.getHost(), seed.getPort())), policy);
+        Client connect(SlotMapSubscription slots, HostAndPort seed, Login login, RetryPolicy policy) {
+            FollowingClusterClient client =
+                    FollowingClusterClient.create(slots, List.of(ClientSettings.lettuce(seed, login)), policy);
             StatefulRedisClusterConnection<String, String> connection = client.connect();
             return new LettuceClient(client, connection, connection.async(), connection.reactive(), key -> {
                 Node primary = slots.primaryOf(key).orElseThrow();
@@ -88,28 +87,27 @@ enum ConfirmingAdapter {
 
         @Override
         @SuppressWarnings("deprecation") // Spring's reactive API uses this method with every Lettuce release.
-        Client connect(SlotMapSubscription slots, String group, int database, RetryPolicy policy) {
-            FollowingGroupClient client =
-                    FollowingGroupClient.create(slots, RedisURI.create("redis://" + group + "/" + database), policy);
+        Client connect(SlotMapSubscription slots, String group, Login login, RetryPolicy policy) {
+            FollowingGroupClient client = FollowingGroupClient.create(
+                    slots, ClientSettings.lettuce(RedisURI.Builder.redis(group), login), policy);
             StatefulRedisConnection<String, String> connection = client.connect();
             return new LettuceClient(client, connection, connection.async(), connection.reactive(), key -> connection);
         }
     },
     VERTX {
         @Override
-        Client connect(SlotMapSubscription slots, HostAndPort seed, RetryPolicy policy) {
+        Client connect(SlotMapSubscription slots, HostAndPort seed, Login login, RetryPolicy policy) {
             Vertx vertx = Vertx.vertx();
-            RedisOptions options = new RedisOptions()
-                    .setConnectionString("redis://" + seed)
-                    .setClusterTransactions(RedisClusterTransactions.SINGLE_NODE);
+            RedisOptions options =
+                    ClientSettings.vertx(seed, login).setClusterTransactions(RedisClusterTransactions.SINGLE_NODE);
             FollowingRedis redis = FollowingRedis.create(vertx, slots, options, policy);
             return new VertxClient(vertx, redis, await(redis.connect()));
         }
 
         @Override
-        Client connect(SlotMapSubscription slots, String group, int database, RetryPolicy policy) {
+        Client connect(SlotMapSubscription slots, String group, Login login, RetryPolicy policy) {
             Vertx vertx = Vertx.vertx();
-            RedisOptions options = new RedisOptions().setConnectionString("redis://localhost/" + database);
+            RedisOptions options = ClientSettings.vertx(new HostAndPort("localhost", 6379), login);
             Redis redis = FollowingGroupRedis.create(vertx, slots, group, options, policy);
             try {
                 return new VertxClient(vertx, redis, await(redis.connect()));
@@ -120,9 +118,9 @@ enum ConfirmingAdapter {
         }
     };
 
-    abstract Client connect(SlotMapSubscription slots, HostAndPort seed, RetryPolicy policy);
+    abstract Client connect(SlotMapSubscription slots, HostAndPort seed, Login login, RetryPolicy policy);
 
-    abstract Client connect(SlotMapSubscription slots, String group, int database, RetryPolicy policy);
+    abstract Client connect(SlotMapSubscription slots, String group, Login login, RetryPolicy policy);
 
     /** Returns whether a failure is one of the adapters' exceptions for an unknown outcome. */
     static boolean isUnknownOutcome(Throwable failure) {

@@ -22,7 +22,7 @@ class ConfirmingAdaptersFailoverIT {
             try {
                 for (ConfirmingAdapter adapter : ConfirmingAdapter.values()) {
                     counters.add(new ConfirmedCounter(
-                            adapter, adapter.connect(slots, cluster.addresses().get(0), POLICY)));
+                            adapter, adapter.connect(slots, cluster.addresses().get(0), cluster.login(), POLICY)));
                 }
                 counters.forEach(ConfirmedCounter::awaitProgress);
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slotkeeper.client.Resend;
 import io.slotkeeper.client.RetryPolicy;
 import io.slotkeeper.system.ConfirmingAdapter.Client;
+import io.slotkeeper.testkit.Login;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -116,8 +117,8 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
     @ParameterizedTest
     @EnumSource
     void withoutAcksNoWriteIsSent(ConfirmingAdapter adapter) {
-        try (Client redis =
-                adapter.connect(slots, primary.address(), LONG_RETRIES.withRetryTimeout(Duration.ofMillis(200)))) {
+        try (Client redis = adapter.connect(
+                slots, primary.address(), Login.NONE, LONG_RETRIES.withRetryTimeout(Duration.ofMillis(200)))) {
             assertThatThrownBy(() -> redis.incr("count"))
                     .hasMessageContainingAll("not sent", "--write-safety confirmed");
             assertThat(run(primary, "EXISTS", "count")).isEqualTo(0L);
@@ -148,7 +149,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
         coordinator.skipTo(nodeJson(primary), nodeJson(replica));
         Await.until(TIMEOUT, () -> "a map with a group", () -> slots.map().isStandalone());
         String former = nodeJson(primary);
-        try (Client redis = adapter.connect(slots, "s1", 0, LONG_RETRIES)) {
+        try (Client redis = adapter.connect(slots, "s1", Login.NONE, LONG_RETRIES)) {
             assertThat(redis.incr("count")).isOne();
             Future<String> job = CompletableFuture.supplyAsync(() -> redis.blpop("jobs"));
             awaitInfo(primary, "blocked_clients", "1");
@@ -171,7 +172,7 @@ class ConfirmingAdaptersIT extends SingleShardAdapterFixture {
                 TIMEOUT,
                 () -> "a map with acks",
                 () -> slots.map().shards().get(0).acks().isPresent());
-        return adapter.connect(slots, primary.address(), policy);
+        return adapter.connect(slots, primary.address(), Login.NONE, policy);
     }
 
     @ParameterizedTest

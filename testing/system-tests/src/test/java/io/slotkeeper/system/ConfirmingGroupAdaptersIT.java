@@ -36,6 +36,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisSentinelPool;
 import redis.clients.jedis.params.ClientKillParams;
@@ -77,7 +78,7 @@ class ConfirmingGroupAdaptersIT {
         cluster.awaitHealthy();
         replica = cluster.server(cluster.replicas(GROUP).get(0));
         Node node = slots.map().shard(GROUP).orElseThrow().primary().orElseThrow();
-        primary = new Jedis(node.host(), node.port());
+        primary = cluster.jedis(new HostAndPort(node.host(), node.port()));
         primary.select(DATABASE);
         primary.flushDB();
     }
@@ -171,7 +172,7 @@ class ConfirmingGroupAdaptersIT {
     @ParameterizedTest
     @EnumSource
     void anUnknownGroupIsRefused(ConfirmingAdapter adapter) {
-        assertThatThrownBy(() -> adapter.connect(slots, "other", 0, POLICY.withRetryTimeout(BRIEFLY)))
+        assertThatThrownBy(() -> adapter.connect(slots, "other", cluster.login(), POLICY.withRetryTimeout(BRIEFLY)))
                 .hasMessageContainingAll("no group other", GROUP);
     }
 
@@ -231,7 +232,10 @@ class ConfirmingGroupAdaptersIT {
     @SuppressWarnings("deprecation") // This pool is the Sentinel client that lends its connections.
     void aSentinelClientConfirmsItsWrites() {
         try (JedisSentinelPool pool = new JedisSentinelPool(
-                        GROUP, Set.of(cluster.coordinators().topology("c1").toString()));
+                        GROUP,
+                        Set.of(cluster.coordinators().topology("c1")),
+                        cluster.login().jedisConfig().build(),
+                        cluster.login().jedisConfig().build());
                 Jedis jedis = pool.getResource()) {
             assertThat(push(WriteConfirmer.of(slots, SOON), jedis)).isOne();
 
@@ -254,11 +258,15 @@ class ConfirmingGroupAdaptersIT {
     }
 
     private Client connect(ConfirmingAdapter adapter, RetryPolicy policy) {
-        return adapter.connect(slots, GROUP, DATABASE, policy);
+        return adapter.connect(slots, GROUP, cluster.login().withDatabase(DATABASE), policy);
     }
 
     private FollowingGroupClient lettuce() {
-        return FollowingGroupClient.create(slots, RedisURI.create("redis://" + GROUP + "/" + DATABASE), POLICY);
+        return FollowingGroupClient.create(
+                slots,
+                ClientSettings.lettuce(
+                        RedisURI.Builder.redis(GROUP), cluster.login().withDatabase(DATABASE)),
+                POLICY);
     }
 
     private void awaitReplicaInSync() {

@@ -8,7 +8,6 @@ import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.testkit.Browser;
 import io.slotkeeper.testkit.History;
-import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.WriteLoad;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,6 +105,46 @@ class CoordinatorGroupIT {
     }
 
     @Test
+    void theDashboardOfACoordinatorWithoutQuorumIsNotHealthy() {
+        assumeTrue(Browser.missing().isEmpty(), () -> Browser.missing().orElseThrow());
+        String left = cluster.followers().get(0);
+        List<JavaProcess> others = cluster.coordinatorIds().stream()
+                .filter(id -> !id.equals(left))
+                .map(cluster::coordinator)
+                .toList();
+        try (Browser browser = Browser.open(cluster.rest(left).base())) {
+            Await.until(SystemCluster.SOON, browser::text, () -> browser.text().contains("healthy"));
+            others.forEach(JavaProcess::freeze);
+            try {
+                Await.until(
+                        SystemCluster.SOON, browser::text, () -> browser.text().contains("are unreachable"));
+                assertThat(browser.one(".top").getText()).doesNotContain("healthy");
+            } finally {
+                others.forEach(JavaProcess::thaw);
+            }
+        }
+    }
+
+    @Test
+    void theHistoryShowsTheLossAndTheReturnOfACoordinator() {
+        String lost = cluster.followers().get(0);
+        Await.asserted(SystemCluster.SOON, () -> assertThat(lastNewsOf(lost)).isNotEqualTo("COORDINATOR_LOST"));
+
+        cluster.coordinator(lost).kill9();
+        Await.asserted(SystemCluster.START, () -> assertThat(lastNewsOf(lost)).isEqualTo("COORDINATOR_LOST"));
+
+        cluster.heal();
+        Await.asserted(SystemCluster.SOON, () -> assertThat(lastNewsOf(lost)).isEqualTo("COORDINATOR_BACK"));
+    }
+
+    private static String lastNewsOf(String coordinator) {
+        return cluster.history(0).stream()
+                .filter(entry -> entry.path("text").asText().startsWith("Coordinator " + coordinator + " is "))
+                .map(entry -> entry.path("code").asText())
+                .reduce("", (earlier, later) -> later);
+    }
+
+    @Test
     void theDashboardMovesToAnotherCoordinatorWhenItsOwnIsLost() {
         assumeTrue(Browser.missing().isEmpty(), () -> Browser.missing().orElseThrow());
         String lost = cluster.followers().get(0);
@@ -156,8 +195,7 @@ class CoordinatorGroupIT {
             cluster.awaitHealthy();
             History writes = load.stop();
             assertThat(writes.errors()).isEmpty();
-            assertThat(new HistoryChecker(cluster.addresses()).check(writes).clean())
-                    .isTrue();
+            assertThat(cluster.checker().check(writes).clean()).isTrue();
         }
         long last = cluster.version();
         Await.until(SystemCluster.SOON, () -> "version " + last + " in " + seen, () -> seen.contains(last));
@@ -170,7 +208,13 @@ class CoordinatorGroupIT {
         assertThat(cluster.history(history))
                 .extracting(entry -> entry.path("code").asText())
                 .as("a new primary may get full syncs enabled; a slow machine may time out a switchover")
-                .isSubsetOf("REQUESTED_BY", "SWITCHOVER_REQUESTED", "SWITCHOVER_TIMED_OUT", "SYNC_HELD");
+                .isSubsetOf(
+                        "REQUESTED_BY",
+                        "SWITCHOVER_REQUESTED",
+                        "SWITCHOVER_TIMED_OUT",
+                        "SYNC_HELD",
+                        "COORDINATOR_LOST",
+                        "COORDINATOR_BACK");
     }
 
     /** The leader's reply can reach the follower before the log record that it refers to. */

@@ -174,6 +174,9 @@ final class CoordinatorJvms implements AutoCloseable {
         if (options.release().equals(Release.THIS)) {
             arguments.add("--topology-port=" + own.topology());
         }
+        if (options.security().agentUser()) {
+            arguments.addAll(options.security().topologyFlags(data.resolveSibling("topology")));
+        }
         arguments.addAll(options.coordinatorFlags());
         return arguments;
     }

@@ -35,8 +35,7 @@ class CoordinatorLossIT {
             load.awaitMore(200, SystemCluster.SOON);
             History writes = load.stop();
             assertThat(writes.errors()).isEmpty();
-            assertThat(new HistoryChecker(cluster.addresses()).check(writes).clean())
-                    .isTrue();
+            assertThat(cluster.checker().check(writes).clean()).isTrue();
         }
         assertThat(cluster.version()).as("a healthy cluster is not disturbed").isEqualTo(version);
         assertThat(cluster.history(0)).startsWith(history.toArray(JsonNode[]::new));
@@ -103,7 +102,7 @@ class CoordinatorLossIT {
     }
 
     private static void assertLosses(SystemCluster cluster, History writes, LossCheck.Deposed kill) {
-        HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(writes);
+        HistoryChecker.Report report = cluster.checker().check(writes);
         System.out.println("After the loss of coordinator and primary: " + report + ", errors " + writes.errors());
         ClusterChecks.assertExplained(writes, report, List.of(kill));
         assertThat(writes.acks()).extracting(Ack::node).contains(kill.node());

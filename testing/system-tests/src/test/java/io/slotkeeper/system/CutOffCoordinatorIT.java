@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
+import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.net.Host;
 import io.slotkeeper.testkit.net.TestNetwork;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
-import redis.clients.jedis.Protocol;
 
 /**
  * Clients reach a coordinator that has no leader. It must send them elsewhere if the others have replaced a primary, and
@@ -156,11 +156,10 @@ class CutOffCoordinatorIT implements PrintLogs.Source {
     private void assertSentElsewhere(String cutOff, String successor) {
         Await.asserted(START, () -> {
             others(cutOff).forEach(id -> assertNames(id, "s1", successor));
-            try (Jedis port = port(cutOff)) {
-                assertThatThrownBy(() -> port.sentinelGetMasterAddrByName("s1")).hasMessageStartingWith("LOADING");
-                assertThatThrownBy(() -> port.sendCommand(Protocol.Command.CLUSTER, "SLOTS"))
-                        .hasMessageMatching("(LOADING|ERR unknown command).*");
-            }
+            assertThatThrownBy(() -> ask(cutOff, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "s1"))
+                    .hasMessageStartingWith("LOADING");
+            assertThatThrownBy(() -> ask(cutOff, "CLUSTER", "SLOTS"))
+                    .hasMessageMatching("(LOADING|ERR unknown command).*");
             Stream.of("/v1/slots", "/v1/shards/s1", "/health/ready").forEach(path -> assertThat(
                             cluster.rest(cutOff).exchange(path).status())
                     .as(path)
@@ -184,8 +183,8 @@ class CutOffCoordinatorIT implements PrintLogs.Source {
         RedisURI.Builder uri = RedisURI.builder().withSentinelMasterId("s1").withTimeout(Duration.ofSeconds(5));
         coordinators.stream()
                 .map(cluster.coordinators()::topology)
-                .forEach(address -> uri.withSentinel(address.getHost(), address.getPort()));
-        try (RedisClient client = RedisClient.create(uri.build())) {
+                .forEach(address -> uri.withSentinel(ClientSettings.lettuce(address, cluster.login())));
+        try (RedisClient client = RedisClient.create(ClientSettings.lettuce(uri, cluster.login()))) {
             return client.connect().sync().info();
         } catch (RedisException e) {
             return e.toString();
@@ -215,8 +214,15 @@ class CutOffCoordinatorIT implements PrintLogs.Source {
                 .containsExactly("none"));
     }
 
+    /** A coordinator that accepts no clients refuses the login already. */
+    private Object ask(String coordinator, String... command) {
+        try (RedisProbe port = new RedisProbe(cluster.coordinators().topology(coordinator), cluster.login())) {
+            return port.command(command);
+        }
+    }
+
     private Jedis port(String coordinator) {
-        return new Jedis(cluster.coordinators().topology(coordinator));
+        return cluster.jedis(cluster.coordinators().topology(coordinator));
     }
 
     private Rest majority(String cutOff) {

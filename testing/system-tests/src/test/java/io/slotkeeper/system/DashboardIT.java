@@ -111,7 +111,7 @@ class DashboardIT {
 
     @Test
     void aRebalanceCanBePreviewedPausedResumedAndAborted(SystemCluster cluster) {
-        try (SlotData data = new SlotData(cluster.addresses())
+        try (SlotData data = cluster.slotData()
                         .fill(
                                 "page",
                                 IntStream.range(0, KeySlot.SLOTS / KEYS)

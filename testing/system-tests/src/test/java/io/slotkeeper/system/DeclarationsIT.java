@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -35,10 +34,7 @@ class DeclarationsIT {
     private static boolean logsIn(SystemCluster cluster, String agent, String password) {
         try (Jedis redis = new Jedis(
                 cluster.server(agent).address(),
-                DefaultJedisClientConfig.builder()
-                        .user("app")
-                        .password(password)
-                        .build())) {
+                cluster.login().jedisConfig().user("app").password(password).build())) {
             return redis.ping().equals("PONG");
         } catch (JedisAccessControlException | JedisConnectionException e) {
             return false;
@@ -79,7 +75,7 @@ class DeclarationsIT {
     }
 
     private void assertAclImportIsAtomic(SystemCluster cluster, String agent) throws IOException {
-        String users = "\uFEFFuser default off\r\nuser app on >three ~* alldbs +@all\r\n";
+        String users = "\uFEFFuser slotkeeper off\r\nuser app on >three ~* alldbs +@all\r\n";
         Path file = Files.writeString(temporary.resolve("users.acl"), users + "user typo on +gte\r\n");
         CommandRun refused = run(cluster, "users", "import", file.toString());
         assertThat(refused.code()).isEqualTo(1);
@@ -92,7 +88,7 @@ class DeclarationsIT {
 
         CommandRun imported = run(cluster, "users", "import", file.toString());
         assertThat(imported.code()).as(imported.err()).isZero();
-        assertThat(imported.err()).contains("Skipping user 'default'");
+        assertThat(imported.err()).contains("Skipping user 'slotkeeper'");
         assertThat(logsIn(cluster, agent, "three")).isTrue();
         assertThat(logsIn(cluster, agent, "two")).isFalse();
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
@@ -16,12 +15,10 @@ import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.WriteLoad;
 import io.slotkeeper.transfer.backup.KeyLossDetector;
 import io.slotkeeper.transfer.backup.RestoreTarget;
-import io.slotkeeper.transfer.node.NodeAccess;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
@@ -104,8 +101,7 @@ class EmptyRestartIT implements PrintLogs.Source {
         }
         Await.asserted(SystemCluster.SOON, () -> assertThat(
                         cluster.rest().get("/v1/status").path("text").asText())
-                .contains("has restarted while its agent is down"));
-        assertThat(cluster.rest().get("/v1/status").path("ready").asBoolean()).isFalse();
+                .contains("No heartbeats from agent"));
         cluster.startMissing();
         assertReplaced("s1", replica, history);
     }
@@ -121,7 +117,10 @@ class EmptyRestartIT implements PrintLogs.Source {
         restartUnguarded(replica, primary, options -> options.withLine("repl-diskless-sync no"));
         assertReplaced("s2", primary, history);
         cluster.server(replica).close();
-        cluster.agents().restartEmpty(replica, options -> RedisServerOptions.in(options.directory(), options.port()));
+        cluster.agents()
+                .restartEmpty(
+                        replica,
+                        options -> cluster.protect(RedisServerOptions.in(options.directory(), options.port())));
     }
 
     /**
@@ -173,8 +172,7 @@ class EmptyRestartIT implements PrintLogs.Source {
     private KeyLossDetector restoreLossDetector() throws IOException {
         CoordinatorClient client =
                 new CoordinatorClient(List.of(URI.create(cluster.rest().base())));
-        return new KeyLossDetector(
-                new RestoreTarget(client, new NodeAccess(RedisAccess.none(), Optional.empty(), false)));
+        return new KeyLossDetector(new RestoreTarget(client, cluster.nodeAccess()));
     }
 
     /** By default Redis saves an RDB periodically, and restarts from the last one. */
@@ -248,7 +246,7 @@ class EmptyRestartIT implements PrintLogs.Source {
         cluster.server(former).restart().awaitAnswering(SystemCluster.SOON);
         cluster.heal();
         assertThat(cluster.primary("s2")).isEqualTo(successor);
-        HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+        HistoryChecker.Report report = cluster.checker().check(history);
         assertThat(report.clean()).as(report.toString()).isTrue();
         awaitReplicated();
     }
@@ -281,7 +279,7 @@ class EmptyRestartIT implements PrintLogs.Source {
                         + cluster.rest().get("/v1/status"),
                 () -> cluster.primary(shard).equals(successor));
         cluster.heal();
-        HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+        HistoryChecker.Report report = cluster.checker().check(history);
         assertThat(report.clean()).as(report.toString()).isTrue();
         awaitReplicated();
     }

@@ -36,7 +36,6 @@ final class FaultWorkload implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(2);
     private static final Duration PACE_OF_MANY = Duration.ofMillis(20);
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
-    private static final String ELECTED = "PRIMARY_ELECTED";
 
     private final SystemCluster cluster;
     private final long historyStart;
@@ -177,8 +176,17 @@ final class FaultWorkload implements AutoCloseable {
 
     /** Returns the shard's elections since the start. */
     List<JsonNode> elections(String shard) {
+        return events(shard, "PRIMARY_ELECTED");
+    }
+
+    /** Returns the shard's completed promotions. A coordinator that stalls may abort an election, and repeat it. */
+    List<JsonNode> promotions(String shard) {
+        return events(shard, "PRIMARY_ACTIVATED");
+    }
+
+    private List<JsonNode> events(String shard, String event) {
         return cluster.history(historyStart).stream()
-                .filter(entry -> entry.path("event").asText().equals(ELECTED)
+                .filter(entry -> entry.path("event").asText().equals(event)
                         && entry.path("shard").asText().equals(shard))
                 .toList();
     }

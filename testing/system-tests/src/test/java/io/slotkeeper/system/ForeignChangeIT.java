@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.CheckingClient;
 import io.slotkeeper.testkit.check.SlotData;
@@ -31,8 +30,9 @@ class ForeignChangeIT {
         List<Integer> slots = IntStream.range(first, first + MOVED).boxed().toList();
         long before = lastOperation(cluster);
         long entries = cluster.historyEnd();
-        try (SlotData data = new SlotData(cluster.addresses()).fill("f", slots, 5, 1);
-                CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE).start(1, slots, 100, 7)) {
+        try (SlotData data = cluster.slotData().fill("f", slots, 5, 1);
+                CheckingClient client =
+                        new CheckingClient(cluster.addresses(), cluster.login()).start(1, slots, 100, 7)) {
             moveManually(cluster, slots);
             awaitReverts(cluster, before, 1);
             client.stop();
@@ -52,7 +52,7 @@ class ForeignChangeIT {
     void anUnfinishedManualMigrationIsRevertedWithAllKeys(SystemCluster cluster) {
         int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
         long before = lastOperation(cluster);
-        try (SlotData data = new SlotData(cluster.addresses()).fill("h", List.of(slot), 20, 2);
+        try (SlotData data = cluster.slotData().fill("h", List.of(slot), 20, 2);
                 RedisProbe source = cluster.probe(cluster.primary("s1"));
                 RedisProbe target = cluster.probe(cluster.primary("s2"));
                 ManualResharder tool = new ManualResharder(cluster, "s1", "s2")) {
@@ -75,7 +75,7 @@ class ForeignChangeIT {
     void anUnfinishedManualMigrationIsRevertedAfterBothPrimariesAreReplaced(SystemCluster cluster) {
         int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
         long before = lastOperation(cluster);
-        try (SlotData data = new SlotData(cluster.addresses()).fill("p", List.of(slot), 20, 3)) {
+        try (SlotData data = cluster.slotData().fill("p", List.of(slot), 20, 3)) {
             assertThat(cluster.cli("pause").code()).isZero();
             try (ManualResharder tool = new ManualResharder(cluster, "s1", "s2")) {
                 tool.begin(slot, 7);
@@ -85,7 +85,7 @@ class ForeignChangeIT {
                 assertThat(cluster.cli("resume").code()).isZero();
             }
             awaitReverts(cluster, before, 2);
-            assertThat(data.differencesAt(cluster.addresses())).isEmpty();
+            assertThat(data.differencesAt(cluster.addresses(), cluster.login())).isEmpty();
         }
         assertThat(cluster.owns("s1", slot)).isTrue();
     }
@@ -94,7 +94,7 @@ class ForeignChangeIT {
     @Test
     void keysThatRedis8HidesReturnAfterBothNodesLoseTheSlotState() {
         try (SystemCluster cluster = startRedis84Cluster("hidden");
-                SlotData data = new SlotData(cluster.addresses()).fill("h", List.of(7), 20, 4);
+                SlotData data = cluster.slotData().fill("h", List.of(7), 20, 4);
                 RedisProbe source = cluster.probe(cluster.primary("s1"));
                 RedisProbe target = cluster.probe(cluster.primary("s2"));
                 ManualResharder tool = new ManualResharder(cluster, "s1", "s2")) {
@@ -117,7 +117,7 @@ class ForeignChangeIT {
     @Test
     void aMigrationKeepsKeysThatRedis8HidesEvenIfNoSlotStateWasSeen() {
         try (SystemCluster cluster = startRedis84Cluster("unseen");
-                SlotData data = new SlotData(cluster.addresses()).fill("u", MigrationIT.slots(), 4, 5);
+                SlotData data = cluster.slotData().fill("u", MigrationIT.slots(), 4, 5);
                 ManualResharder tool = new ManualResharder(cluster, "s1", "s2")) {
             tool.strand(MigrationIT.slots().get(1), 3);
 

@@ -58,7 +58,7 @@ class GroupChangeIT implements PrintLogs.Source {
             changes.run();
             load.awaitMore(200, SystemCluster.SOON);
             History writes = load.stop();
-            HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(writes);
+            HistoryChecker.Report report = cluster.checker().check(writes);
             ClusterChecks.assertExplained(writes, report, kills);
         }
     }

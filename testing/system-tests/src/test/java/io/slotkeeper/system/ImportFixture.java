@@ -54,7 +54,7 @@ abstract class ImportFixture {
                 .withLine("repl-diskless-sync-delay 0");
         server = new RedisServer(cluster.server("a1").binary(), options).start().awaitAnswering(SystemCluster.SOON);
         source = new Jedis(server.address());
-        target = new Jedis(cluster.server("a1").address());
+        target = cluster.jedis(cluster.server("a1").address());
         target.flushAll();
     }
 
@@ -87,10 +87,7 @@ abstract class ImportFixture {
     }
 
     void importWhile(Runnable changes) {
-        List<String> arguments = List.of(
-                "import",
-                "redis://" + server.address(),
-                "--coordinator=" + cluster.rest().base());
+        List<String> arguments = cluster.command("import", "redis://" + server.address());
         try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), arguments)) {
             importing.awaitOutput(ImportIT.INITIAL_COPY_DONE, SystemCluster.SOON);
             changes.run();

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -110,19 +109,14 @@ class ImportIT {
             AtomicBoolean fullSpeed = new AtomicBoolean();
             CompletableFuture<Map<String, String>> writer =
                     CompletableFuture.supplyAsync(() -> write(source.address(), fullSpeed));
-            List<String> arguments =
-                    List.of("import", address, "--coordinator=" + cluster.rest().base());
+            List<String> arguments = cluster.command("import", address);
             Path log = cluster.logs().resolve("import.log");
             try (JavaProcess first = JavaProcess.slotkeeper(log, List.of(), arguments)) {
                 first.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
             }
             assertThat(cluster.cli("import", address, "--cut-over").err()).contains("is unfinished", "--resume");
 
-            List<String> again = List.of(
-                    "import",
-                    address,
-                    "--resume",
-                    "--coordinator=" + cluster.rest().base());
+            List<String> again = cluster.command("import", address, "--resume");
             try (JavaProcess second = JavaProcess.slotkeeper(log, List.of(), again)) {
                 second.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
                 fullSpeed.set(true);
@@ -135,12 +129,12 @@ class ImportIT {
                 assertThat(second.output()).contains("Cut over: all keys are imported");
             }
             Map<String, String> acknowledged = writer.join();
-            try (RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+            try (RedisClusterClient client = cluster.clusterClient()) {
                 assertThat(acknowledged).isNotEmpty().allSatisfy((key, value) -> assertThat(client.get(key))
                         .as(key)
                         .isEqualTo(value));
             }
-            assertThat(data.differencesAt(cluster.addresses())).isEmpty();
+            assertThat(data.differencesAt(cluster.addresses(), cluster.login())).isEmpty();
             assertThat(cluster.cli("import", address, "--cut-over").err()).contains("needs an empty one");
             try (RedisProbe probe = new RedisProbe(source.address())) {
                 probe.command("CONFIG", "SET", "min-replicas-to-write", "0");
@@ -153,10 +147,9 @@ class ImportIT {
     void theImportContinuesAfterTheSourceRestartsWithAllItsData(SystemCluster cluster) {
         assumeTrue(RedisBinary.find().major() >= 7, "older primaries forget their replication history at a restart");
         start("rdbcompression no");
-        List<String> arguments =
-                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        List<String> arguments = cluster.command("import", address);
         try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), arguments);
-                RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+                RedisClusterClient client = cluster.clusterClient()) {
             importing.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
             atSource("HSET", "large", "filling", "x".repeat(200_000));
             Await.until(SystemCluster.SOON, importing::output, () -> client.exists("large"));
@@ -185,8 +178,7 @@ class ImportIT {
     @Test
     void manyMediumValuesFitIntoASmallHeap(SystemCluster cluster) {
         start("rdbcompression no");
-        List<String> arguments =
-                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        List<String> arguments = cluster.command("import", address);
         try (JavaProcess importing =
                 JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of("-Xmx64m"), arguments)) {
             importing.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
@@ -216,12 +208,9 @@ class ImportIT {
                                 (List<?>) ((List<?>) primary.command("CLUSTER", "SLOTS")).get(0))
                         .hasSize(4));
             }
-            List<String> arguments = List.of(
-                    "import",
-                    "redis://" + named.address(),
-                    "--coordinator=" + cluster.rest().base());
+            List<String> arguments = cluster.command("import", "redis://" + named.address());
             try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), arguments);
-                    RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+                    RedisClusterClient client = cluster.clusterClient()) {
                 importing.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
 
                 // The replica must have every write that the import has seen.
@@ -262,10 +251,9 @@ class ImportIT {
     @Test
     void theImportFailsWhenScriptsAreReplicatedVerbatim(SystemCluster cluster) {
         start(RedisBinary.embedded(), "lua-replicate-commands no");
-        List<String> arguments =
-                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        List<String> arguments = cluster.command("import", address);
         try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), arguments);
-                RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+                RedisClusterClient client = cluster.clusterClient()) {
             importing.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
             importing.freeze();
             atSource("EVAL", "redis.call('INCR', 'unnamed')", "0");
@@ -295,8 +283,7 @@ class ImportIT {
     @Test
     void theCutoverIsRefusedWhenTheSourceHasBecomeAReplica(SystemCluster cluster) {
         start();
-        List<String> arguments =
-                List.of("import", address, "--coordinator=" + cluster.rest().base());
+        List<String> arguments = cluster.command("import", address);
         try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), arguments);
                 RedisProbe probe = new RedisProbe(source.address())) {
             importing.awaitOutput(INITIAL_COPY_DONE, SystemCluster.SOON);
@@ -356,7 +343,7 @@ class ImportIT {
                     .contains("Falling back to SCAN and keyspace notifications")
                     .doesNotContain("secret");
             assertThat(result.json().path("pauseMillis").asDouble()).isPositive();
-            try (RedisClusterClient client = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+            try (RedisClusterClient client = cluster.clusterClient()) {
                 assertThat(client.hgetAll("hash")).containsEntry("field", "value");
                 assertThat(client.ttl("three:short")).isBetween(900L, 1000L);
                 for (int i = 0; i < written; i++) {

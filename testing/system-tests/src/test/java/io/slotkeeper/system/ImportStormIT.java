@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -70,12 +69,10 @@ class ImportStormIT {
     }
 
     private static JavaProcess importOf(SystemCluster cluster, HostAndPort source, int round) {
-        String coordinators =
-                "--coordinator=" + String.join(",", cluster.coordinators().bases());
         return JavaProcess.slotkeeper(
                 cluster.logs().resolve("import" + round + ".txt"),
                 List.of(),
-                List.of("import", "redis://" + source, coordinators));
+                cluster.command("import", "redis://" + source));
     }
 
     private static String key(String kind, int number) {
@@ -105,7 +102,7 @@ class ImportStormIT {
     private static void assertSame(SystemCluster cluster, HostAndPort source) {
         Await.asserted(SystemCluster.SOON, () -> {
             try (Jedis before = new Jedis(source);
-                    RedisClusterClient after = RedisClusterClient.create(Set.copyOf(cluster.addresses()))) {
+                    RedisClusterClient after = cluster.clusterClient()) {
                 Stream<String> strings = Stream.concat(keys("text", KEYS_OF_A_KIND), keys("counter", KEYS_OF_A_KIND))
                         .filter(key -> !Objects.equals(before.get(key), after.get(key)))
                         .map(key -> key + " is " + after.get(key) + ", not " + before.get(key));

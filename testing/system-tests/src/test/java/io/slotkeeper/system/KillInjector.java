@@ -1,14 +1,12 @@
 package io.slotkeeper.system;
 
+import io.slotkeeper.testkit.RedisConnections;
 import io.slotkeeper.testkit.RedisServer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import redis.clients.jedis.Connection;
 
 /** Injects one {@link KillFault} into a shard that is under load, and kills its primary. */
 final class KillInjector {
@@ -17,6 +15,8 @@ final class KillInjector {
 
     /** The script counts, because TIME does not advance during a script on newer servers. */
     private static final int LOOPS_PER_MILLI = 200_000;
+
+    private static final int CONNECT_MILLIS = 10_000;
 
     private final ShardFixture shard;
     private final SystemCluster cluster;
@@ -133,13 +133,10 @@ final class KillInjector {
         int millis = 300 + random.nextInt(500);
         long began = System.nanoTime();
         for (String replica : random.nextBoolean() ? List.of(victim) : List.of(victim, other)) {
-            try (Socket socket = new Socket(
-                    cluster.server(replica).address().getHost(),
-                    cluster.server(replica).port())) {
-                String command = "EVAL \"for i = 1, " + millis * LOOPS_PER_MILLI + " do end\" 0\r\n";
-                socket.getOutputStream().write(command.getBytes(StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot send the script to " + replica, e);
+            try (Connection connection =
+                    RedisConnections.open(cluster.server(replica).address(), cluster.login(), CONNECT_MILLIS)) {
+                // Closing the connection sends the command.
+                RedisConnections.send(connection, "EVAL", "for i = 1, " + millis * LOOPS_PER_MILLI + " do end", "0");
             }
         }
         Await.sleepUntilElapsed(began, Duration.ofMillis(millis / 2));

@@ -30,6 +30,7 @@ final class LedgerWriter {
     private static final String PADDING = "x".repeat(16_384);
 
     private final Rest rest;
+    private final Login login;
     private final String shard;
     private final String key;
     private final WriteRule rule;
@@ -59,6 +60,7 @@ final class LedgerWriter {
 
     LedgerWriter(ShardFixture shard, String name, WriteRule rule) {
         this.rest = shard.cluster().rest();
+        this.login = shard.cluster().login();
         this.shard = shard.id();
         this.key = shard.key(name + "-" + rule);
         this.rule = rule;
@@ -106,7 +108,7 @@ final class LedgerWriter {
 
     /** Returns how many writes a server lacks, and forgets those. The writer must be stopped. */
     synchronized int takeLost(HostAndPort primary) {
-        try (Connection connection = RedisConnections.open(primary, Login.NONE, TIMEOUT_MILLIS)) {
+        try (Connection connection = RedisConnections.open(primary, login, TIMEOUT_MILLIS)) {
             RedisConnections.send(connection, "GET", key);
             byte[] bits = Optional.ofNullable((byte[]) connection.getOne()).orElseGet(() -> new byte[0]);
             int before = done.cardinality();
@@ -147,7 +149,7 @@ final class LedgerWriter {
     /** Writes until the connection fails, or a newer map names another primary. */
     private void writeTo(Route first) {
         long connected = System.nanoTime();
-        try (Connection connection = RedisConnections.open(first.primary(), Login.NONE, TIMEOUT_MILLIS)) {
+        try (Connection connection = RedisConnections.open(first.primary(), login, TIMEOUT_MILLIS)) {
             Route route = first;
             while (writing && route.primary().equals(first.primary())) {
                 boolean isDone = writeBatch(connection, connected, route);

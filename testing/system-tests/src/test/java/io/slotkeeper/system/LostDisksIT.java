@@ -57,7 +57,7 @@ class LostDisksIT implements PrintLogs.Source {
                     .anySatisfy(entry -> assertThat(entry.path("code").asText()).isEqualTo("SHARD_FORMED"));
             failOver();
 
-            HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+            HistoryChecker.Report report = cluster.checker().check(history);
             assertThat(report.clean()).as(report.toString()).isTrue();
         }
     }

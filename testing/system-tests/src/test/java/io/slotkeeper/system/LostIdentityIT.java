@@ -49,7 +49,7 @@ class LostIdentityIT {
                 Await.asserted(SystemCluster.SOON, () -> assertThat(probe.clusterInfo("cluster_state"))
                         .isEqualTo("ok"));
             }
-            HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+            HistoryChecker.Report report = cluster.checker().check(history);
             assertThat(report.clean()).as(report.toString()).isTrue();
         }
     }

@@ -7,14 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.core.protocol.AgentCommand.DelaySyncs;
 import io.slotkeeper.core.protocol.SyncGuard;
-import io.slotkeeper.local.ProcessReaper;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,9 +50,9 @@ class LostWritesIT implements PrintLogs.Source {
     @ValueSource(booleans = {true, false})
     void writesComeBackFromTheBacklogAndFromTheAof(boolean standalone) throws IOException {
         assumeTrue(RedisBinary.find().major() >= 7, "this server has no functions");
+        assumeTrue(ClusterChecks.redisCliInstalled(), "requires redis-cli");
         SystemOptions options = standalone
                 ? SystemOptions.ofGroups("lost-writes-group", List.of("orders"), 1)
-                        .withPassword("secret")
                 : SystemOptions.of("lost-writes-cluster", 1, 1);
         cluster = SystemCluster.start(options.withAppendFsync("always")
                 .inOneJvm()
@@ -132,21 +129,33 @@ class LostWritesIT implements PrintLogs.Source {
         CommandResult compared = lostWrites("apply", "--yes", match);
         assertThat(compared.code()).isOne();
         assertThat(compared.out()).contains("now:   string newer", "Keys restored: 0;", "left alone: 9.");
-        assertThat(lostWrites("apply", "--dry-run", match, "--overwrite=*").out()).contains("Keys to restore: 9;");
-        assertThat(lostWrites("apply", "--overwrite=*").code()).as("without a confirmation").isOne();
+        assertThat(lostWrites("apply", "--dry-run", match, "--overwrite=*").out())
+                .contains("Keys to restore: 9;");
+        assertThat(lostWrites("apply", "--overwrite=*").code())
+                .as("without a confirmation")
+                .isOne();
         assertThat(shard.command(successor, "GET", key.apply("counter"))).isEqualTo("1");
 
         assertThat(lostWrites("apply", "--yes", match, "--prefix=lost:").out()).contains("copied: 8;");
-        assertThat(shard.command(successor, "GET", "lost:" + key.apply("changed"))).isEqualTo("2");
-        assertThat(shard.command(successor, "XLEN", "lost:" + key.apply("stream"))).isEqualTo(1L);
-        assertThat(lostWrites("apply", "--yes", match, "--overwrite=*first").code()).as("half of a script").isOne();
-        assertThat(shard.command(successor, "EXISTS", key.apply("revived"), key.apply("first"))).isEqualTo(0L);
+        assertThat(shard.command(successor, "GET", "lost:" + key.apply("changed")))
+                .isEqualTo("2");
+        assertThat(shard.command(successor, "XLEN", "lost:" + key.apply("stream")))
+                .isEqualTo(1L);
+        assertThat(lostWrites("apply", "--yes", match, "--overwrite=*first").code())
+                .as("half of a script")
+                .isOne();
+        assertThat(shard.command(successor, "EXISTS", key.apply("revived"), key.apply("first")))
+                .isEqualTo(0L);
 
-        assertThat(lostWrites("apply", "--yes", match, "--overwrite=*deleted", "--overwrite=*expiring").code()).isZero();
-        assertThat(Stream.of("counter", "changed", "second").map(name -> shard.command(successor, "GET", key.apply(name))))
+        assertThat(lostWrites("apply", "--yes", match, "--overwrite=*deleted", "--overwrite=*expiring")
+                        .code())
+                .isZero();
+        assertThat(Stream.of("counter", "changed", "second")
+                        .map(name -> shard.command(successor, "GET", key.apply(name))))
                 .containsExactly("1", "newer", "newer");
         assertThat(shard.command(successor, "EXISTS", key.apply("deleted"))).isEqualTo(0L);
-        assertThat((Long) shard.command(successor, "TTL", key.apply("expiring"))).isBetween(800L, 1000L);
+        assertThat((Long) shard.command(successor, "TTL", key.apply("expiring")))
+                .isBetween(800L, 1000L);
 
         pipeExport(successor, "*" + prefix + "counter");
         assertThat(shard.command(successor, "GET", key.apply("counter"))).isEqualTo("2");
@@ -155,35 +164,28 @@ class LostWritesIT implements PrintLogs.Source {
         Await.asserted(SOON, () -> assertThat(cluster.cli("status").out()).doesNotContain("lost-writes"));
     }
 
-    /** Sends the export of one key to a server, as {@code redis-cli --pipe} does. */
+    /** Sends the export of one key to a server, with {@code redis-cli --pipe}. */
     private void pipeExport(String agent, String pattern) throws IOException {
         List<String> command = SlotkeeperJvm.command(List.of());
         command.addAll(List.of("lost-writes", "export", "--latest", "--resp", "--match=" + pattern));
         command.add("--coordinator=" + cluster.rest().base());
-        Process export = ProcessReaper.start(new ProcessBuilder(command).redirectError(Redirect.DISCARD));
         HostAndPort address = cluster.server(agent).address();
-        try (Socket server = new Socket(address.getHost(), address.getPort())) {
-            server.setSoTimeout((int) SOON.toMillis());
-            String login =
-                    cluster.password().map(secret -> "AUTH " + secret + "\r\n").orElse("");
-            server.getOutputStream().write(login.getBytes(StandardCharsets.US_ASCII));
-            export.getInputStream().transferTo(server.getOutputStream());
-            assertThat(export.onExit().join().exitValue()).isZero();
-            String replies = "+OK\r\n".repeat(login.isEmpty() ? 2 : 3);
-            assertThat(server.getInputStream().readNBytes(replies.length()))
-                    .asString(StandardCharsets.US_ASCII)
-                    .isEqualTo(replies);
-        }
+        List<Process> pipeline = ProcessBuilder.startPipeline(List.of(
+                new ProcessBuilder(command).redirectError(Redirect.DISCARD),
+                ClusterChecks.redisCli(
+                        cluster,
+                        List.of("-h", address.getHost(), "-p", Integer.toString(address.getPort()), "--pipe"))));
+        assertThat(pipeline.get(1).getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("errors: 0");
+        assertThat(pipeline)
+                .allSatisfy(process ->
+                        assertThat(process.onExit().join().exitValue()).isZero());
     }
 
     private CommandResult lostWrites(String command, String... flags) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("lost-writes", command, "--latest"));
         arguments.addAll(List.of(flags));
-        if (command.equals("apply") && cluster.password().isPresent()) {
-            arguments.add("--redis-password-file="
-                    + Files.writeString(
-                            directory.resolve("password"), cluster.password().get()));
-        }
         return cluster.cli(arguments.toArray(String[]::new));
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.testkit.History;
-import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.WriteLoad;
 import java.time.Duration;
@@ -91,8 +90,7 @@ class MaintenanceIT {
             cluster.awaitHistory(entries, "s2", "DRAIN_ENDED", "DRAIN_RESTARTED");
             History writes = load.stop();
             assertThat(writes.errors()).isEmpty();
-            assertThat(new HistoryChecker(cluster.addresses()).check(writes).clean())
-                    .isTrue();
+            assertThat(cluster.checker().check(writes).clean()).isTrue();
         }
         assertThat(node(cluster, drained).path("drained").asBoolean()).isFalse();
         Promote.bySwitchover(cluster.rest(), "s2", drained);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.testkit.RedisProbe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
 
 /** Migrates slots between the primaries of two shards like an external resharding tool, without Slotkeeper. */
@@ -14,10 +15,12 @@ final class ManualResharder implements AutoCloseable {
     private final RedisProbe source;
     private final RedisProbe target;
     private final HostAndPort to;
+    private final Optional<String> password;
 
     ManualResharder(SystemCluster cluster, String from, String to) {
         this.source = cluster.probe(cluster.primary(from));
         this.target = cluster.probe(cluster.primary(to));
+        this.password = cluster.password();
         this.to = cluster.server(cluster.primary(to)).address();
     }
 
@@ -52,8 +55,10 @@ final class ManualResharder implements AutoCloseable {
         if (keys.isEmpty()) {
             return;
         }
-        List<String> arguments = new ArrayList<>(
-                List.of("MIGRATE", to.getHost(), Integer.toString(to.getPort()), "", "0", "5000", "KEYS"));
+        List<String> arguments =
+                new ArrayList<>(List.of("MIGRATE", to.getHost(), Integer.toString(to.getPort()), "", "0", "5000"));
+        password.ifPresent(secret -> arguments.addAll(List.of("AUTH", secret)));
+        arguments.add("KEYS");
         arguments.addAll(keys);
         assertThat(source.command(arguments.toArray(String[]::new))).isEqualTo("OK");
     }

@@ -67,7 +67,7 @@ class ManyGroupsIT {
     }
 
     private static Jedis connect(SystemCluster cluster, String agent) {
-        return new Jedis(cluster.server(agent).address());
+        return cluster.jedis(cluster.server(agent).address());
     }
 
     /** A promotion closes the connections, and Jedis opens a new one for the next command. */

@@ -74,7 +74,7 @@ class MemoryRebalanceIT {
     private static void assertRefusedWithoutTheRightToMeasure(SystemCluster cluster) {
         for (String node : List.of(cluster.primary("s2"), cluster.replicas("s2").get(0))) {
             try (RedisProbe probe = cluster.probe(node)) {
-                probe.command("ACL", "SETUSER", "default", "-memory");
+                probe.command("ACL", "SETUSER", Security.AGENT_USER, "-memory");
             }
         }
 
@@ -99,7 +99,7 @@ class MemoryRebalanceIT {
                 .filter(key -> ClusterRestView.inSlots(owner, KeySlot.of(key)))
                 .toList();
         String value = "v".repeat(bytes);
-        try (Jedis jedis = new Jedis(cluster.server(cluster.primary(shard)).address());
+        try (Jedis jedis = cluster.jedis(cluster.server(cluster.primary(shard)).address());
                 Pipeline pipeline = jedis.pipelined()) {
             keys.forEach(key -> pipeline.set(key, value));
         }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.CheckingClient;
 import io.slotkeeper.testkit.check.SlotData;
@@ -82,10 +81,10 @@ class MigrationIT {
     @Tag("quick")
     void everyKeyMovesWithTypeValueAndExpiry(SystemCluster cluster) {
         Pair pair = pair(cluster);
-        try (SlotData data = new SlotData(cluster.addresses()).fill("m", slots(), KEYS_PER_SLOT, 1);
+        try (SlotData data = cluster.slotData().fill("m", slots(), KEYS_PER_SLOT, 1);
                 FrameRecorder frames = cluster.stream();
                 CheckingClient client =
-                        new CheckingClient(cluster.addresses(), Login.NONE).start(2, slots(), 300, 11)) {
+                        new CheckingClient(cluster.addresses(), cluster.login()).start(2, slots(), 300, 11)) {
             Await.until(SystemCluster.SOON, client::toString, () -> client.answers() > 200);
             CommandResult there = cluster.cli("move", "--slots", range(), "--to", pair.to());
             assertThat(there.code()).as(there.toString()).isZero();
@@ -120,9 +119,9 @@ class MigrationIT {
         System.out.println("seed " + seed);
         Pair pair = pair(cluster);
         empty(cluster, pair.from());
-        try (SlotData data = new SlotData(cluster.addresses()).fill("k", slots(), KEYS_PER_SLOT, seed);
+        try (SlotData data = cluster.slotData().fill("k", slots(), KEYS_PER_SLOT, seed);
                 CheckingClient client =
-                        new CheckingClient(cluster.addresses(), Login.NONE, PACE).start(2, slots(), 300, seed)) {
+                        new CheckingClient(cluster.addresses(), cluster.login(), PACE).start(2, slots(), 300, seed)) {
             Await.until(SystemCluster.SOON, client::toString, () -> client.answers() > 200);
             long id = move(cluster, pair.to(), KEYS_PER_SECOND);
             int millis = new Random(seed).nextInt(DURATION_MILLIS * 2 / 3);
@@ -152,7 +151,7 @@ class MigrationIT {
             assertThat(client.unexpected()).as(client.toString()).isEmpty();
             assertThat(data.differences()).isEmpty();
             assertThat(cluster.owns(pair.to(), FIRST)).isTrue();
-            assertThat(StrayKeys.count(cluster.addresses())).isZero();
+            assertThat(StrayKeys.count(cluster.addresses(), cluster.login())).isZero();
             assertNoOpenSlots(cluster);
         }
         // A node that has just restarted learns the new owner by gossip.
@@ -171,7 +170,7 @@ class MigrationIT {
         try (RedisProbe source = cluster.probe(cluster.primary(pair.from()));
                 RedisProbe target = cluster.probe(cluster.primary(pair.to()))) {
             source.command("MSET", "kept" + tag, "1", "deleted" + tag, "1");
-            source.command("ACL", "SETUSER", "default", "-unlink");
+            source.command("ACL", "SETUSER", Security.AGENT_USER, "-unlink");
             long id;
             try {
                 id = move(cluster, pair.to(), 0);
@@ -184,7 +183,7 @@ class MigrationIT {
                 Victim.SOURCE_AGENT.kill(cluster, pair);
                 Victim.LEADER.kill(cluster, pair);
             } finally {
-                source.command("ACL", "SETUSER", "default", "+@all");
+                source.command("ACL", "SETUSER", Security.AGENT_USER, "+@all");
             }
             cluster.restartCoordinator();
             cluster.heal();
@@ -209,7 +208,7 @@ class MigrationIT {
     @Test
     void anAbortLeavesNoOpenSlot(SystemCluster cluster) {
         Pair pair = pair(cluster);
-        try (SlotData data = new SlotData(cluster.addresses()).fill("a", slots(), KEYS_PER_SLOT, 5)) {
+        try (SlotData data = cluster.slotData().fill("a", slots(), KEYS_PER_SLOT, 5)) {
             long id = move(cluster, pair.to(), 250);
             Await.until(TIMEOUT, () -> operation(cluster, id).toString(), () -> progress(cluster, id) > 0);
             CommandResult aborted = cluster.cli("operations", Long.toString(id), "--abort");

@@ -3,6 +3,7 @@ package io.slotkeeper.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.local.HashTags;
+import io.slotkeeper.testkit.Login;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -11,10 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
@@ -27,15 +26,12 @@ import redis.clients.jedis.exceptions.JedisMovedDataException;
  * may undo that write.
  */
 final class MirroredClient implements AutoCloseable {
-    private static final JedisClientConfig CLIENT_CONFIG = DefaultJedisClientConfig.builder()
-            .serverDefaultProtocol()
-            .timeoutMillis(10_000)
-            .build();
     private static final int CONFIRM_MILLIS = 300;
     private static final Duration REJECTION_BACKOFF = Duration.ofMillis(5);
 
     private final String name;
     private final List<HostAndPort> nodes;
+    private final Login login;
     private final Jedis mirror;
     private final Random random;
     private final Map<HostAndPort, Jedis> connections = new HashMap<>();
@@ -48,11 +44,21 @@ final class MirroredClient implements AutoCloseable {
     /**
      * @param name distinguishes this client's keys from those of other clients
      */
-    MirroredClient(String name, List<HostAndPort> nodes, HostAndPort standalone) {
+    MirroredClient(String name, List<HostAndPort> nodes, Login login, HostAndPort standalone) {
+        this.login = login;
         this.name = name;
         this.random = StormSeed.random(name);
         this.nodes = List.copyOf(nodes);
-        this.mirror = new Jedis(standalone, CLIENT_CONFIG);
+        this.mirror = connect(standalone, Login.NONE);
+    }
+
+    private static Jedis connect(HostAndPort server, Login login) {
+        return new Jedis(
+                server,
+                login.jedisConfig()
+                        .serverDefaultProtocol()
+                        .timeoutMillis(10_000)
+                        .build());
     }
 
     /** Returns the number of replies that were compared and equal. */
@@ -119,7 +125,7 @@ final class MirroredClient implements AutoCloseable {
 
     private Optional<Jedis> connection(HostAndPort node) {
         try {
-            return Optional.of(connections.computeIfAbsent(node, at -> new Jedis(at, CLIENT_CONFIG)));
+            return Optional.of(connections.computeIfAbsent(node, at -> connect(at, login)));
         } catch (JedisConnectionException | JedisDataException down) {
             return Optional.empty();
         }

@@ -124,7 +124,8 @@ class MirroredMoveIT {
     }
 
     private long compare(String name, SystemCluster cluster, RedisServer standalone) {
-        try (MirroredClient client = new MirroredClient(name, cluster.addresses(), standalone.address())) {
+        try (MirroredClient client =
+                new MirroredClient(name, cluster.addresses(), cluster.login(), standalone.address())) {
             while (running) {
                 // Half of the commands go to slots spread over the whole range, most of which do not migrate.
                 client.sendCommand(random.nextBoolean() ? 10 * random.nextInt(SLOTS / 10) : 1000 * random.nextInt(17));

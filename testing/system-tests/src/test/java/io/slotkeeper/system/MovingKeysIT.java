@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
-import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.Percentiles;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.CheckingClient;
@@ -104,7 +103,7 @@ class MovingKeysIT {
     void aTargetWithoutMemoryPausesTheMigration(SystemCluster cluster) {
         String to = other(cluster);
         List<Integer> slots = IntStream.range(SLOT, SLOT + 20).boxed().toList();
-        try (SlotData data = new SlotData(cluster.addresses()).fill("oom", slots, 5, 3);
+        try (SlotData data = cluster.slotData().fill("oom", slots, 5, 3);
                 RedisProbe target = primary(cluster, to)) {
             target.command("CONFIG", "SET", "maxmemory", "1");
             long id = move(cluster, SLOT + "-" + (SLOT + 19), to, "");
@@ -122,7 +121,7 @@ class MovingKeysIT {
             await(cluster, id, "done");
             assertThat(data.differences()).isEmpty();
         }
-        assertThat(StrayKeys.count(cluster.addresses())).isZero();
+        assertThat(StrayKeys.count(cluster.addresses(), cluster.login())).isZero();
     }
 
     @Test
@@ -227,7 +226,7 @@ class MovingKeysIT {
         assertThat(skipped.path("progress").path("slotsSkipped").asInt()).isEqualTo(1);
         assertThat(owner(cluster)).isEqualTo(from);
         List<Integer> watched = List.of(SLOT, SLOT + 1);
-        try (CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE, Duration.ofMillis(1))
+        try (CheckingClient client = new CheckingClient(cluster.addresses(), cluster.login(), Duration.ofMillis(1))
                         .start(2, watched, 50, 1);
                 RedisProbe target = primary(cluster, to)) {
             Await.until(SystemCluster.SOON, client::toString, () -> client.answers() > 200);
@@ -269,10 +268,7 @@ class MovingKeysIT {
      */
     @Test
     void keysMigrateBetweenRedis62NodesWithAPassword() {
-        SystemOptions options = SystemOptions.of("move62", 2, 0)
-                .inOneJvm()
-                .withBinary(RedisBinary.embedded())
-                .withPassword("correct-horse");
+        SystemOptions options = SystemOptions.of("move62", 2, 0).inOneJvm().withBinary(RedisBinary.embedded());
         try (SystemCluster cluster = SystemCluster.start(options)) {
             String to = other(cluster);
             String from = owner(cluster);

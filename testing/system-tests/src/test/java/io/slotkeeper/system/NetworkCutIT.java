@@ -47,7 +47,7 @@ class NetworkCutIT {
             FaultTimings.add("primary cut off: writable outside", writable, WRITABLE);
             workload.allowLoss("s1", fault);
             workload.verify();
-            assertThat(workload.elections("s1")).hasSize(1);
+            assertThat(workload.promotions("s1")).hasSize(1);
             assertThat(workload.elections("s2")).isEmpty();
             assertThat(workload.elections("s3")).isEmpty();
         }
@@ -84,7 +84,7 @@ class NetworkCutIT {
             workload.awaitReplicaWritable("s1", fault);
             workload.allowLoss("s1", fault);
             workload.verify();
-            assertThat(workload.elections("s1")).hasSize(1);
+            assertThat(workload.promotions("s1")).hasSize(1);
         }
     }
 

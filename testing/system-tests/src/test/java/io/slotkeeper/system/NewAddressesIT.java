@@ -47,6 +47,24 @@ class NewAddressesIT {
         }
     }
 
+    @Test
+    void aReadyClusterRedirectsClientsToTheNewAddresses() {
+        assumeTrue(TestNetwork.missing().isEmpty(), () -> TestNetwork.missing().orElseThrow());
+        SystemOptions options = SystemOptions.of("redirections", 2, 0)
+                .withAppendOnly(true)
+                .withHostLayout(HostLayout.on(TestNetwork.create(List.of("c1", "a1", "a2"))));
+        try (SystemCluster cluster = SystemCluster.start(options)) {
+            cluster.agents().readdressAll();
+
+            Await.asserted(HEALED, () -> {
+                String slots = cluster.rest().get("/v1/slots").toString();
+                assertThat(cluster.addresses()).allMatch(address -> slots.contains('"' + address.getHost() + '"'));
+                assertThat(cluster.rest().exchange("/health/ready").status()).isEqualTo(200);
+            });
+            cluster.agents().names().forEach(name -> assertConnected(cluster, name));
+        }
+    }
+
     private static void write(SystemCluster cluster, String key) {
         try (RedisProbe probe = cluster.probe(cluster.primary("s1"))) {
             probe.command("SET", key, "1");

@@ -73,7 +73,7 @@ class OldRedisIT implements PrintLogs.Source {
             load.awaitMore(100, SystemCluster.SOON);
             Promote.bySwitchover(cluster.rest(), "s1");
             load.awaitMore(100, SystemCluster.SOON);
-            HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(load.stop());
+            HistoryChecker.Report report = cluster.checker().check(load.stop());
             assertThat(report.clean()).as(report.toString()).isTrue();
         }
         assertThat(cluster.primary("s1")).isEqualTo(successor);

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
@@ -117,7 +116,7 @@ class PartialCutoverIT implements PrintLogs.Source {
         Await.until(SystemCluster.SOON, () -> "the failover", () -> cluster.primary("s2")
                 .equals(replica));
         try (RedisProbe from = cluster.probe(source)) {
-            from.command("ACL", "SETUSER", "default", "+@all");
+            from.command("ACL", "SETUSER", Security.AGENT_USER, "+@all");
         }
         writeAsSoonAsPossible(replica);
         assertCompletesWithAllKeys(operation);
@@ -137,9 +136,9 @@ class PartialCutoverIT implements PrintLogs.Source {
         try (RedisProbe to = cluster.probe(cluster.primary("s2"));
                 Jedis reader = new Jedis(
                         cluster.server(source).address(),
-                        DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())) {
+                        cluster.login().jedisConfig().timeoutMillis(60_000).build())) {
             String operation = startMigration(to);
-            to.command("ACL", "SETUSER", "default", "-cluster|bumpepoch", "-cluster|setslot");
+            to.command("ACL", "SETUSER", Security.AGENT_USER, "-cluster|bumpepoch", "-cluster|setslot");
             assumeFalse(cluster.owns("s2", SLOT), "the machine was too slow to deny the cutover in time");
             Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", SLOT));
 
@@ -150,7 +149,7 @@ class PartialCutoverIT implements PrintLogs.Source {
                     .path("process")
                     .asText()
                     .equals("up"));
-            to.command("ACL", "SETUSER", "default", "+@all");
+            to.command("ACL", "SETUSER", Security.AGENT_USER, "+@all");
 
             assertThat(slow).succeedsWithin(SystemCluster.SOON);
             assertCompletesWithAllKeys(operation);
@@ -281,6 +280,6 @@ class PartialCutoverIT implements PrintLogs.Source {
     }
 
     private static void denyCutover(RedisProbe node) {
-        node.command("ACL", "SETUSER", "default", "-exec", "-cluster|setslot");
+        node.command("ACL", "SETUSER", Security.AGENT_USER, "-exec", "-cluster|setslot");
     }
 }

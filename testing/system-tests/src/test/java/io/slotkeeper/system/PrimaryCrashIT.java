@@ -35,7 +35,7 @@ class PrimaryCrashIT {
                 load.awaitMore(100, SystemCluster.SOON);
             }
             History history = load.stop();
-            HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+            HistoryChecker.Report report = cluster.checker().check(history);
             System.out.println("After " + KILLS + " kills: " + report + ", errors " + history.errors());
             ClusterChecks.assertExplained(history, report, kills);
             frames.assertGapFree();

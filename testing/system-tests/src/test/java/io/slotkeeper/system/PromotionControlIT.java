@@ -81,7 +81,7 @@ class PromotionControlIT implements PrintLogs.Source {
         int port = FreePorts.reserve();
         RedisServerOptions options = RedisServerOptions.in(cluster.scratch().resolve("foreign"), port)
                 .withReplicaOf(primary.address().getHost(), primary.port());
-        try (RedisServer foreign = new RedisServer(primary.binary(), options)) {
+        try (RedisServer foreign = new RedisServer(primary.binary(), cluster.protect(options))) {
             foreign.start();
             Await.asserted(SOON, () -> assertThat(status()).contains("FOREIGN_REPLICA"));
         } finally {

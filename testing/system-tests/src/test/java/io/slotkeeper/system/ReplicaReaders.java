@@ -1,6 +1,5 @@
 package io.slotkeeper.system;
 
-import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.RetryPolicy;
@@ -20,7 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import redis.clients.jedis.ClusterCommandObjects;
-import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.RedisProtocol;
 
@@ -34,12 +33,13 @@ final class ReplicaReaders implements AutoCloseable {
     private final Map<String, UnaryOperator<String>> reads = new LinkedHashMap<>();
 
     ReplicaReaders(SystemCluster cluster, String zone) throws InterruptedException {
-        String node = "redis://" + cluster.addresses().get(0);
+        HostAndPort node = cluster.addresses().get(0);
         slots = SlotMapSubscription.to(Coordinators.at("127.0.0.1:" + cluster.httpPort()));
         slots.awaitMap(SystemCluster.SOON);
 
         jedis = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
-                .withConfig(DefaultJedisClientConfig.builder()
+                .withConfig(cluster.login()
+                        .jedisConfig()
                         .readOnlyForRedisClusterReplicas()
                         .build())
                 .withZone(zone)
@@ -48,12 +48,13 @@ final class ReplicaReaders implements AutoCloseable {
         ClusterCommandObjects commands = new ClusterCommandObjects(RedisProtocol.RESP2);
         reads.put("Jedis", key -> jedis.executeCommandToReplica(commands.get(key)));
 
-        lettuce = FollowingClusterClient.create(slots, List.of(RedisURI.create(node)), RetryPolicy.DEFAULT);
+        lettuce = FollowingClusterClient.create(
+                slots, List.of(ClientSettings.lettuce(node, cluster.login())), RetryPolicy.DEFAULT);
         connection = lettuce.connect();
         connection.setReadFrom(lettuce.readFromZone(zone));
         reads.put("Lettuce", key -> connection.sync().get(key));
 
-        RedisOptions options = new RedisOptions().setConnectionString(node).setUseReplicas(RedisReplicas.SHARE);
+        RedisOptions options = ClientSettings.vertx(node, cluster.login()).setUseReplicas(RedisReplicas.SHARE);
         RedisAPI redis = RedisAPI.api(FollowingRedis.create(vertx, slots, options, RetryPolicy.DEFAULT, zone));
         reads.put("Vert.x", key -> redis.get(key)
                 .toCompletionStage()

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,7 +39,7 @@ class RestoreIT {
     @BeforeAll
     void start() {
         cluster = SystemCluster.start(SystemOptions.of("restore", 2, 0).inOneJvm());
-        redis = RedisClusterClient.create(Set.copyOf(cluster.addresses()));
+        redis = cluster.clusterClient();
         // The backlog counts towards maxmemory, and Valkey's default is 10 MB.
         atPrimaries("CONFIG", "SET", "repl-backlog-size", "1mb");
     }
@@ -317,7 +316,7 @@ class RestoreIT {
 
     private void succeedWith(S3Server s3, String... arguments) {
         Map<String, String> environment = new HashMap<>(s3.environment());
-        environment.put("SLOTKEEPER_COORDINATOR", cluster.rest().base());
+        environment.putAll(cluster.environment());
         CommandRun run = CommandRun.of(environment, arguments);
         assertThat(run.code()).as(run.toString()).isZero();
     }

@@ -65,7 +65,7 @@ class RollIT {
 
             load.awaitMore(200, SystemCluster.SOON);
             History history = load.stop();
-            HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+            HistoryChecker.Report report = cluster.checker().check(history);
             System.out.println(
                     "Roll: " + report + ", errors " + history.errors() + "\n" + failed.err() + resumed.err());
             assertThat(report.clean()).as(report.toString()).isTrue();

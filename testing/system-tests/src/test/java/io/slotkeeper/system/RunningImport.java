@@ -37,7 +37,7 @@ final class RunningImport implements AutoCloseable {
                         buffer,
                         messages::add),
                 new RestoreTarget(
-                        new CoordinatorClient(List.of(URI.create(cluster.rest().base()))), OPEN));
+                        new CoordinatorClient(List.of(URI.create(cluster.rest().base()))), cluster.nodeAccess()));
         thread = new Thread(() -> {
             try {
                 messages.add("Succeeded: " + running.run(plan));

@@ -3,7 +3,6 @@ package io.slotkeeper.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.CheckingClient;
 import java.time.Duration;
@@ -21,7 +20,8 @@ class ScalingIT {
     void shardsAndReplicasAreAddedAndRemovedUnderLoad() {
         try (SystemCluster cluster =
                         SystemCluster.start(SystemOptions.of("scaling", 2, 1).inOneJvm());
-                CheckingClient client = new CheckingClient(cluster.addresses(), Login.NONE, Duration.ofNanos(500_000))
+                CheckingClient client = new CheckingClient(
+                                cluster.addresses(), cluster.login(), Duration.ofNanos(500_000))
                         .start(1, SLOTS, 300, 3)) {
             cluster.agents().addNodes("a5", "a6");
             awaitSpare(cluster, "a5");

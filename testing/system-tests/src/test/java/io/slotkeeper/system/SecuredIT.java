@@ -36,7 +36,7 @@ class SecuredIT implements PrintLogs.Source {
     void start() {
         cluster = SystemCluster.start(SystemOptions.of("secured", 1, 2)
                 .inOneJvm()
-                .withPassword(SECRET)
+                .withSecurity(Security.password(SECRET))
                 .withUnixSockets());
     }
 
@@ -95,7 +95,7 @@ class SecuredIT implements PrintLogs.Source {
      * authenticated with the first password.
      */
     @Test
-    void thePasswordIsChangedWhileClientsWrite() {
+    void thePasswordIsChangedWhileClientsWrite() throws IOException {
         try (WriteLoad load = cluster.load(2)) {
             load.awaitMore(100, SystemCluster.SOON);
             changePassword(SECRET, NEXT);
@@ -112,9 +112,9 @@ class SecuredIT implements PrintLogs.Source {
         }
     }
 
-    private void changePassword(String old, String next) {
+    private void changePassword(String old, String next) throws IOException {
         atEachNode(old, probe -> probe.command("ACL", "SETUSER", "default", ">" + next));
-        cluster.agents().writePasswordFile(next);
+        Files.writeString(cluster.agents().passwordFile(), next);
         atEachNode(
                 next,
                 probe -> Await.until(

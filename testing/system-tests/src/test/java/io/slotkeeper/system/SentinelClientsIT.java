@@ -43,6 +43,7 @@ class SentinelClientsIT {
     @BeforeAll
     void runAllFaults() {
         cluster = SystemCluster.start(SystemOptions.ofGroups("sentinel-clients", List.of(GROUP), 2)
+                .withSecurity(Security.NONE)
                 .withCoordinators(3)
                 .inOneJvm());
         List<HostAndPort> sentinels = cluster.coordinatorIds().stream()

@@ -2,7 +2,6 @@ package io.slotkeeper.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.slotkeeper.client.Coordinators;
@@ -12,8 +11,8 @@ import io.slotkeeper.client.jedis.JedisAdapter;
 import io.slotkeeper.client.lettuce.FollowingClusterClient;
 import io.slotkeeper.client.vertx.FollowingRedis;
 import io.slotkeeper.client.vertx.ShardedSubscription;
+import io.slotkeeper.testkit.Login;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.RedisOptions;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -44,12 +43,15 @@ final class ShardChannel implements AutoCloseable {
         }
     };
 
-    private ShardChannel(String coordinator, List<HostAndPort> nodes, String name) {
+    private ShardChannel(String coordinator, List<HostAndPort> nodes, Login login, String name) {
         this.name = name;
         this.slots = SlotMapSubscription.to(Coordinators.at(coordinator));
-        this.jedis = JedisAdapter.following(slots, Set.copyOf(nodes)).builder().build();
+        this.jedis = JedisAdapter.following(slots, Set.copyOf(nodes))
+                .withConfig(login.jedisConfig().build())
+                .builder()
+                .build();
         this.lettuce = FollowingClusterClient.create(
-                slots, List.of(RedisURI.create("redis://" + nodes.get(0))), RetryPolicy.DEFAULT);
+                slots, List.of(ClientSettings.lettuce(nodes.get(0), login)), RetryPolicy.DEFAULT);
         this.connection = lettuce.connectPubSub();
         connection.addListener(new RedisPubSubAdapter<String, String>() {
             @Override
@@ -60,8 +62,8 @@ final class ShardChannel implements AutoCloseable {
         connection.sync().ssubscribe(name);
         this.listening = CompletableFuture.runAsync(
                 () -> io.slotkeeper.client.jedis.ShardedSubscription.follow(slots, jedis, listener, name));
-        this.redis = FollowingRedis.create(
-                vertx, slots, new RedisOptions().setConnectionString("redis://" + nodes.get(0)), RetryPolicy.DEFAULT);
+        this.redis =
+                FollowingRedis.create(vertx, slots, ClientSettings.vertx(nodes.get(0), login), RetryPolicy.DEFAULT);
         this.subscription = ShardedSubscription.follow(redis, name, message -> toVertx = message.toString())
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -69,11 +71,11 @@ final class ShardChannel implements AutoCloseable {
     }
 
     static ShardChannel open(SystemCluster cluster, String name) {
-        return open("127.0.0.1:" + cluster.httpPort(), cluster.addresses(), name);
+        return open("127.0.0.1:" + cluster.httpPort(), cluster.addresses(), cluster.login(), name);
     }
 
-    static ShardChannel open(String coordinator, List<HostAndPort> nodes, String name) {
-        return new ShardChannel(coordinator, nodes, name);
+    static ShardChannel open(String coordinator, List<HostAndPort> nodes, Login login, String name) {
+        return new ShardChannel(coordinator, nodes, login, name);
     }
 
     /** Publishes the message until all subscribers have received it. */

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 
 /** Two teams share a coordinator. Each has a token and agent certificates for its own group only. */
@@ -150,7 +149,8 @@ class SharedGroupsIT implements PrintLogs.Source {
         try (BridgeClient bridge = BridgeClient.connect(cluster.coordinators().bridgePort("c1"));
                 Jedis sentinel = new Jedis(
                         cluster.coordinators().topology("c1"),
-                        DefaultJedisClientConfig.builder()
+                        cluster.login()
+                                .jedisConfig()
                                 .password(OF_JOBS)
                                 .socketTimeoutMillis(30_000)
                                 .build())) {

@@ -38,6 +38,7 @@ class StandaloneBadInputIT implements PrintLogs.Source {
     @BeforeAll
     void start() {
         cluster = SystemCluster.start(SystemOptions.ofGroups("standalone-bad-input", List.of("good"), 1)
+                .withSecurity(Security.NONE)
                 .inOneJvm());
         try (RedisProbe primary = cluster.probe(cluster.primary("good"))) {
             primary.command("SET", KEY, "good");

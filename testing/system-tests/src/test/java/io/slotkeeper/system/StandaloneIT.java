@@ -36,7 +36,6 @@ import redis.clients.jedis.HostAndPort;
 class StandaloneIT implements PrintLogs.Source {
     private static final String GROUP = "orders";
     private static final String OTHER = "sessions";
-    private static final String PASSWORD = "standalone-secret";
 
     /** A server checks once a second whether a full sync can start. */
     private static final Duration LONGER_THAN_A_SYNC = Duration.ofMillis(1_500);
@@ -46,9 +45,8 @@ class StandaloneIT implements PrintLogs.Source {
 
     @BeforeAll
     void start() {
-        cluster = SystemCluster.start(SystemOptions.ofGroups("standalone", List.of(GROUP, OTHER), 2)
-                .withPassword(PASSWORD)
-                .withSeparateAgents());
+        cluster = SystemCluster.start(
+                SystemOptions.ofGroups("standalone", List.of(GROUP, OTHER), 2).withSeparateAgents());
         cluster.agents()
                 .names()
                 .forEach(agent -> original.put(agent, cluster.server(agent).options()));
@@ -281,10 +279,10 @@ class StandaloneIT implements PrintLogs.Source {
         RedisServerOptions options = RedisServerOptions.standaloneIn(
                         cluster.scratch().resolve("unrelated-" + port), port)
                 .withRedisDefaults()
-                .withPassword(PASSWORD)
                 .withLine("repl-diskless-sync-delay 0");
-        try (RedisServer unrelated =
-                        new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SOON);
+        try (RedisServer unrelated = new RedisServer(RedisBinary.find(), cluster.protect(options))
+                        .start()
+                        .awaitAnswering(SOON);
                 RedisProbe source = new RedisProbe(unrelated.address(), cluster.login());
                 RedisProbe node = cluster.probe(agent)) {
             source.command("SET", "foreign", "1");
@@ -316,17 +314,19 @@ class StandaloneIT implements PrintLogs.Source {
 
     @Test
     void thePasswordAppearsInNoLogOrResponse() throws IOException {
-        assertThat(cluster.rest().get("/v1/status").toString()).contains(GROUP).doesNotContain(PASSWORD);
-        assertThat(cluster.history(0).toString()).doesNotContain(PASSWORD);
+        assertThat(cluster.rest().get("/v1/status").toString())
+                .contains(GROUP)
+                .doesNotContain(Security.PASSWORD, Security.AGENT_PASSWORD);
+        assertThat(cluster.history(0).toString()).doesNotContain(Security.PASSWORD, Security.AGENT_PASSWORD);
         try (Stream<Path> logs = Files.list(cluster.logs())) {
-            assertThat(logs)
-                    .isNotEmpty()
-                    .allSatisfy(log -> assertThat(log).content().doesNotContain(PASSWORD));
+            assertThat(logs).isNotEmpty().allSatisfy(log -> assertThat(log)
+                    .content()
+                    .doesNotContain(Security.PASSWORD, Security.AGENT_PASSWORD));
         }
     }
 
     private HostAndPort sentinelLookup() {
-        try (RedisProbe sentinel = new RedisProbe(cluster.coordinators().topology("c1"))) {
+        try (RedisProbe sentinel = new RedisProbe(cluster.coordinators().topology("c1"), cluster.login())) {
             List<?> address = (List<?>) sentinel.command("SENTINEL", "GET-MASTER-ADDR-BY-NAME", GROUP);
             return new HostAndPort((String) address.get(0), Integer.parseInt((String) address.get(1)));
         }

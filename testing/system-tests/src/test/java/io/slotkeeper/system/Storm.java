@@ -66,8 +66,8 @@ final class Storm implements AutoCloseable {
                 .withPlainConf(Boolean.getBoolean(PLAIN_CONF))
                 .withCoordinatorFlags("--foreign-change=adopt", "--migrate-atomic=" + Boolean.getBoolean(ATOMIC)));
         this.injector = new FaultInjector(cluster, random);
-        this.data = new SlotData(cluster.addresses());
-        this.writes = new ConfirmedWrites(cluster.addresses(), slots, options.replicas());
+        this.data = cluster.slotData();
+        this.writes = new ConfirmedWrites(cluster.addresses(), cluster.login(), slots, options.replicas());
     }
 
     private static HostLayout places(int nodes, int group) {
@@ -106,7 +106,7 @@ final class Storm implements AutoCloseable {
             }
         }
         Await.asserted(SystemCluster.START, () -> {
-            data.reconnect(primaries());
+            data.reconnect(primaries(), cluster.login());
             data.delete("turns" + (round + 1) % 2);
             data.fill("turns" + round % 2, slots, 1, round).fill("changes", slots, 1, round);
         });
@@ -171,7 +171,7 @@ final class Storm implements AutoCloseable {
     void assertAllKeysIntact() {
         writes.stop();
         Await.asserted(SystemCluster.SOON.multipliedBy(2), () -> {
-            data.reconnect(primaries());
+            data.reconnect(primaries(), cluster.login());
             assertThat(data.differences()).isEmpty();
             assertThat(writes.differencesAt(primaries())).isEmpty();
         });

@@ -112,8 +112,8 @@ class StreamIT {
             }
         };
         try (FrameRecorder stream = cluster.stream();
-                Jedis redis =
-                        new Jedis(cluster.server(cluster.replicas("s3").get(0)).address())) {
+                Jedis redis = cluster.jedis(
+                        cluster.server(cluster.replicas("s3").get(0)).address())) {
             Thread reader = new Thread(() -> redis.subscribe(listener, "__slotkeeper__:slots"));
             reader.start();
             Await.until(SystemCluster.SOON, () -> "the subscription", listener::isSubscribed);

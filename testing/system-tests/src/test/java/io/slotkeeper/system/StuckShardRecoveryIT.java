@@ -57,12 +57,12 @@ class StuckShardRecoveryIT {
         cluster.agent(primary).kill9();
         server.kill9();
         Await.asserted(SystemCluster.SOON, () -> assertThat(server.isAlive()).isFalse());
-        RedisServerOptions same = RedisServerOptions.in(dir, server.port());
+        RedisServerOptions same = cluster.protect(RedisServerOptions.in(dir, server.port()));
         try (RedisServer unrelated = new RedisServer(server.binary(), same).start()) {
             unrelated.awaitAnswering(SystemCluster.SOON);
             cluster.awaitHistory(since, "s1", "PRIMARY_ACTIVATED", "PRIMARY_UNREACHABLE");
             assertThat(cluster.primary("s1")).isEqualTo(replica);
-            try (RedisProbe probe = new RedisProbe(unrelated.address())) {
+            try (RedisProbe probe = new RedisProbe(unrelated.address(), cluster.login())) {
                 assertThat(String.valueOf(probe.command("CLUSTER", "NODES")).lines())
                         .as("nodes that the unrelated server knows")
                         .hasSize(1);

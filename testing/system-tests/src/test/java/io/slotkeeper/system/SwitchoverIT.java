@@ -62,7 +62,7 @@ class SwitchoverIT {
     void aManualTakeoverIsFollowedWithoutLosingKeys(SystemCluster cluster) {
         String successor = cluster.replicas("s1").get(0);
         int slot = cluster.shard("s1").path("slots").path(0).path(0).asInt();
-        try (SlotData data = new SlotData(cluster.addresses()).fill("t", List.of(slot), 20, 1);
+        try (SlotData data = cluster.slotData().fill("t", List.of(slot), 20, 1);
                 RedisProbe primary = cluster.probe(cluster.primary("s1"));
                 RedisProbe replica = cluster.probe(successor)) {
             cluster.awaitReplicated("s1");
@@ -161,7 +161,7 @@ class SwitchoverIT {
     }
 
     private static void assertNothingLost(SystemCluster cluster, History history) {
-        HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(history);
+        HistoryChecker.Report report = cluster.checker().check(history);
         System.out.println("Switchover: " + report);
         assertThat(report.clean()).as(report.toString()).isTrue();
     }

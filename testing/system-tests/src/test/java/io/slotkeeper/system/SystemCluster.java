@@ -3,26 +3,37 @@ package io.slotkeeper.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.cli.command.ClientTls;
 import io.slotkeeper.cli.stream.SlotMapFollower;
+import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.Certificates;
+import io.slotkeeper.testkit.HistoryChecker;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.WriteLoad;
 import io.slotkeeper.testkit.WriteLoadOptions;
+import io.slotkeeper.testkit.check.SlotData;
 import io.slotkeeper.testkit.net.Host;
 import io.slotkeeper.testkit.net.TestNetwork;
+import io.slotkeeper.transfer.node.NodeAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClusterClient;
 
 /**
  * A whole cluster of real processes on free loopback ports: redis-servers, and separate or shared JVMs for coordinators
@@ -160,7 +171,33 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
 
     /** Runs a {@code slotkeeper} client command against this cluster, in this JVM. */
     CommandResult cli(String... arguments) {
-        return CommandResult.runInProcess(rest().base(), arguments);
+        CommandRun run = CommandRun.of(environment(), arguments);
+        return new CommandResult(run.code(), run.out(), run.err());
+    }
+
+    /** Returns the environment that points the command line at the coordinators, and lets it log in to the nodes. */
+    Map<String, String> environment() {
+        Map<String, String> environment = new HashMap<>(Map.of("SLOTKEEPER_COORDINATOR", rest().base()));
+        password().ifPresent(secret -> environment.put("SLOTKEEPER_REDIS_PASSWORD_FILE", passwordFile(secret)));
+        tls().ifPresent(files -> environment.putAll(Map.of(
+                "SLOTKEEPER_REDIS_TLS", "true",
+                "SLOTKEEPER_REDIS_CA_FILE", files.authority().toString(),
+                "SLOTKEEPER_REDIS_CERT_FILE", files.certificate().toString(),
+                "SLOTKEEPER_REDIS_KEY_FILE", files.key().toString())));
+        return environment;
+    }
+
+    /** Returns the arguments of a command that uses the coordinators and the nodes, for a process of its own. */
+    List<String> command(String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.add("--coordinator=" + String.join(",", coordinators.bases()));
+        password().ifPresent(secret -> all.add("--redis-password-file=" + passwordFile(secret)));
+        all.addAll(options.security().tlsFlags());
+        return all;
+    }
+
+    private String passwordFile(String secret) {
+        return Security.write(scratch().resolve("password"), secret).toString();
     }
 
     // --- Addresses ---
@@ -214,20 +251,50 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
     }
 
     RedisProbe probe(String agent) {
-        return new RedisProbe(server(agent).address(), options.login());
+        return new RedisProbe(server(agent).address(), login());
+    }
+
+    /** Connects to a node or to a topology port. */
+    Jedis jedis(HostAndPort address) {
+        return new Jedis(address, login().jedisConfig().build());
+    }
+
+    /** Returns the login of the backup and import code. */
+    NodeAccess nodeAccess() {
+        return new NodeAccess(
+                RedisAccess.read(null, null, password().orElse(null)),
+                tls().map(files -> ClientTls.context("TLS", files.authority(), files.certificate(), files.key())),
+                false);
+    }
+
+    RedisClusterClient clusterClient() {
+        return login().clusterClient(addresses());
+    }
+
+    SlotData slotData() {
+        return new SlotData(addresses(), login());
+    }
+
+    HistoryChecker checker() {
+        return new HistoryChecker(addresses(), login());
+    }
+
+    /** Returns the options of a server outside the cluster that accepts the same logins as the nodes. */
+    RedisServerOptions protect(RedisServerOptions server) {
+        return options.security().protect(server, options.binary());
     }
 
     Optional<String> password() {
-        return options.password();
+        return options.security().password();
     }
 
     /** Returns the credentials for clients. */
     Login login() {
-        return options.login();
+        return options.security().login();
     }
 
     Optional<Certificates> tls() {
-        return options.tls();
+        return options.security().tls();
     }
 
     /** Opens a stream and waits for its snapshot, so that every later change arrives as a separate frame. */
@@ -243,7 +310,7 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
                 .withWriters(writers)
                 .withPacing(Duration.ofMillis(2))
                 .withTimeout(Duration.ofSeconds(5));
-        return WriteLoad.start(load.withLogin(options.login()));
+        return WriteLoad.start(load.withLogin(login()));
     }
 
     // --- Health ---

@@ -2,8 +2,6 @@ package io.slotkeeper.system;
 
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
-import io.slotkeeper.testkit.Certificates;
-import io.slotkeeper.testkit.Login;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +19,7 @@ final class SystemOptions implements Cloneable {
     private final int replicas;
     private List<String> groups = List.of();
     private RedisBinary binary = RedisBinary.find();
-    private Optional<String> password = Optional.empty();
-    private Optional<Certificates> tls = Optional.empty();
+    private Optional<Security> security = Optional.empty();
     private boolean overSockets;
     private boolean appendOnly;
     private Optional<String> appendFsync = Optional.empty();
@@ -76,14 +73,9 @@ final class SystemOptions implements Cloneable {
         return with(copy -> copy.binary = other);
     }
 
-    /** Sets the password of the nodes. */
-    SystemOptions withPassword(String secret) {
-        return with(copy -> copy.password = Optional.of(secret));
-    }
-
-    /** Makes the nodes accept only TLS. */
-    SystemOptions withTls(Certificates certificates) {
-        return with(copy -> copy.tls = Optional.of(certificates));
+    /** Replaces the default, which is {@link Security#production}. */
+    SystemOptions withSecurity(Security other) {
+        return with(copy -> copy.security = Optional.of(other));
     }
 
     /** Sets whether the nodes keep AOFs. */
@@ -188,12 +180,8 @@ final class SystemOptions implements Cloneable {
         return binary;
     }
 
-    Optional<String> password() {
-        return password;
-    }
-
-    Optional<Certificates> tls() {
-        return tls;
+    Security security() {
+        return security.orElseGet(() -> Security.production(binary));
     }
 
     boolean overSockets() {
@@ -238,11 +226,6 @@ final class SystemOptions implements Cloneable {
         return agentJvms.apply(node);
     }
 
-    /** Returns the credentials that clients use for the nodes. */
-    Login login() {
-        return new Login(Optional.empty(), password, tls.map(Certificates::client));
-    }
-
     /**
      * Returns a function to apply to the nodes in order. The first node gets the host of the first agent, and so on.
      */
@@ -260,8 +243,7 @@ final class SystemOptions implements Cloneable {
                     .map(policy -> options.withLine("appendfsync " + policy))
                     .orElse(options);
             RedisServerOptions configured = plainConf ? synced.withRedisDefaults() : synced.withBootGuard(true);
-            RedisServerOptions encrypted = tls.map(configured::withTls).orElse(configured);
-            RedisServerOptions secured = password.map(encrypted::withPassword).orElse(encrypted);
+            RedisServerOptions secured = security().protect(configured, binary);
             return overSockets ? secured.withUnixSocket(options.directory().resolve("redis.sock")) : secured;
         };
     }

@@ -36,7 +36,8 @@ class TlsIT implements PrintLogs.Source {
     @BeforeAll
     void start(@TempDir Path directory) {
         assumeTrue(RedisBinary.find().hasTls(), "this redis-server was built without TLS");
-        cluster = SystemCluster.start(SystemOptions.of("tls", 2, 1).inOneJvm().withTls(Certificates.in(directory)));
+        cluster = SystemCluster.start(
+                SystemOptions.of("tls", 2, 1).inOneJvm().withSecurity(Security.mutualTls(Certificates.in(directory))));
     }
 
     @AfterAll
@@ -60,7 +61,7 @@ class TlsIT implements PrintLogs.Source {
             long killed = cluster.server(former).kill9();
             load.awaitAckSentAfter(killed, slot -> true, SystemCluster.SOON);
             cluster.heal();
-            HistoryChecker.Report report = new HistoryChecker(cluster.addresses(), cluster.login()).check(load.stop());
+            HistoryChecker.Report report = cluster.checker().check(load.stop());
             assertThat(report.unreadable()).isEmpty();
         }
         assertThat(cluster.replicas("s1")).contains(former);

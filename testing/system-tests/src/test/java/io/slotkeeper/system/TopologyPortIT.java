@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -54,10 +53,10 @@ class TopologyPortIT {
             throws IOException, InterruptedException {
         HostAndPort topology = cluster.coordinators().topology("c1");
         List<String> command = Stream.concat(
-                        Stream.of("redis-cli", "-h", topology.getHost(), "-p", Integer.toString(topology.getPort())),
+                        Stream.of("-h", topology.getHost(), "-p", Integer.toString(topology.getPort())),
                         Stream.of(arguments))
                 .toList();
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Process process = ClusterChecks.redisCli(cluster, command).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(20, TimeUnit.SECONDS)).as("redis-cli exits").isTrue();
         return output;
@@ -65,8 +64,8 @@ class TopologyPortIT {
 
     @Test
     void jedisDiscoversTheClusterAndFollowsAFailover(SystemCluster cluster) {
-        try (UnifiedJedis client = redis.clients.jedis.RedisClusterClient.create(
-                cluster.coordinators().topology("c1"))) {
+        try (UnifiedJedis client =
+                cluster.login().clusterClient(List.of(cluster.coordinators().topology("c1")))) {
             KEYS.forEach(key -> client.set(key, "jedis"));
             cluster.server(cluster.primary("s1")).kill9();
             Await.asserted(SystemCluster.SOON, () -> KEYS.forEach(key -> client.set(key, "still jedis")));
@@ -77,8 +76,8 @@ class TopologyPortIT {
     /** None of the shard's addresses that the client first discovered is valid any more. */
     @Test
     void jedisFindsAShardAfterAllItsNodesChangeAddress(SystemCluster cluster) {
-        try (UnifiedJedis client = redis.clients.jedis.RedisClusterClient.create(
-                cluster.coordinators().topology("c1"))) {
+        try (UnifiedJedis client =
+                cluster.login().clusterClient(List.of(cluster.coordinators().topology("c1")))) {
             KEYS.forEach(key -> client.set(key, "here"));
             for (String agent :
                     List.of(cluster.primary("s1"), cluster.replicas("s1").get(0))) {
@@ -94,10 +93,7 @@ class TopologyPortIT {
     @Test
     void lettuceFollowsTheCoordinatorAlone(SystemCluster cluster) {
         HostAndPort topology = cluster.coordinators().topology("c1");
-        RedisClusterClient client = RedisClusterClient.create(RedisURI.builder()
-                .withHost(topology.getHost())
-                .withPort(topology.getPort())
-                .build());
+        RedisClusterClient client = RedisClusterClient.create(ClientSettings.lettuce(topology, cluster.login()));
         try {
             client.setOptions(ClusterClientOptions.builder()
                     .topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
@@ -128,6 +124,8 @@ class TopologyPortIT {
         String key = keyOf(cluster, "s1");
         try (RedisSentinelClient client = RedisSentinelClient.builder()
                 .masterName("s1")
+                .clientConfig(cluster.login().jedisConfig().build())
+                .sentinelClientConfig(cluster.login().jedisConfig().resp2().build())
                 .sentinels(Set.of(cluster.coordinators().topology("c1")))
                 .build()) {
             assertThat(client.getCurrentMaster())
@@ -150,11 +148,12 @@ class TopologyPortIT {
                 .filter(id -> !id.equals(cluster.coordinators().leader()))
                 .findFirst()
                 .orElse("c1");
-        try (RedisProbe sentinel = new RedisProbe(cluster.coordinators().topology(follower));
-                RedisProbe oldPrimary = new RedisProbe(sentinelLookup(sentinel, "s2"));
+        try (RedisProbe sentinel = new RedisProbe(cluster.coordinators().topology(follower), cluster.login());
+                RedisProbe oldPrimary = new RedisProbe(sentinelLookup(sentinel, "s2"), cluster.login());
                 SlotMapSubscription slots =
                         SlotMapSubscription.to(Coordinators.at("http://127.0.0.1:" + cluster.httpPort()));
                 UnifiedJedis client = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
+                        .withConfig(cluster.login().jedisConfig().build())
                         .builder()
                         .build()) {
             oldPrimary.command("DEL", key);
@@ -215,6 +214,7 @@ class TopologyPortIT {
                         SlotMapSubscription.to(Coordinators.at("http://127.0.0.1:" + cluster.httpPort())
                                 .withOutsideAddresses());
                 UnifiedJedis client = JedisAdapter.following(slots, Set.copyOf(cluster.addresses()))
+                        .withConfig(cluster.login().jedisConfig().build())
                         .builder()
                         .build()) {
             assumeThat(node.info("redis_version"))

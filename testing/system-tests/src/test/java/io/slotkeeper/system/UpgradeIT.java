@@ -129,7 +129,7 @@ class UpgradeIT {
     private static void assertNoErrorsOrLoss(SystemCluster cluster, WriteLoad load) {
         var writes = load.stop();
         assertThat(writes.errors()).isEmpty();
-        HistoryChecker.Report report = new HistoryChecker(cluster.addresses()).check(writes);
+        HistoryChecker.Report report = cluster.checker().check(writes);
         assertThat(report.clean()).as(report.toString()).isTrue();
     }
 

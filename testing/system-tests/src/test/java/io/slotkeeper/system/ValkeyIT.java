@@ -37,7 +37,7 @@ class ValkeyIT {
         try (SystemCluster cluster = SystemCluster.start(SystemOptions.of("valkey", 2, 1)
                         .withBinary(valkeyOrSkip())
                         .withSeparateAgents());
-                SlotData data = new SlotData(cluster.addresses())
+                SlotData data = cluster.slotData()
                         .fill("own", List.of(SLOT_OF_TARGET), 100, 1)
                         .fill("moved", MigrationIT.slots(), 5, 1)) {
             String former = cluster.primary("s2");
@@ -80,12 +80,10 @@ class ValkeyIT {
                 RedisProbe source = cluster.probe(cluster.primary("s1"));
                 RedisProbe target = cluster.probe(cluster.primary("s2"))) {
             fill(source);
-            target.command("ACL", "SETUSER", "tester", "on", "nopass", "+@all");
-            target.command("AUTH", "tester", "any");
             long id = moveSlowly(cluster);
             Await.until(SystemCluster.SOON, () -> "the first copy", () -> target.dbSize() > 0);
             // A signal cannot hit that moment, so an ACL denies the target every way to take the slot.
-            target.command("ACL", "SETUSER", "default", "-exec", "-cluster|setslot");
+            target.command("ACL", "SETUSER", Security.AGENT_USER, "-exec", "-cluster|setslot");
             liftThrottle(cluster, id);
             Await.until(SystemCluster.SOON, () -> "the handover", () -> cluster.owns("s2", 7));
             Await.asserted(SystemCluster.SOON, () -> target.command("CLUSTER", "SETSLOT", "7", "STABLE"));
@@ -114,7 +112,8 @@ class ValkeyIT {
             Await.asserted(SystemCluster.SOON, () -> {
                 target.command("CLUSTER", "SETSLOT", "7", "IMPORTING", source.nodeId());
                 source.command("CLUSTER", "SETSLOT", "7", "MIGRATING", target.nodeId());
-                source.command("MIGRATE", "127.0.0.1", port, TAG + 1, "0", "1000", "REPLACE");
+                source.command(
+                        "MIGRATE", "127.0.0.1", port, TAG + 1, "0", "1000", "REPLACE", "AUTH", Security.PASSWORD);
             });
             long id = moveSlowly(cluster);
             Await.until(SystemCluster.SOON, () -> "a second key", () -> target.dbSize() > 1);

@@ -1,7 +1,12 @@
 package io.slotkeeper.testkit;
 
 import io.slotkeeper.local.RedisServerOptions;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.SslOptions;
 
 /**
@@ -34,6 +39,24 @@ public record Login(Optional<String> user, Optional<String> password, Optional<S
     /** Returns a copy that selects another database. */
     public Login withDatabase(int index) {
         return new Login(user, password, tls, index);
+    }
+
+    /** Returns a Jedis configuration with these credentials. */
+    public DefaultJedisClientConfig.Builder jedisConfig() {
+        DefaultJedisClientConfig.Builder config =
+                DefaultJedisClientConfig.builder().database(database);
+        user.ifPresent(config::user);
+        password.ifPresent(config::password);
+        tls.ifPresent(config::sslOptions);
+        return config;
+    }
+
+    /** Connects Jedis to the cluster that these nodes belong to. */
+    public RedisClusterClient clusterClient(List<HostAndPort> nodes) {
+        return RedisClusterClient.builder()
+                .nodes(Set.copyOf(nodes))
+                .clientConfig(jedisConfig().build())
+                .build();
     }
 
     /** Omits the password. */

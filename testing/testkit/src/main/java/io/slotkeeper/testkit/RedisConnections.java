@@ -16,14 +16,10 @@ public final class RedisConnections {
     private RedisConnections() {}
 
     public static Connection open(HostAndPort address, Login login, int timeoutMillis) {
-        DefaultJedisClientConfig.Builder config = DefaultJedisClientConfig.builder()
+        DefaultJedisClientConfig.Builder config = login.jedisConfig()
                 .resp2()
                 .timeoutMillis(timeoutMillis)
-                .database(login.database())
                 .clientSetInfoConfig(ClientSetInfoConfig.DISABLED);
-        login.user().ifPresent(config::user);
-        login.password().ifPresent(config::password);
-        login.tls().ifPresent(config::sslOptions);
         return new Connection(address, config.build());
     }
 

@@ -57,7 +57,7 @@ record RebalanceRun(DataSet data, int clients, Duration pause, Consumer<String> 
                     client.failures() + client.unexpected().size(),
                     client.wrong().size(),
                     before.differences(DataFingerprint.of(data, all)),
-                    StrayKeys.count(all),
+                    StrayKeys.count(all, Login.NONE),
                     Stream.concat(client.wrong().stream(), client.unexpected().stream())
                             .findFirst()
                             .or(client::firstFailure)

@@ -5,6 +5,7 @@ import io.slotkeeper.blackbox.history.Event.Read;
 import io.slotkeeper.blackbox.history.Event.Write;
 import io.slotkeeper.blackbox.history.History;
 import io.slotkeeper.blackbox.history.Recorder;
+import io.slotkeeper.blackbox.lab.Login;
 import io.slotkeeper.blackbox.lab.Wait;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the acknowledged keys back from the primaries. */
-public record Auditor(Recorder recorder, MapFollower maps) {
+public record Auditor(Recorder recorder, MapFollower maps, Login login) {
     private static final int BATCH = 1_000;
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long RETRY_MILLIS = 15_000;
@@ -53,7 +54,7 @@ public record Auditor(Recorder recorder, MapFollower maps) {
 
     private Resp primaryOf(String tag) throws IOException {
         SlotMap.Shard shard = maps.map().shardOf(tag).orElseThrow(() -> new IOException("no shard owns " + tag));
-        return new Resp(shard.primary().address(), Resp.SERVER_PORT, TIMEOUT_MILLIS);
+        return new Resp(shard.primary().address(), Resp.SERVER_PORT, TIMEOUT_MILLIS, login);
     }
 
     private List<String> missing(String tag, List<String> keys) throws IOException {

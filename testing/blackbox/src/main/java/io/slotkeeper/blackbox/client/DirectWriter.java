@@ -3,6 +3,7 @@ package io.slotkeeper.blackbox.client;
 import io.slotkeeper.blackbox.history.Event.Probe;
 import io.slotkeeper.blackbox.history.Recorder;
 import io.slotkeeper.blackbox.lab.Host;
+import io.slotkeeper.blackbox.lab.Login;
 import java.io.IOException;
 
 /** A client that never looks at the map, and keeps writing to one server. */
@@ -14,11 +15,11 @@ final class DirectWriter implements Workload.Task {
     private final Host server;
     private final Resp connection;
 
-    DirectWriter(Recorder recorder, String tag, Host server) {
+    DirectWriter(Recorder recorder, String tag, Host server, Login login) {
         this.recorder = recorder;
         this.tag = tag;
         this.server = server;
-        this.connection = new Resp(server.address(), Resp.SERVER_PORT, TIMEOUT_MILLIS);
+        this.connection = new Resp(server.address(), Resp.SERVER_PORT, TIMEOUT_MILLIS, login);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.slotkeeper.blackbox.client;
 import io.slotkeeper.blackbox.history.Event.Outcome;
 import io.slotkeeper.blackbox.history.Event.Write;
 import io.slotkeeper.blackbox.history.Recorder;
+import io.slotkeeper.blackbox.lab.Login;
 import io.slotkeeper.blackbox.plan.Layout;
 import java.io.IOException;
 import java.util.List;
@@ -17,16 +18,16 @@ public final class DiscoveringWriter implements Workload.Task {
     private final String name;
     private final Discovery discovery;
     private final int timeoutMillis;
-    private final String password;
+    private final Login login;
     private Resp connection;
     private int sequence;
 
-    public DiscoveringWriter(Recorder recorder, String name, Discovery discovery, int timeoutMillis, String password) {
+    public DiscoveringWriter(Recorder recorder, String name, Discovery discovery, int timeoutMillis, Login login) {
         this.recorder = recorder;
         this.name = name;
         this.discovery = discovery;
         this.timeoutMillis = timeoutMillis;
-        this.password = password;
+        this.login = login;
     }
 
     @Override
@@ -51,8 +52,7 @@ public final class DiscoveringWriter implements Workload.Task {
     }
 
     private void connect() throws IOException {
-        connection =
-                new Resp(discovery.primaryOf(Layout.MAIN_TAG).address(), Resp.SERVER_PORT, timeoutMillis, password);
+        connection = new Resp(discovery.primaryOf(Layout.MAIN_TAG).address(), Resp.SERVER_PORT, timeoutMillis, login);
         if (!(connection.call("ROLE") instanceof List<?> role && role.get(0).equals("master"))) {
             throw new IOException("is not a primary");
         }

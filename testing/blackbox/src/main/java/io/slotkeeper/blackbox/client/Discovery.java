@@ -2,6 +2,7 @@ package io.slotkeeper.blackbox.client;
 
 import io.slotkeeper.blackbox.history.Event.Client;
 import io.slotkeeper.blackbox.lab.Host;
+import io.slotkeeper.blackbox.lab.Login;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,7 +19,7 @@ public interface Discovery {
     Host primaryOf(String tag) throws IOException;
 
     /** Takes the primary from the first Sentinel or coordinator that names one. */
-    record Sentinels(List<Host> sentinels, List<Host> servers) implements Discovery {
+    record Sentinels(List<Host> sentinels, List<Host> servers, Login login) implements Discovery {
         @Override
         public Client kind() {
             return Client.SENTINEL;
@@ -28,7 +29,7 @@ public interface Discovery {
         public Host primaryOf(String tag) throws IOException {
             IOException failure = new IOException("no Sentinel or coordinator names a primary");
             for (Host host : sentinels) {
-                try (Resp sentinel = new Resp(host.address(), SENTINEL_PORT, TIMEOUT_MILLIS)) {
+                try (Resp sentinel = new Resp(host.address(), SENTINEL_PORT, TIMEOUT_MILLIS, login)) {
                     if (sentinel.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", GROUP) instanceof List<?> address) {
                         return find(servers, address.get(0));
                     }
@@ -43,12 +44,12 @@ public interface Discovery {
     /** Asks the nodes in turn for {@code CLUSTER SLOTS}. */
     final class ClusterSlots implements Discovery {
         private final List<Host> nodes;
-        private final String password;
+        private final Login login;
         private final AtomicInteger turn = new AtomicInteger();
 
-        public ClusterSlots(List<Host> nodes, String password) {
+        public ClusterSlots(List<Host> nodes, Login login) {
             this.nodes = nodes;
-            this.password = password;
+            this.login = login;
         }
 
         @Override
@@ -60,7 +61,7 @@ public interface Discovery {
         public Host primaryOf(String tag) throws IOException {
             Host asked = nodes.get(turn.getAndIncrement() % nodes.size());
             int slot = SlotMap.slotOf(tag);
-            try (Resp node = new Resp(asked.address(), Resp.SERVER_PORT, TIMEOUT_MILLIS, password)) {
+            try (Resp node = new Resp(asked.address(), Resp.SERVER_PORT, TIMEOUT_MILLIS, login)) {
                 for (Object entry : (List<?>) node.call("CLUSTER", "SLOTS")) {
                     List<?> range = (List<?>) entry;
                     if ((Long) range.get(0) <= slot && slot <= (Long) range.get(1)) {
@@ -76,12 +77,12 @@ public interface Discovery {
     /** A load balancer that takes turns between the servers that report {@code role:master}, as the usual HAProxy check does. */
     final class RoleCheck implements Discovery {
         private final List<Host> servers;
-        private final String password;
+        private final Login login;
         private final AtomicInteger turn = new AtomicInteger();
 
-        public RoleCheck(List<Host> servers, String password) {
+        public RoleCheck(List<Host> servers, Login login) {
             this.servers = servers;
-            this.password = password;
+            this.login = login;
         }
 
         @Override
@@ -99,7 +100,7 @@ public interface Discovery {
         }
 
         private boolean passes(Host host) {
-            try (Resp server = new Resp(host.address(), Resp.SERVER_PORT, TIMEOUT_MILLIS, password)) {
+            try (Resp server = new Resp(host.address(), Resp.SERVER_PORT, TIMEOUT_MILLIS, login)) {
                 return ((String) server.call("INFO", "replication")).contains("role:master");
             } catch (IOException down) {
                 return false;

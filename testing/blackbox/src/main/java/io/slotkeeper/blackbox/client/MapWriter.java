@@ -4,6 +4,7 @@ import io.slotkeeper.blackbox.history.Event.Client;
 import io.slotkeeper.blackbox.history.Event.Outcome;
 import io.slotkeeper.blackbox.history.Event.Write;
 import io.slotkeeper.blackbox.history.Recorder;
+import io.slotkeeper.blackbox.lab.Login;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,10 +19,12 @@ final class MapWriter implements Workload.Task {
     private final MapFollower maps;
     private final String name;
     private final String tag;
+    private final Login login;
     private Resp connection;
     private int sequence;
 
-    MapWriter(Recorder recorder, MapFollower maps, String name, String tag) {
+    MapWriter(Recorder recorder, MapFollower maps, String name, String tag, Login login) {
+        this.login = login;
         this.recorder = recorder;
         this.maps = maps;
         this.name = name;
@@ -69,7 +72,7 @@ final class MapWriter implements Workload.Task {
     private void connectTo(String address) {
         if (connection == null || !connection.host().equals(address)) {
             close();
-            connection = new Resp(address, Resp.SERVER_PORT, TIMEOUT_MILLIS);
+            connection = new Resp(address, Resp.SERVER_PORT, TIMEOUT_MILLIS, login);
         }
     }
 

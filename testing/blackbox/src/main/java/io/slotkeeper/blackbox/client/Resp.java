@@ -2,6 +2,7 @@ package io.slotkeeper.blackbox.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.slotkeeper.blackbox.lab.Login;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,17 +21,16 @@ public final class Resp implements AutoCloseable {
 
     private final InetSocketAddress address;
     private final int timeoutMillis;
-    private final String password;
+    private final Login login;
     private Socket socket;
+    /** The socket, or its TLS layer. That layer is not closed, because it would wait for a server that is cut off. */
+    private Socket stream;
+
     private InputStream input;
 
-    public Resp(String host, int port, int timeoutMillis) {
-        this(host, port, timeoutMillis, "");
-    }
-
-    /** An empty password sends no {@code AUTH}, and a timeout of 0 waits without a limit. */
-    public Resp(String host, int port, int timeoutMillis, String password) {
-        this.password = password;
+    /** A timeout of 0 waits without a limit. */
+    public Resp(String host, int port, int timeoutMillis, Login login) {
+        this.login = login;
         this.address = new InetSocketAddress(host, port);
         this.timeoutMillis = timeoutMillis;
     }
@@ -51,7 +51,7 @@ public final class Resp implements AutoCloseable {
             if (socket == null) {
                 connect();
             }
-            socket.getOutputStream()
+            stream.getOutputStream()
                     .write(commands.stream()
                             .map(Resp::encode)
                             .collect(Collectors.joining())
@@ -74,9 +74,12 @@ public final class Resp implements AutoCloseable {
         socket.setSoTimeout(timeoutMillis);
         socket.setTcpNoDelay(true);
         socket.connect(address, timeoutMillis);
-        input = new BufferedInputStream(socket.getInputStream());
-        if (!password.isEmpty()) {
-            call("AUTH", password);
+        stream = login.tls().isPresent()
+                ? login.tls().get().createSocket(socket, host(), address.getPort(), false)
+                : socket;
+        input = new BufferedInputStream(stream.getInputStream());
+        if (!login.password().isEmpty()) {
+            call("AUTH", login.password());
         }
     }
 

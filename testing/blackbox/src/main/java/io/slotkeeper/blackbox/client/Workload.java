@@ -4,6 +4,7 @@ import io.slotkeeper.blackbox.history.Event.Ready;
 import io.slotkeeper.blackbox.history.Recorder;
 import io.slotkeeper.blackbox.lab.Host;
 import io.slotkeeper.blackbox.lab.Installation;
+import io.slotkeeper.blackbox.lab.Login;
 import io.slotkeeper.blackbox.lab.Wait;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +33,7 @@ public final class Workload implements AutoCloseable {
 
     public Workload(Installation installation, Recorder recorder, int round) {
         maps = new MapFollower(recorder);
+        Login login = installation.login();
         List<Host> coordinators = installation.coordinators();
         for (Host coordinator : coordinators) {
             repeat(POLL_MILLIS, () -> maps.poll(coordinator));
@@ -46,14 +48,16 @@ public final class Workload implements AutoCloseable {
                 List<Host> order = new ArrayList<>(coordinators);
                 Collections.rotate(order, -coordinators.indexOf(coordinator));
                 String name = "r" + round + "-sentinel-" + coordinator.name();
-                Discovery sentinels = new Discovery.Sentinels(order, installation.servers());
-                repeat(SENTINEL_MILLIS, new DiscoveringWriter(recorder, name, sentinels, TIMEOUT_MILLIS, ""));
+                Discovery sentinels = new Discovery.Sentinels(order, installation.servers(), login);
+                repeat(SENTINEL_MILLIS, new DiscoveringWriter(recorder, name, sentinels, TIMEOUT_MILLIS, login));
             }
             Wait.millis(POLL_MILLIS / coordinators.size());
         }
         for (String tag : installation.layout().tags()) {
-            repeat(WRITE_MILLIS, new MapWriter(recorder, maps, "r" + round + "-map", tag));
-            installation.servers().forEach(server -> repeat(PROBE_MILLIS, new DirectWriter(recorder, tag, server)));
+            repeat(WRITE_MILLIS, new MapWriter(recorder, maps, "r" + round + "-map", tag, login));
+            installation
+                    .servers()
+                    .forEach(server -> repeat(PROBE_MILLIS, new DirectWriter(recorder, tag, server, login)));
         }
     }
 

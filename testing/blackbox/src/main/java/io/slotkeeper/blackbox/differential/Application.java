@@ -70,8 +70,8 @@ final class Application {
 
     void startWriting() {
         boolean balanced = site.has(Setup.LOAD_BALANCER);
-        Discovery route = balanced ? new Discovery.RoleCheck(site.servers(), Site.PASSWORD) : discovery;
-        DiscoveringWriter writer = new DiscoveringWriter(recorder, TIMED_WRITER, route, TIMEOUT_MILLIS, Site.PASSWORD);
+        Discovery route = balanced ? new Discovery.RoleCheck(site.servers(), Site.LOGIN) : discovery;
+        DiscoveringWriter writer = new DiscoveringWriter(recorder, TIMED_WRITER, route, TIMEOUT_MILLIS, Site.LOGIN);
         inBackground(Long.MAX_VALUE, () -> {
             writer.run();
             if (balanced) {
@@ -84,7 +84,7 @@ final class Application {
     void addWritersWithoutTimeout(int count) {
         for (int i = 0; i < count; i++) {
             String name = "untimed-" + ++writers;
-            inBackground(Long.MAX_VALUE, new DiscoveringWriter(recorder, name, discovery, 0, Site.PASSWORD)::run);
+            inBackground(Long.MAX_VALUE, new DiscoveringWriter(recorder, name, discovery, 0, Site.LOGIN)::run);
         }
     }
 

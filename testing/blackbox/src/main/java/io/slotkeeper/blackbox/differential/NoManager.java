@@ -28,8 +28,8 @@ final class NoManager implements Manager {
     @Override
     public Discovery discovery() {
         return site.isCluster()
-                ? new Discovery.ClusterSlots(site.servers(), Site.PASSWORD)
-                : new Discovery.RoleCheck(site.servers().subList(0, 1), Site.PASSWORD);
+                ? new Discovery.ClusterSlots(site.servers(), Site.LOGIN)
+                : new Discovery.RoleCheck(site.servers().subList(0, 1), Site.LOGIN);
     }
 
     @Override

@@ -21,7 +21,7 @@ final class RedisClusterManager implements Manager {
 
     @Override
     public Discovery discovery() {
-        return new Discovery.ClusterSlots(site.hosts(), Site.PASSWORD);
+        return new Discovery.ClusterSlots(site.hosts(), Site.LOGIN);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.slotkeeper.blackbox.client.Discovery;
 import io.slotkeeper.blackbox.client.Resp;
 import io.slotkeeper.blackbox.differential.Incident.Setup;
 import io.slotkeeper.blackbox.lab.Host;
+import io.slotkeeper.blackbox.lab.Login;
 import io.slotkeeper.blackbox.plan.Part;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class SentinelManager implements Manager {
 
     @Override
     public Discovery discovery() {
-        return new Discovery.Sentinels(sentinels, site.servers());
+        return new Discovery.Sentinels(sentinels, site.servers(), Login.NONE);
     }
 
     @Override
@@ -50,7 +51,7 @@ final class SentinelManager implements Manager {
     }
 
     private static String call(Host host, String... command) throws IOException {
-        try (Resp sentinel = new Resp(host.address(), Discovery.SENTINEL_PORT, 2_000)) {
+        try (Resp sentinel = new Resp(host.address(), Discovery.SENTINEL_PORT, 2_000, Login.NONE)) {
             return (String) sentinel.call(command);
         }
     }

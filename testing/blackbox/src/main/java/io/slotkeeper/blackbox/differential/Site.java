@@ -5,6 +5,7 @@ import io.slotkeeper.blackbox.differential.Incident.Mode;
 import io.slotkeeper.blackbox.differential.Incident.Setup;
 import io.slotkeeper.blackbox.lab.Host;
 import io.slotkeeper.blackbox.lab.Lab;
+import io.slotkeeper.blackbox.lab.Login;
 import io.slotkeeper.blackbox.lab.NameServer;
 import io.slotkeeper.blackbox.lab.Product;
 import io.slotkeeper.blackbox.lab.Wait;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 /** The hosts and servers of one run: two servers for each shard. A {@link Manager} starts them, and adds its own hosts. */
 final class Site {
     static final String PASSWORD = "differential";
+    static final Login LOGIN = Login.withPassword(PASSWORD);
     /** A hash tag of the second shard. */
     static final String SECOND_TAG = "a";
 
@@ -118,7 +120,7 @@ final class Site {
     }
 
     Resp connect(Host host, int timeoutMillis) {
-        return new Resp(host.address(), Resp.SERVER_PORT, timeoutMillis, PASSWORD);
+        return new Resp(host.address(), Resp.SERVER_PORT, timeoutMillis, LOGIN);
     }
 
     Object call(Host host, String... command) throws IOException {

@@ -6,6 +6,7 @@ import io.slotkeeper.blackbox.client.Rest;
 import io.slotkeeper.blackbox.client.SlotMap;
 import io.slotkeeper.blackbox.differential.Incident.Setup;
 import io.slotkeeper.blackbox.lab.Host;
+import io.slotkeeper.blackbox.lab.Login;
 import io.slotkeeper.blackbox.lab.Product;
 import io.slotkeeper.blackbox.lab.Shell;
 import io.slotkeeper.blackbox.plan.Layout;
@@ -77,8 +78,8 @@ final class SlotkeeperManager implements Manager {
     @Override
     public Discovery discovery() {
         return site.isCluster()
-                ? new Discovery.ClusterSlots(site.servers(), Site.PASSWORD)
-                : new Discovery.Sentinels(List.of(coordinator), site.servers());
+                ? new Discovery.ClusterSlots(site.servers(), Site.LOGIN)
+                : new Discovery.Sentinels(List.of(coordinator), site.servers(), Login.NONE);
     }
 
     @Override

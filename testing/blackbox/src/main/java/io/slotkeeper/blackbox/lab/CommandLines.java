@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** How the docs tell an operator to start each process. */
-record CommandLines(Product product, Layout layout, List<Host> coordinators) {
+record CommandLines(Product product, Layout layout, Security security, List<Host> coordinators) {
     List<String> server(Host host) {
         List<String> command = new ArrayList<>(List.of(product.server()));
         add(command, "--dir %s --protected-mode no --appendonly yes %s".formatted(host.data(), Product.BOOT_GUARD));
+        add(command, security.serverArguments());
         if (layout.cluster()) {
             add(command, Product.CLUSTER_MODE);
         }
@@ -27,6 +28,7 @@ record CommandLines(Product product, Layout layout, List<Host> coordinators) {
                 command,
                 "agent --name %s --host %s --zone %s --seeds %s".formatted(host.name(), host.address(), zone, seeds()));
         add(command, "--redis 127.0.0.1:6379 --announce %s:6379".formatted(host.address()));
+        add(command, security.agentFlags());
         return command;
     }
 
@@ -38,6 +40,7 @@ record CommandLines(Product product, Layout layout, List<Host> coordinators) {
         add(command, "coordinator --id %s --host %s --data-dir %s".formatted(host.name(), host.address(), host.data()));
         add(command, "--seeds %s --peers %s --shards %d --replicas 2".formatted(seeds(), peers, layout.shards()));
         add(command, "--write-safety %s".formatted(product.confirming() ? "confirmed" : "lease"));
+        add(command, security.coordinatorFlags());
         if (host.diskReplaced()) {
             command.add("--replace-when-empty");
         }

@@ -20,6 +20,7 @@ public final class Installation {
     private final Lab lab = new Lab();
     private final Product product;
     private final Layout layout;
+    private final Security security;
     private final List<Host> coordinators;
     private final List<Host> servers;
 
@@ -27,13 +28,14 @@ public final class Installation {
     public Installation(Product product, Layout layout) {
         this.product = product;
         this.layout = layout;
+        this.security = new Security(product);
         coordinators = IntStream.rangeClosed(1, 3)
                 .mapToObj(i -> lab.addHost("c" + i, i))
                 .toList();
         servers = IntStream.rangeClosed(1, 3 * layout.shards())
                 .mapToObj(i -> lab.addHost("n" + i, 10 + i))
                 .toList();
-        CommandLines lines = new CommandLines(product, layout, coordinators);
+        CommandLines lines = new CommandLines(product, layout, security, coordinators);
         coordinators.forEach(host -> install(host, Part.COORDINATOR, () -> lines.coordinator(host)));
         for (Host host : servers) {
             install(host, Part.SERVER, () -> lines.server(host));
@@ -78,6 +80,15 @@ public final class Installation {
     /** Runs a {@code slotkeeper} command from the clients' network. */
     public Shell.Result cli(String... arguments) {
         return product.cli(coordinators, arguments);
+    }
+
+    public Shell.Result backUp(String directory) {
+        return cli(("backup --to " + directory + " " + security.commandFlags()).split(" ", -1));
+    }
+
+    /** Returns how clients log in to the servers and to the topology ports. */
+    public Login login() {
+        return security.login();
     }
 
     private void install(Host host, Part part, Supplier<List<String>> command) {

@@ -13,8 +13,9 @@ import java.util.stream.Stream;
  * @param cache where an unpacked archive keeps its CDS archives
  * @param server the Redis or Valkey binary
  * @param confirming whether to run with {@code --write-safety confirmed} instead of {@code lease}
+ * @param tls whether the servers of an {@link Installation} accept only TLS
  */
-public record Product(Path launcher, Path cache, String server, boolean confirming) {
+public record Product(Path launcher, Path cache, String server, boolean confirming, boolean tls) {
     /** The server arguments of docs/operations.md, "The boot guard". */
     public static final String BOOT_GUARD =
             "--min-replicas-to-write 255 --repl-diskless-sync yes --repl-diskless-sync-delay 999999999";

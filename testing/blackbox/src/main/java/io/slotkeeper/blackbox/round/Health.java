@@ -62,7 +62,7 @@ record Health(Installation installation) {
             return Optional.of("%s has %d replicas and acks %d"
                     .formatted(shard.id(), shard.replicas().size(), shard.acks()));
         }
-        try (Resp primary = new Resp(shard.primary().address(), Resp.SERVER_PORT, 1_000)) {
+        try (Resp primary = new Resp(shard.primary().address(), Resp.SERVER_PORT, 1_000, installation.login())) {
             long online = ((String) primary.call("INFO", "replication"))
                     .lines()
                     .filter(line -> line.contains("state=online"))

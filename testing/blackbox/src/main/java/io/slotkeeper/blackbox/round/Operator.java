@@ -75,7 +75,7 @@ record Operator(Installation installation, Recorder recorder, MapFollower maps) 
     private Result backUp() {
         String directory =
                 Installation.BACKUPS.resolve(Long.toString(System.nanoTime())).toString();
-        Shell.Result result = installation.cli("backup", "--to", directory);
+        Shell.Result result = installation.backUp(directory);
         if (result.code() == 0) {
             result = installation.cli("backup", "verify", directory);
         }
@@ -132,8 +132,8 @@ record Operator(Installation installation, Recorder recorder, MapFollower maps) 
         return get("/v1/operations").findValuesAsText("state").stream().anyMatch(RUNNING::contains);
     }
 
-    private static Optional<String> nodeIdAt(String address) {
-        try (Resp server = new Resp(address, Resp.SERVER_PORT, 1_000)) {
+    private Optional<String> nodeIdAt(String address) {
+        try (Resp server = new Resp(address, Resp.SERVER_PORT, 1_000, installation.login())) {
             return Optional.of((String) server.call("CLUSTER", "MYID"));
         } catch (IOException notYetUp) {
             return Optional.empty();

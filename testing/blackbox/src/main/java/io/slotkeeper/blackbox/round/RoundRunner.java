@@ -52,7 +52,7 @@ public final class RoundRunner {
         installation.onRestart(recorder::note);
         Auditor auditor;
         try (Workload workload = new Workload(installation, recorder, round.number())) {
-            auditor = new Auditor(recorder, workload.maps());
+            auditor = new Auditor(recorder, workload.maps(), installation.login());
             Operator operator = new Operator(installation, recorder, workload.maps());
             Recovery recovery = new Recovery(recorder, health, operator);
             Wait.millis(WARM_UP_MILLIS);

@@ -1,6 +1,7 @@
 package io.slotkeeper.testkit.check;
 
 import io.slotkeeper.local.HashTags;
+import io.slotkeeper.testkit.Login;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,9 +68,14 @@ public final class SlotData implements AutoCloseable {
         }
     }
 
-    /** Connects to the cluster that these nodes belong to. */
+    /** Connects to a cluster without a password. */
     public SlotData(List<HostAndPort> nodes) {
-        this.cluster = RedisClusterClient.create(Set.copyOf(nodes));
+        this(nodes, Login.NONE);
+    }
+
+    /** Connects to the cluster that these nodes belong to. */
+    public SlotData(List<HostAndPort> nodes, Login login) {
+        this(login.clusterClient(nodes));
     }
 
     private SlotData(UnifiedJedis server) {
@@ -82,8 +88,8 @@ public final class SlotData implements AutoCloseable {
     }
 
     /** Reloads the slot map from these nodes. A node that has left the cluster no longer redirects clients. */
-    public void reconnect(List<HostAndPort> nodes) {
-        UnifiedJedis fresh = RedisClusterClient.create(Set.copyOf(nodes));
+    public void reconnect(List<HostAndPort> nodes, Login login) {
+        UnifiedJedis fresh = login.clusterClient(nodes);
         cluster.close();
         cluster = fresh;
     }
@@ -157,8 +163,8 @@ public final class SlotData implements AutoCloseable {
     }
 
     /** Returns the differences in another cluster, to which these nodes belong. */
-    public List<String> differencesAt(List<HostAndPort> nodes) {
-        try (RedisClusterClient other = RedisClusterClient.create(Set.copyOf(nodes))) {
+    public List<String> differencesAt(List<HostAndPort> nodes, Login login) {
+        try (RedisClusterClient other = login.clusterClient(nodes)) {
             return differences(other);
         }
     }

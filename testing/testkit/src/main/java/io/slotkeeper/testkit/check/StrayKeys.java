@@ -20,14 +20,14 @@ public final class StrayKeys {
      * Returns the number of leftover keys, according to each node's own view. The count may be wrong if keys are added
      * or deleted meanwhile.
      */
-    public static long count(List<HostAndPort> nodes) {
-        return ClusterView.read(nodes).primaries().stream()
-                .mapToLong(StrayKeys::countAt)
+    public static long count(List<HostAndPort> nodes, Login login) {
+        return ClusterView.read(nodes, login).primaries().stream()
+                .mapToLong(primary -> countAt(primary, login))
                 .sum();
     }
 
-    private static long countAt(ClusterView.Primary primary) {
-        try (Connection connection = RedisConnections.open(primary.address(), Login.NONE, TIMEOUT_MILLIS)) {
+    private static long countAt(ClusterView.Primary primary, Login login) {
+        try (Connection connection = RedisConnections.open(primary.address(), login, TIMEOUT_MILLIS)) {
             RedisConnections.send(connection, "DBSIZE");
             int[] own = primary.node().slots().set().stream().toArray();
             for (int slot : own) {

@@ -30,7 +30,7 @@ public final class HostLoad implements AutoCloseable {
     }
 
     /**
-     * Starts the load and waits for its first acknowledged write. Passwords are not supported.
+     * Starts the load and waits for its first acknowledged write. It logs in as the default user, and neither checks nor presents a certificate.
      *
      * @throws NetworkException if the process exits before that
      */
@@ -46,9 +46,10 @@ public final class HostLoad implements AutoCloseable {
                 HostLoadMain.class.getName()));
         command.addAll(HostLoadMain.arguments(
                 options.withFirstWriter(WriteLoad.reserve(options.writers().count()))));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        options.login().password().ifPresent(secret -> builder.environment().put(HostLoadMain.PASSWORD, secret));
         try {
-            HostLoad load = new HostLoad(
-                    ProcessReaper.start(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT)));
+            HostLoad load = new HostLoad(ProcessReaper.start(builder));
             load.expect(WRITING);
             return load;
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.slotkeeper.testkit.net;
 
 import io.slotkeeper.testkit.HistoryText;
+import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.WriteLoad;
 import io.slotkeeper.testkit.WriteLoadOptions;
 import java.io.FileDescriptor;
@@ -11,12 +12,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.SslOptions;
+import redis.clients.jedis.SslVerifyMode;
 
 /** The process of a {@link HostLoad}. It writes until its standard input is closed, and then prints its history. */
 final class HostLoadMain {
     private static final Duration FIRST_WRITE = Duration.ofSeconds(30);
+
+    /** The environment variable with the default user's password. */
+    static final String PASSWORD = "HOST_LOAD_PASSWORD";
 
     private HostLoadMain() {}
 
@@ -28,10 +35,16 @@ final class HostLoadMain {
                 Integer.toString(options.writers().first().orElseThrow()),
                 Boolean.toString(options.writers().redirected()),
                 options.pacing().toString(),
-                options.timeout().toString());
+                options.timeout().toString(),
+                Boolean.toString(options.login().tls().isPresent()));
     }
 
     private static WriteLoadOptions options(String... arguments) {
+        Optional<SslOptions> tls = Boolean.parseBoolean(arguments[7])
+                ? Optional.of(SslOptions.builder()
+                        .sslVerifyMode(SslVerifyMode.INSECURE)
+                        .build())
+                : Optional.empty();
         WriteLoadOptions options = WriteLoadOptions.to(Arrays.stream(arguments[0].split(",", -1))
                         .map(HostAndPort::from)
                         .toList())
@@ -41,7 +54,8 @@ final class HostLoadMain {
                 .withWriters(Integer.parseInt(arguments[2]))
                 .withFirstWriter(Integer.parseInt(arguments[3]))
                 .withPacing(Duration.parse(arguments[5]))
-                .withTimeout(Duration.parse(arguments[6]));
+                .withTimeout(Duration.parse(arguments[6]))
+                .withLogin(new Login(Optional.empty(), Optional.ofNullable(System.getenv(PASSWORD)), tls));
         return Boolean.parseBoolean(arguments[4]) ? options : options.withoutRedirection();
     }
 

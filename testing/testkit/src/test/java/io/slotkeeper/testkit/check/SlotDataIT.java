@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.local.HashTags;
 import io.slotkeeper.local.RedisBinary;
+import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.NativeCluster;
 import io.slotkeeper.testkit.RedisProbe;
 import java.time.Duration;
@@ -17,7 +18,7 @@ class SlotDataIT {
     void findsAChangeOfEveryKindAlsoAfterItsConnectionsBroke() {
         try (NativeCluster cluster = NativeCluster.start(RedisBinary.find(), 1, 0, Duration.ofSeconds(15));
                 RedisProbe node = new RedisProbe(cluster.addresses().get(0));
-                SlotData data = new SlotData(cluster.addresses()).fill("k", List.of(0), 600, 1)) {
+                SlotData data = new SlotData(cluster.addresses(), Login.NONE).fill("k", List.of(0), 600, 1)) {
             assertThat(node.command("DBSIZE")).isEqualTo(600L);
             assertThat(data.differences()).isEmpty();
 
