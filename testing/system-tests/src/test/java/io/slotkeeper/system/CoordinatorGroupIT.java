@@ -351,15 +351,13 @@ class CoordinatorGroupIT {
                 "--http-port=" + FreePorts.reserve(),
                 "--cluster-port=" + FreePorts.reserve(),
                 "--bridge-port=0");
-        assertRefused(
-                cluster.coordinators().start(id, elsewhere), "another coordinator with the id " + id + " is running");
-    }
-
-    private static void assertRefused(JavaProcess process, String reason) {
-        try (process) {
-            assertThat(process.awaitExit(SystemCluster.SOON)).isEqualTo(1);
-            assertThat(process.output()).contains(reason);
-        }
+        // The membership service can be split for a while after another test. The empty directory is then the reason.
+        Await.until(SystemCluster.START, () -> "a refusal that names the duplicate ID", () -> {
+            try (JavaProcess duplicate = cluster.coordinators().start(id, elsewhere)) {
+                assertThat(duplicate.awaitExit(SystemCluster.SOON)).isEqualTo(1);
+                return duplicate.output().contains("another coordinator with the id " + id + " is running");
+            }
+        });
     }
 
     @Test

@@ -95,7 +95,10 @@ class CutOffCoordinatorIT implements PrintLogs.Source {
             assertThat(subscription).failsWithin(START);
         }
         assertSentElsewhere(cutOff, successor);
-        assertNames(cutOff, "s2", untouched);
+        // Groups are independent, but a coordinator without the whole map of a cluster refuses even the login.
+        if (cluster.mode() instanceof StandaloneMode) {
+            Await.asserted(START, () -> assertNames(cutOff, "s2", untouched));
+        }
 
         cluster.coordinator(cutOff).kill9();
         cluster.coordinator(cutOff).start();

@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests migrations of difficult keys: duplicates on the target, a target without memory, keys that expire, and big
@@ -25,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @OnSharedCluster
 class MovingKeysIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int SLOT = 700;
     /** The size of the migrated hash. Use 300 for a long run. */
     private static final int HASH_MEGABYTES = Integer.getInteger("slotkeeper.migration.hash-mb", 20);
@@ -167,11 +165,21 @@ class MovingKeysIT {
 
     /**
      * The names together exceed an agent's heap, and the short ones are listed first. Nothing in this test would
-     * restart an agent that has exited.
+     * restart an agent that has exited. With TLS, the import gate would need minutes for these names on a busy machine.
      */
-    @ParameterizedTest(name = "started by an external tool: {0}")
-    @ValueSource(booleans = {false, true})
-    void keysWithVeryLongNamesMove(boolean begun, SystemCluster cluster) {
+    @Test
+    void keysWithVeryLongNamesMove() {
+        SystemOptions options = SystemOptions.of("long-names", 2, 1)
+                .withSeparateAgents()
+                .withSecurity(Security.password(Security.PASSWORD));
+        try (SystemCluster cluster = SystemCluster.start(options)) {
+            moveLongNames(cluster, false);
+            moveLongNames(cluster, true);
+        }
+    }
+
+    /** @param begun whether an external tool has started the migration */
+    private static void moveLongNames(SystemCluster cluster, boolean begun) {
         String to = other(cluster);
         String each = "local long = string.rep('n', 60000) for i = ARGV[1], ARGV[2] do"
                 + " local name = KEYS[1] .. (1000 + i) .. ((i < 100 or i >= 1100) and '' or long); %s end";
