@@ -3,6 +3,7 @@ package io.slotkeeper.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.client.Coordinators;
 import io.slotkeeper.client.SlotMapSubscription;
 import io.slotkeeper.local.FreePorts;
@@ -63,6 +64,7 @@ class CoordinatorGroupIT {
     @Test
     void theLeaderDiesTogetherWithAPrimary() {
         String leader = cluster.leader();
+        JsonNode shard = cluster.shard("s1");
         String former = cluster.primary("s1");
         String successor = cluster.nodeId(cluster.replicas("s1").get(0));
         long version = cluster.version();
@@ -76,7 +78,10 @@ class CoordinatorGroupIT {
             streams.forEach(frames -> frames.awaitPrimary("s1", successor, version, SystemCluster.SOON));
             System.out.printf("Published %.0f ms after the kill%n", (System.nanoTime() - killed) / 1e6);
             load.awaitAckFromOtherNode(
-                    cluster.server(former).address(), killed, slot -> cluster.owns("s1", slot), SystemCluster.SOON);
+                    cluster.server(former).address(),
+                    killed,
+                    slot -> SystemCluster.inSlots(shard, slot),
+                    SystemCluster.SOON);
             streams.forEach(FrameRecorder::assertGapFree);
         } finally {
             streams.forEach(FrameRecorder::close);
