@@ -98,6 +98,8 @@ class CutOffCoordinatorIT implements PrintLogs.Source {
         // Groups are independent, but a coordinator without the whole map of a cluster refuses even the login.
         if (cluster.mode() instanceof StandaloneMode) {
             Await.asserted(START, () -> assertNames(cutOff, "s2", untouched));
+        } else {
+            assertThatThrownBy(() -> ask(cutOff, "PING")).hasMessageStartingWith("LOADING");
         }
 
         cluster.coordinator(cutOff).kill9();

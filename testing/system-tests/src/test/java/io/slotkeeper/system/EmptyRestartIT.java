@@ -39,7 +39,7 @@ class EmptyRestartIT implements PrintLogs.Source {
 
     @BeforeAll
     void start() {
-        cluster = SystemCluster.start(SystemOptions.of("empty", 2, 1));
+        cluster = SystemCluster.start(SystemOptions.of("empty", 2, 1).withSeparateAgents());
     }
 
     @AfterAll
@@ -101,7 +101,8 @@ class EmptyRestartIT implements PrintLogs.Source {
         }
         Await.asserted(SystemCluster.SOON, () -> assertThat(
                         cluster.rest().get("/v1/status").path("text").asText())
-                .contains("No heartbeats from agent"));
+                .contains("restarted while its agent is down"));
+        assertThat(cluster.rest().get("/v1/status").path("ready").asBoolean()).isFalse();
         cluster.startMissing();
         assertReplaced("s1", replica, history);
     }

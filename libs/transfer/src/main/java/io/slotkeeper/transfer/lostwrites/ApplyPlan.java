@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides what happens to each key of a record. Nobody can know whether a saved value is still wanted: a server does not replicate a
+ * Decides what happens to each key of a record. Slotkeeper cannot tell whether a saved value is current: a server does not replicate a
  * {@code DEL} that found nothing, and a client may have acted on a read. A live key therefore changes only if the operator names it.
  *
  * @param units the steps, grouped so that each group can run as one transaction

@@ -17,12 +17,7 @@ public final class ReplicaCheck {
 
     private ReplicaCheck() {}
 
-    /** Returns the sorted keys that are missing on one node or have different values. */
-    public static List<String> differences(HostAndPort primary, HostAndPort replica) {
-        return differences(primary, replica, Login.NONE);
-    }
-
-    /** Returns the differences in the login's database. */
+    /** Returns the sorted keys of the login's database that are missing on one node or have different values. */
     public static List<String> differences(HostAndPort primary, HostAndPort replica, Login login) {
         Map<String, Object> onPrimary = content(primary, login);
         Map<String, Object> onReplica = content(replica, login);
