@@ -223,11 +223,12 @@ public record ShardData(ShardView view) {
         if (isForeign(successor) || isForeign(view.primary())) {
             return Optional.of(isForeign(successor));
         }
-        if (!state.isUnverified() && !state.fenced() && !state.isStandalone()) {
+        boolean unverified = state.isUnverified() && !wasReplicaOfPrimary(successor);
+        if (!unverified && !state.fenced() && !state.isStandalone()) {
             return Optional.of(false);
         }
         boolean deposed = newestElection(successor) < newestElection(view.primary());
-        if (!state.isUnverified()) {
+        if (!unverified) {
             return successor.dataAwaited() || view.primary().dataAwaited() ? Optional.empty() : Optional.of(deposed);
         }
         ReportedNodeState demoted = view.primary().reportedState().orElseThrow();
@@ -240,6 +241,17 @@ public record ShardData(ShardView view) {
                 .map(relation -> relation == Relation.BEHIND
                         || (relation.isConflict() && (deposed || hasOnlyOwnData(successor)))
                         || (relation == Relation.SAME && mayHaveServed));
+    }
+
+    /** A cluster replica keeps the sync guard of its start, so it looks unverified after a manual promotion. */
+    private boolean wasReplicaOfPrimary(ObservedNode successor) {
+        String stream = view.primary().reportedState().orElseThrow().replicationId();
+        return !view.shard().isStandalone()
+                && successor
+                        .data()
+                        .filter(data -> !data.noWritesSinceStart()
+                                && data.previousReplicationId().equals(stream))
+                        .isPresent();
     }
 
     private static long newestElection(ObservedNode node) {

@@ -112,6 +112,26 @@ class NativeFailoverScenarioTest {
         assertThat(cluster.acceptsWrites(winner)).isFalse();
     }
 
+    /** Such a replica still has the sync guard of its start. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1000})
+    void theMapFollowsTheTakeoverOfAReplicaThatHasRestarted(int unreplicatedBytes) {
+        StagedCluster cluster = StagedCluster.formed(3, 1);
+        cluster.redis().useBootGuard();
+        FakeAgent winner = cluster.replicasOf("s1").get(0);
+        FakeAgent former = cluster.primaryOf("s1");
+        cluster.crash(winner);
+        cluster.start(winner, false);
+        cluster.run(10_000);
+
+        cluster.failOverNatively(winner);
+        cluster.redis().write(former.node(), unreplicatedBytes);
+        cluster.run(15_000);
+
+        assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
+        assertThat(cluster.isHealthy()).isTrue();
+    }
+
     private static void takeOverAsThePrimaryExits(StagedCluster cluster, FakeAgent winner, Runnable meanwhile) {
         cluster.run(5000);
         // The node's redis.conf blocks full syncs.
