@@ -19,8 +19,6 @@ import java.util.TreeMap;
  * Immutable.
  */
 final class DeclaredSnapshot {
-    private static final int USER_WORDS = 2;
-
     private final Map<String, String> rules;
     /** The name prefixes (user, setting or function) for which the node rejected the query. */
     private final Set<String> unreadable;
@@ -58,12 +56,8 @@ final class DeclaredSnapshot {
         if (users.isError()) {
             unreadable.add(Declared.USER);
         }
-        for (int i = 0; i < users.size(); i++) {
-            String[] words = users.element(i).text().split(" ", USER_WORDS + 1);
-            if (words.length > USER_WORDS) {
-                rules.put(Declared.USER + words[1], words[USER_WORDS]);
-            }
-        }
+        AclRules.usersIn(users.elements().stream().map(NodeReply::text))
+                .forEach((name, text) -> rules.put(Declared.USER + name, text));
         int next = 2;
         for (Map.Entry<String, String> managed : wanted.of(Declared.SETTING).entrySet()) {
             String name = Declared.SETTING + managed.getKey();

@@ -50,7 +50,6 @@ final class ConditionQueries {
 
     private static final String NAME = "library_name";
     private static final String CODE = "library_code";
-    private static final int ACL_NAME = 1;
     private static final Pattern KEYS_WITH_TTL = Pattern.compile(",expires=[1-9]");
 
     private ConditionQueries() {}
@@ -142,12 +141,8 @@ final class ConditionQueries {
             return Optional.empty();
         }
         Map<String, String> users = new TreeMap<>();
-        for (NodeReply line : reply.elements()) {
-            String[] words = line.text().split(" ", -1);
-            if (words.length > ACL_NAME) {
-                users.put(words[ACL_NAME], digest(normalize.apply(line.text())));
-            }
-        }
+        AclRules.usersIn(reply.elements().stream().map(NodeReply::text))
+                .forEach((name, rules) -> users.put(name, digest(normalize.apply("user " + name + " " + rules))));
         return Optional.of(users);
     }
 

@@ -24,10 +24,13 @@ record AclFile(List<User> users, List<String> problems) {
     /** How redis-cli prints an array element on a terminal. Lines with escapes do not match, and are reported. */
     private static final Pattern NUMBERED = Pattern.compile("[0-9]+\\) \"([^\\\\]*)\"");
 
+    /** Roles of Valkey 9.2 are not managed. The nodes refuse a user whose role they lack. */
+    private static final Pattern ROLE = Pattern.compile("([0-9]+\\) \")?role[ \t]");
+
     private static final Pattern RULE = Pattern.compile(
             "(?is)[-+~%&].*|db=.*|all(keys|channels|commands|dbs)" + "|nocommands|reset(keys|channels|dbs)");
     private static final Pattern USER_RULE = Pattern.compile(
-            "[#!][0-9a-f]{64}|(?i:on|off|nopass|resetpass|reset|clearselectors|(skip-)?sanitize-payload)");
+            "[#!][0-9a-f]{64}|(?i:role=.+|resetroles|on|off|nopass|resetpass|reset|clearselectors|(skip-)?sanitize-payload)");
 
     /** @param rules the complete definition: it starts with {@code reset}, because a line of the file replaces the user */
     record User(int line, String name, String rules) {
@@ -44,7 +47,7 @@ record AclFile(List<User> users, List<String> problems) {
         List<String> lines = text.lines().map(String::trim).toList();
         for (int number = 1; number <= lines.size(); number++) {
             String line = lines.get(number - 1);
-            if (line.isEmpty() || line.startsWith("#")) {
+            if (line.isEmpty() || line.startsWith("#") || ROLE.matcher(line).lookingAt()) {
                 continue;
             }
             try {

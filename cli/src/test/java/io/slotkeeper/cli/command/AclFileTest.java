@@ -23,6 +23,14 @@ class AclFileTest {
                                 5, "two", "reset on #" + HASH + " !" + HASH + " -@all (~a +get) ( %R~b +set )"));
     }
 
+    @Test
+    void aRoleIsNoUser() {
+        AclFile file = AclFile.parse("role reader ~* +@read\nuser app on role=reader\n");
+
+        assertThat(file.problems()).isEmpty();
+        assertThat(file.users()).containsExactly(new AclFile.User(2, "app", "reset on role=reader -@all"));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Normalizes the output of {@code ACL LIST}. Only {@link #portable} returns valid input for {@code ACL SETUSER}. The
@@ -28,6 +30,15 @@ public final class AclRules {
     private static final String DENY_ALL = "-@all";
 
     private AclRules() {}
+
+    /** Returns the rules by user name from the lines of {@code ACL LIST}. Valkey 9.2 lists its roles there too. */
+    public static Map<String, String> usersIn(Stream<String> aclList) {
+        Map<String, String> users = new TreeMap<>();
+        aclList.map(line -> line.split(" ", 3))
+                .filter(words -> words.length == 3 && words[0].equals("user"))
+                .forEach(words -> users.put(words[1], words[2]));
+        return users;
+    }
 
     /**
      * Returns a form that is equal for the same user on different servers and versions.

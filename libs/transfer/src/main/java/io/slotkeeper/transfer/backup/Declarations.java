@@ -2,6 +2,7 @@ package io.slotkeeper.transfer.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
+import io.slotkeeper.core.declare.AclRules;
 import io.slotkeeper.core.declare.MemoryRules;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.DataSet;
@@ -29,7 +30,6 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
     static final Declarations NONE = new Declarations(Map.of(), Map.of(), Map.of());
     static final String PATH = "/v1/declared";
 
-    private static final int ACL_LIST_WORDS = 3;
     private static final Pattern PASSWORD_HASH = Pattern.compile("(?<=^| )#[0-9a-f]{64}( |$)");
 
     public Declarations {
@@ -51,12 +51,8 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
         Map<String, String> users = new TreeMap<>();
         try (NodeLink link = NodeLink.open(node, access)) {
             ServerReply list = link.ask("ACL", "LIST");
-            for (ServerReply line : list.elements()) {
-                String[] words = line.text().split(" ", ACL_LIST_WORDS);
-                if (words.length == ACL_LIST_WORDS && declared.users.containsKey(words[1])) {
-                    users.put(words[1], words[2]);
-                }
-            }
+            users.putAll(AclRules.usersIn(list.elements().stream().map(ServerReply::text)));
+            users.keySet().retainAll(declared.users.keySet());
             Set<String> missing = minus(declared.users, users.keySet()).keySet();
             if (!missing.isEmpty()) {
                 listener.accept("Warning: the managed users " + String.join(", ", missing) + " are not saved, because "

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * such a hash, no TTL left     a plain hash
  * hash with a template         a plain hash
  * listpack, quicklist          a plain set, hash, sorted set or list
- * array, key metadata          (no conversion)
+ * array, path hash, metadata   (no conversion)
  * </pre>
  *
  * <p>A stream keeps its entries, IDs, groups, consumers and pending entries. It loses the statistics that the server
@@ -50,6 +50,7 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
             new Release(0, 0, 6, ListpackPadding.PADDED));
 
     private static final List<Release> VALKEY_RELEASES = List.of(
+            new Release(9, 2, ValueType.Dialect.VALKEY_9_2, ListpackPadding.COMPACT),
             new Release(9, 1, ValueType.Dialect.VALKEY, ListpackPadding.COMPACT),
             new Release(9, 0, ValueType.Dialect.VALKEY, ListpackPadding.UNKNOWN),
             new Release(0, 0, 0, ListpackPadding.UNKNOWN));
@@ -120,9 +121,11 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
             return Optional.of("hashes with field TTLs need Redis 7.4 or Valkey 9");
         }
         return Optional.of(
-                type == ValueType.ARRAY
-                        ? "arrays need Redis 8.8"
-                        : "values of RDB type " + type.tag() + " need Redis 5");
+                switch (type) {
+                    case ARRAY -> "arrays need Redis 8.8";
+                    case PATH_HASH -> "path hashes need Valkey 9.2";
+                    default -> "values of RDB type " + type.tag() + " need Redis 5";
+                });
     }
 
     /**

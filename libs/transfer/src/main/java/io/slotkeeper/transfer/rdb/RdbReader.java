@@ -59,7 +59,7 @@ public final class RdbReader {
      * @throws RdbFormatException if the input is not an RDB
      */
     public RdbReader(InputStream rdb, boolean payloads) throws IOException {
-        this.in = new RdbInput(rdb);
+        this.in = new RdbInput(CompressedRdb.unwrap(rdb));
         this.payloads = payloads;
         String magic = latin1(in.read(MAGIC));
         if (!magic.matches(MAGICS)) {

@@ -24,6 +24,8 @@ enum ValueShape {
     TTL_LISTPACK,
     TTL_LISTPACK_PRE_GA,
     VALKEY_TTL_TABLE,
+    /** Paths, each with the fields and values of a hash. */
+    PATHS,
     TEMPLATE_LISTPACK,
     TEMPLATE_LISTPACK_REF,
     TEMPLATE_ARRAY,
@@ -55,7 +57,7 @@ enum ValueShape {
     void scan(RdbInput in, Set<ValueFeature> found) throws IOException {
         switch (this) {
             case TEXT -> in.skipText();
-            case TEXTS, PAIRS, OLD_SCORES, SCORES, NODES -> {
+            case TEXTS, PAIRS, OLD_SCORES, SCORES, NODES, PATHS -> {
                 for (long left = in.length(); left > 0; left--) {
                     element(in);
                 }
@@ -81,6 +83,8 @@ enum ValueShape {
         in.skipText();
         if (this == PAIRS) {
             in.skipText();
+        } else if (this == PATHS) {
+            PAIRS.scan(in, Set.of());
         } else if (this == SCORES) {
             in.skip(Double.BYTES);
         } else if (this == OLD_SCORES) {

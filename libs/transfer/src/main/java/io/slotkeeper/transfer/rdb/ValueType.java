@@ -31,6 +31,7 @@ enum ValueType {
     SET_LISTPACK(20, 11, ValueShape.TEXT),
     STREAM_3(21, 11, ValueShape.STREAM_3),
     HASH_WITH_TIMES(22, Dialect.VALKEY, ValueShape.VALKEY_TTL_TABLE),
+    PATH_HASH(23, Dialect.VALKEY_9_2, ValueShape.PATHS),
     /** Only the release candidates of Redis 7.4 wrote this type and the next. */
     HASH_METADATA_PRE_GA(22, 12, ValueShape.TTL_TABLE_PRE_GA),
     HASH_LISTPACK_EX_PRE_GA(23, 12, ValueShape.TTL_LISTPACK_PRE_GA),
@@ -48,6 +49,9 @@ enum ValueType {
     static final class Dialect {
         /** The first version of Valkey's own format, in which new type numbers have other meanings. */
         static final int VALKEY = 80;
+
+        static final int VALKEY_9_2 = 81;
+
         /** The last version that Redis and Valkey share. */
         static final int COMMON = 11;
 

@@ -37,7 +37,7 @@ class RdbDialectTest {
         "7.2.4, 8.1.3, 11, 0, UNKNOWN",
         "7.2.4, 9.0.0, 11, 80, UNKNOWN",
         "7.2.4, 9.1.0, 11, 80, COMPACT",
-        "7.2.4, 10.0.0, 11, 80, COMPACT"
+        "7.2.4, 10.0.0, 11, 81, COMPACT"
     })
     void theDialectFollowsTheRelease(
             String redis, String valkey, int redisVersion, int valkeyVersion, ListpackPadding padding) {
