@@ -128,15 +128,26 @@ final class S3Bucket {
         return retry(() -> attempt(permission, key, request));
     }
 
+    /** Like {@link #call}, for a request on which the server may work for minutes. An attempt lasts up to the storage timeout. */
+    <T> T callPatiently(String permission, String key, Function<S3Client, T> request) throws IOException {
+        return retry(() ->
+                attempt(permission, key, options.timeout(), onProgress -> request.apply(service.patientClient())));
+    }
+
     /** Sends a request once. */
     <T> T attempt(String permission, String key, BiFunction<S3Client, Runnable, T> request) throws IOException {
+        return attempt(permission, key, ATTEMPT_TIMEOUT, onProgress -> request.apply(service.client(), onProgress));
+    }
+
+    private <T> T attempt(String permission, String key, Duration timeout, Function<Runnable, T> request)
+            throws IOException {
         try (Watchdog.Wait wait = watchdog.begin(url(key))) {
-            Future<T> response = Watchdog.start(() -> request.apply(service.client(), wait::onProgress));
+            Future<T> response = Watchdog.start(() -> request.apply(wait::onProgress));
             while (!Watchdog.await(response)) {
-                if (wait.idle().compareTo(ATTEMPT_TIMEOUT) > 0) {
+                if (wait.idle().compareTo(timeout) > 0) {
                     // No interrupt, because it would close the file of a part that the next attempt needs.
                     throw failure(
-                            new SocketTimeoutException("no response for " + ATTEMPT_TIMEOUT.toSeconds() + " s"),
+                            new SocketTimeoutException("no response for " + timeout.toSeconds() + " s"),
                             permission,
                             key);
                 }

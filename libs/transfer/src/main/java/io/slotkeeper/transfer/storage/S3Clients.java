@@ -74,7 +74,6 @@ final class S3Clients {
                     client.retryStrategy(AwsRetryStrategy.doNotRetry());
                     endpoint.ifPresent(url -> client.addExecutionInterceptor(realHost(url.group(2))));
                 })
-                .httpClientBuilder(http())
                 .crossRegionAccessEnabled(endpoint.isEmpty())
                 .forcePathStyle(options.pathStyle().orElse(endpoint.isPresent()))
                 // Many S3-compatible servers reject the SDK's trailing checksums. Uploads carry Content-MD5 instead.
@@ -85,7 +84,8 @@ final class S3Clients {
                 url -> builder.endpointOverride(URI.create(url.group(1).toLowerCase(Locale.ROOT) + "://"
                         + (url.group(2).contains("_") ? STAND_IN_HOST : url.group(2)) + url.group(3))));
         return new S3Service(
-                builder.build(),
+                builder.httpClientBuilder(http(S3Bucket.ATTEMPT_TIMEOUT)).build(),
+                builder.httpClientBuilder(http(options.timeout())).build(),
                 endpoint.map(Matcher::group),
                 region.id(),
                 endpoint.isPresent() || configuredRegion.isPresent(),
@@ -183,10 +183,10 @@ final class S3Clients {
         }
     }
 
-    private UrlConnectionHttpClient.Builder http() {
+    private UrlConnectionHttpClient.Builder http(Duration readTimeout) {
         UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder()
                 .connectionTimeout(CONNECT_TIMEOUT)
-                .socketTimeout(S3Bucket.ATTEMPT_TIMEOUT);
+                .socketTimeout(readTimeout);
         variable("AWS_CA_BUNDLE")
                 .map(Path::of)
                 .map(S3Clients::trust)

@@ -7,10 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
@@ -27,6 +25,10 @@ final class S3Writer {
     private final List<CompletedPart> parts = new ArrayList<>();
     private volatile Optional<String> uploadId = Optional.empty();
 
+    private interface Storing {
+        void send(Runnable onAttempt) throws IOException;
+    }
+
     S3Writer(S3Bucket bucket, String key) {
         this.bucket = bucket;
         this.key = key;
@@ -35,14 +37,17 @@ final class S3Writer {
     /** Stores the whole object in one request. */
     void put(S3Part content) throws IOException {
         String md5 = content.md5();
-        store((s3, onProgress) -> s3.putObject(
-                put -> put.bucket(bucket.name())
-                        .key(key)
-                        .contentMD5(md5)
-                        .metadata(metadata)
-                        .serverSideEncryption(bucket.encryption())
-                        .ssekmsKeyId(bucket.encryptionKey()),
-                content.body(onProgress)));
+        store(onAttempt -> bucket.send(PUT, key, (s3, onProgress) -> {
+            onAttempt.run();
+            return s3.putObject(
+                    put -> put.bucket(bucket.name())
+                            .key(key)
+                            .contentMD5(md5)
+                            .metadata(metadata)
+                            .serverSideEncryption(bucket.encryption())
+                            .ssekmsKeyId(bucket.encryptionKey()),
+                    content.body(onProgress));
+        }));
     }
 
     void addPart(S3Part part) throws IOException {
@@ -75,8 +80,13 @@ final class S3Writer {
     /** Joins the parts into the object. */
     void complete() throws IOException {
         String id = uploadId.orElseThrow();
-        store((s3, onProgress) -> s3.completeMultipartUpload(complete ->
-                complete.bucket(bucket.name()).key(key).uploadId(id).multipartUpload(upload -> upload.parts(parts))));
+        store(onAttempt -> bucket.callPatiently(PUT, key, s3 -> {
+            onAttempt.run();
+            return s3.completeMultipartUpload(complete -> complete.bucket(bucket.name())
+                    .key(key)
+                    .uploadId(id)
+                    .multipartUpload(upload -> upload.parts(parts)));
+        }));
         uploadId = Optional.empty();
     }
 
@@ -84,13 +94,10 @@ final class S3Writer {
      * Sends the request that makes the object visible. If only the response was lost, the repeated request is refused: the
      * upload no longer exists, or the bucket forbids overwriting.
      */
-    private void store(BiFunction<S3Client, Runnable, ?> request) throws IOException {
+    private void store(Storing request) throws IOException {
         AtomicInteger attempts = new AtomicInteger();
         try {
-            bucket.send(PUT, key, (s3, onProgress) -> {
-                attempts.incrementAndGet();
-                return request.apply(s3, onProgress);
-            });
+            request.send(attempts::incrementAndGet);
         } catch (IOException e) {
             if (attempts.get() < 2 || !isStored()) {
                 throw e;

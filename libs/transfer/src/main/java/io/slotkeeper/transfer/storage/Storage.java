@@ -126,6 +126,9 @@ public final class Storage implements AutoCloseable {
 
     @Override
     public void close() {
-        service.ifPresent(used -> used.client().close());
+        service.ifPresent(used -> {
+            used.client().close();
+            used.patientClient().close();
+        });
     }
 }
