@@ -7,7 +7,7 @@ import io.slotkeeper.k8s.api.BootstrapSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Renders the Job that runs {@code slotkeeper restore} or {@code slotkeeper import}. Both refuse a cluster that has keys. */
+/** Renders the Job that runs {@code slotkeeper restore} or {@code slotkeeper import}. Both refuse a cluster that has other keys than those of their own interrupted run. */
 final class BootstrapJob {
     private final RenderRequest request;
     private final BootstrapSpec bootstrap;
@@ -23,8 +23,14 @@ final class BootstrapJob {
         return new JobBuilder()
                 .withMetadata(names.metadata(names.bootstrap(), names.labels(ResourceNames.BOOTSTRAP)))
                 .withNewSpec()
-                // A second pod would find the first one's keys, and its refusal would hide the cause.
+                // A failure needs the operator, but a pod that is evicted or preempted is replaced.
                 .withBackoffLimit(0)
+                .withNewPodFailurePolicy()
+                .addNewRule()
+                .withAction("Ignore")
+                .addNewOnPodCondition("True", "DisruptionTarget")
+                .endRule()
+                .endPodFailurePolicy()
                 .withTemplate(new PodTemplates(request, "bootstrap").merge(template(), bootstrap.podTemplate()))
                 .endSpec()
                 .build();
@@ -36,6 +42,9 @@ final class BootstrapJob {
         List<String> command = new ArrayList<>(List.of(imports ? "import" : "restore", source.location()));
         if (imports && bootstrap.server().cutOver()) {
             command.add("--cut-over");
+        }
+        if (imports && !bootstrap.args().contains("--resume")) {
+            command.add("--resume");
         }
         command.addAll(bootstrap.args());
         PodTemplateSpec template = new JobPods(request, source).template(ResourceNames.BOOTSTRAP, command, List.of());

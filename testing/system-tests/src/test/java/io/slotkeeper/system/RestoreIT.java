@@ -169,9 +169,9 @@ class RestoreIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--resume", "--match=*"})
+    @ValueSource(strings = {"--yes", "--resume", "--match=*"})
     void interruptedRestoreContinuesWithItsOwnBackupAndDeclarations(String flag) throws IOException {
-        String user = flag.equals("--resume") ? "resumed" : "matched";
+        String user = flag.replaceAll("[^a-z]", "");
         // These values are small in the RDB and large in memory, so the restore passes its checks and then fills a
         // node.
         IntStream.range(0, 200).forEach(i -> redis.set("key" + i, "x".repeat(200_000)));

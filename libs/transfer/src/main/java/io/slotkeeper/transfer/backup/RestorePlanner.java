@@ -38,13 +38,20 @@ final class RestorePlanner {
 
     /** Returns the plan, or throws with the reasons why the restore is refused. */
     RestorePlan plan(BackupSource source, ShardWorkers workers) throws IOException, InterruptedException {
-        requireEmptyCluster();
+        Optional<String> unfinished = new RestoreMarker(target).read();
+        if (unfinished.isEmpty()) {
+            requireEmptyCluster();
+        }
         KeyTally tally = new KeyTally(target);
         Selection selection = options.selection(data);
         RestoreInput input = new RestoreInput(
                 source, selection, source.inspect(workers, selection, target.nowMillis(), tally), workers);
+        boolean sameBackup = unfinished.equals(Optional.of(input.contents().id()));
+        if (unfinished.isPresent() && !sameBackup) {
+            requireEmptyCluster();
+        }
         checkBackup(input);
-        boolean full = isFull(input.contents());
+        boolean full = isFull(unfinished.isPresent(), sameBackup);
         checkValues(input, tally);
         Predicate<ShardMap.Shard> functionShards =
                 shard -> full || (options.match().isEmpty() && shard.slots().intersects(selection.slots()));
@@ -87,16 +94,14 @@ final class RestorePlanner {
         input.source().aofBaseWarnings(input.contents()).forEach(warning -> forceableProblems.add(warning + "."));
     }
 
-    private boolean isFull(BackupContents contents) throws IOException {
+    private boolean isFull(boolean unfinished, boolean sameBackup) {
         if (options.isPartial() && !options.matchesEverything()) {
             return false;
         }
-        Optional<String> unfinished = new RestoreMarker(target).read();
-        boolean sameBackup = unfinished.equals(Optional.of(contents.id()));
         if (options.isPartial() && !options.has(Flag.RESUME)) {
             return sameBackup;
         }
-        if (options.has(Flag.RESUME) && unfinished.isPresent() && !sameBackup) {
+        if (options.has(Flag.RESUME) && unfinished && !sameBackup) {
             forceableProblems.add(
                     "The interrupted restore used a different backup, so " + data + " would hold a mix of both.");
         }
