@@ -63,6 +63,14 @@ public final class ImportCommand extends ClientCommand {
     boolean acceptDataLoss;
 
     @Option(
+            names = "--skip-module-data",
+            fallbackValue = "true",
+            description =
+                    "Imports the keys even if the target lacks search indexes of the source, or time series lose their"
+                            + " compaction rules.")
+    boolean skipModuleData;
+
+    @Option(
             names = "--verify",
             fallbackValue = "true",
             description = "Compares the type, TTL and value of all keys, and refuses the cutover if any differ."
@@ -145,7 +153,11 @@ public final class ImportCommand extends ClientCommand {
         } else {
             CutOverPrompt.onStandardInput(terminal::message).start(running::cutOver);
         }
-        print(terminal, data, output.call(terminal, () -> running.run(new ImportPlan(resume, acceptDataLoss, verify))));
+        print(
+                terminal,
+                data,
+                output.call(
+                        terminal, () -> running.run(new ImportPlan(resume, acceptDataLoss, verify, skipModuleData))));
     }
 
     private void print(Terminal terminal, DataSet data, Import.Result result) {

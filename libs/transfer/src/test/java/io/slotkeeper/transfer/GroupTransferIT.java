@@ -68,12 +68,15 @@ class GroupTransferIT {
         replica = start(directory.resolve("replica"), 8);
     }
 
-    private static RedisServer start(Path directory, int databases) {
+    private static RedisServer start(Path directory, int databases, String... lines) {
         RedisServerOptions options = RedisServerOptions.in(directory, FreePorts.reserve())
                 .withRedisDefaults()
                 .withLine("cluster-enabled no")
                 .withLine("repl-diskless-sync-delay 0")
                 .withLine("databases " + databases);
+        for (String line : lines) {
+            options = options.withLine(line);
+        }
         return new RedisServer(RedisBinary.find(), options).start().awaitAnswering(SOON);
     }
 
@@ -165,7 +168,8 @@ class GroupTransferIT {
     /** Imports, and cuts over with verification once the changes are made. */
     private void importWhile(Runnable changes) throws Exception {
         Import running = importFrom(source.address().toString());
-        FutureTask<Import.Result> result = new FutureTask<>(() -> running.run(new ImportPlan(false, false, true)));
+        FutureTask<Import.Result> result =
+                new FutureTask<>(() -> running.run(new ImportPlan(false, false, true, false)));
         new Thread(result).start();
         try {
             await().atMost(SOON)
@@ -190,6 +194,27 @@ class GroupTransferIT {
     void aRestoreKeepsEveryDatabaseUnderItsNumber() throws IOException {
         assertThat(restore(backUp())).isEqualTo(new RestoreResult(3, 0, 0, 0, List.of()));
         assertThat(contents(primary)).isEqualTo("1=0 0 0 2=3 0 0 0 0");
+    }
+
+    /** The renamed {@code ROLE} lists "master", which stands for the name of an index. */
+    @Test
+    void searchIndexesThatTheTargetLacksAreNamedBeforehand() throws IOException {
+        RedisServer indexed = start(temporary.resolve("indexed"), 8, "rename-command ROLE FT._LIST");
+        try (indexed) {
+            run(indexed, "SET a 0");
+            coordinator.publish("old", "active", indexed);
+            Path backup = backUp();
+
+            assertThatThrownBy(() -> restore(backup)).hasMessageContainingAll("FT.CREATE", "master", "--force");
+            assertThatThrownBy(() -> importFrom(indexed.address().toString()).run(ImportPlan.FRESH))
+                    .hasMessageContainingAll("FT.CREATE", "master", "--skip-module-data");
+            assertThat(contents(primary)).isEqualTo("0 0 0 0 0 0 0 0");
+
+            restore(backup, Flag.FORCE);
+            assertThat(contents(primary)).isEqualTo("1=0 0 0 0 0 0 0 0");
+        } finally {
+            FreePorts.release(indexed.port());
+        }
     }
 
     @Test

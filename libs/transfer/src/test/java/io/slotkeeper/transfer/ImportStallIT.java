@@ -89,7 +89,7 @@ class ImportStallIT {
     }
 
     private Future<Import.Result> start() {
-        return thread.submit(() -> running.run(new ImportPlan(false, false, false)));
+        return thread.submit(() -> running.run(new ImportPlan(false, false, false, false)));
     }
 
     private void awaitMessage(String part) {

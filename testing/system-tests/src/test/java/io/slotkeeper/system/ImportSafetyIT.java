@@ -18,7 +18,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** An import neither loses the data that it has copied nor blocks its source, and it reports success only if the cluster is complete. */
 class ImportSafetyIT extends ImportFixture {
-    private static final ImportPlan VERIFIED = new ImportPlan(false, false, true);
+    private static final ImportPlan VERIFIED = new ImportPlan(false, false, true, false);
     private static final String LARGE = "x".repeat(100_000);
 
     ImportSafetyIT() {

@@ -139,6 +139,10 @@ public final class Backup {
                     .<Callable<SavedRdb>>map(snapshot -> () -> copy(snapshot, map, openSnapshots, target))
                     .toList());
             Declarations declared = data.isManaged() ? declarations(map) : Declarations.NONE;
+            List<String> indexes = started.stream()
+                    .flatMap(snapshot -> snapshot.indexes().stream())
+                    .distinct()
+                    .toList();
             Manifest manifest = new Manifest(
                     data.isGroup() ? Manifest.GROUP_FORMAT : Manifest.FORMAT,
                     data.group().orElse(null),
@@ -149,7 +153,8 @@ public final class Backup {
                             .map(SavedRdb::entry)
                             .map(dump -> dump.withIdentity(identities.get(dump.shard())))
                             .toList(),
-                    declared);
+                    declared,
+                    indexes.isEmpty() ? null : indexes);
             target.finish(manifest);
             return new Result(
                     manifest,

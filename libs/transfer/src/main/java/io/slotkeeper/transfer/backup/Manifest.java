@@ -26,9 +26,17 @@ import java.util.stream.Stream;
  * @param dumps one RDB for each shard
  * @param declared the managed users, settings and functions; null in a manifest of the first release, and for plain RDB
  *     files
+ * @param indexes the names of the search indexes; null if there are none, and before release 0.5
  */
 public record Manifest(
-        int format, String group, long version, String begun, String ended, List<Dump> dumps, Declarations declared) {
+        int format,
+        String group,
+        long version,
+        String begun,
+        String ended,
+        List<Dump> dumps,
+        Declarations declared,
+        List<String> indexes) {
     /** The file name of the manifest, which is stored next to the RDBs. */
     public static final String NAME = "manifest.json";
 
@@ -108,13 +116,13 @@ public record Manifest(
 
     /** Describes RDB files that servers wrote themselves. All of their keys count. */
     static Manifest ofRdbs(List<Dump> dumps) {
-        return new Manifest(FORMAT, null, 0, "", "", dumps, null);
+        return new Manifest(FORMAT, null, 0, "", "", dumps, null, null);
     }
 
     /** Returns a copy that is safe to print. */
     public Manifest withoutPasswordHashes() {
         return new Manifest(
-                format, group, version, begun, ended, dumps, declarations().withoutPasswordHashes());
+                format, group, version, begun, ended, dumps, declarations().withoutPasswordHashes(), indexes);
     }
 
     /** Returns the name of the group; empty unless this is a group's backup. */
@@ -125,6 +133,11 @@ public record Manifest(
     /** Like {@link #declared}, but never null. */
     public Declarations declarations() {
         return Objects.requireNonNullElse(declared, Declarations.NONE);
+    }
+
+    /** Like {@link #indexes}, but never null. */
+    List<String> indexNames() {
+        return Objects.requireNonNullElse(indexes, List.of());
     }
 
     /** Throws unless every RDB is fully described and every slot belongs to exactly one of them. */
@@ -163,6 +176,9 @@ public record Manifest(
     /** Returns the manifest as JSON. */
     public String json() {
         ObjectNode json = JSON.valueToTree(this);
+        if (indexes == null) {
+            json.remove("indexes");
+        }
         if (group == null) {
             json.remove("group");
         } else {
@@ -193,7 +209,7 @@ public record Manifest(
         }
         List<Dump> complete =
                 dumps.stream().filter(Objects::nonNull).map(Dump::withAllSlots).toList();
-        return new Manifest(format, group, version, begun, ended, complete, declared);
+        return new Manifest(format, group, version, begun, ended, complete, declared, indexes);
     }
 
     /** Returns the total size of all RDBs. */

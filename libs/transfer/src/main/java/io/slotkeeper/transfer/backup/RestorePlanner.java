@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * always refused            a damaged backup; a cluster that holds keys; keys in databases that it lacks; too little
  *                           memory; a value above proto-max-bulk-len; changes to other groups without their flag
  * refused without --force   values, functions, users or settings that the servers cannot hold; a saved maxmemory that
- *                           is too small; the base of an AOF; files that share keys; resuming with a different backup
+ *                           is too small; missing search indexes; the base of an AOF; files that share keys; resuming with a different backup
  * </pre>
  */
 final class RestorePlanner {
@@ -53,6 +53,9 @@ final class RestorePlanner {
         checkBackup(input);
         boolean full = isFull(unfinished.isPresent(), sameBackup);
         checkValues(input, tally);
+        if (full || options.match().isEmpty()) {
+            SearchIndexes.missingFrom(target, source.manifest().indexNames()).ifPresent(forceableProblems::add);
+        }
         Predicate<ShardMap.Shard> functionShards =
                 shard -> full || (options.match().isEmpty() && shard.slots().intersects(selection.slots()));
         checkFunctions(input.contents(), functionShards);

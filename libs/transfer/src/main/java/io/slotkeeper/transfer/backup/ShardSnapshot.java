@@ -32,6 +32,7 @@ final class ShardSnapshot implements Closeable {
     private long usedMemory;
     private FullSync fullSync;
     private String server = "";
+    private List<String> indexes = List.of();
 
     private ShardSnapshot(ShardMap.Shard shard, NodeAccess access) {
         this.shard = shard;
@@ -98,6 +99,7 @@ final class ShardSnapshot implements Closeable {
     void start() throws IOException {
         server = version(link.require("INFO", "server"));
         usedMemory = link.require("INFO", "memory").infoNumber("used_memory");
+        indexes = SearchIndexes.of(link::ask);
         // Older servers lack rdb-only and also send the replication stream, which is not read.
         link.ask("REPLCONF", "rdb-only", "1");
         FullSync.acceptValkeyFormat(link);
@@ -139,6 +141,11 @@ final class ShardSnapshot implements Closeable {
     /** Returns the memory use of the node, as an estimate of the size of its RDB. */
     long usedMemory() {
         return usedMemory;
+    }
+
+    /** Returns the names of the search indexes when the snapshot started. */
+    List<String> indexes() {
+        return indexes;
     }
 
     ShardMap.Shard shard() {

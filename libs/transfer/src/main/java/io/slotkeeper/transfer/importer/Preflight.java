@@ -34,17 +34,22 @@ final class Preflight {
         if (earlier.filter(unfinished -> unfinished.positions().isEmpty()).isPresent() && !plan.acceptDataLoss()) {
             requireMostKeys(servers);
         }
+        ModuleData moduleData = new ModuleData();
         // Check this after lifting a leftover fence, because a slot migration on the source cannot finish while it is
         // fenced.
         for (SourceNode node : nodes) {
             try (SourceReader reader = servers.reader(node)) {
                 reader.requireReceivesAllWrites();
+                if (!plan.skipModuleData()) {
+                    moduleData.readFrom(reader);
+                }
                 context.target()
                         .requireDatabases(reader.databases().stream()
                                 .map(options.databases()::targetDatabase)
                                 .toList());
             }
         }
+        moduleData.requireNoneLost(context.target());
         if (!options.managed().writersStopped()) {
             SourceFence.requirePossible(nodes, options.access());
         }

@@ -50,7 +50,7 @@ final class Backups {
         }
         Files.writeString(
                 folder.resolve(Manifest.NAME),
-                new Manifest(Manifest.FORMAT, null, 1, start.toString(), start.toString(), dumps, null).json());
+                new Manifest(Manifest.FORMAT, null, 1, start.toString(), start.toString(), dumps, null, null).json());
         return folder;
     }
 
