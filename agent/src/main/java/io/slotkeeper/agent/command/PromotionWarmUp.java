@@ -14,6 +14,7 @@ import io.slotkeeper.core.agent.PeerLeaseGranter;
 import io.slotkeeper.core.agent.PromotionGuard;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.CommandGuard;
 import io.slotkeeper.core.protocol.FormerPrimary;
 import io.slotkeeper.core.protocol.Guard;
@@ -90,8 +91,8 @@ final class PromotionWarmUp {
         }
 
         @Override
-        public boolean announcesAfterTransaction() {
-            return node.announcesAfterTransaction();
+        public boolean isValkeyWith(Capability capability) {
+            return node.isValkeyWith(capability);
         }
 
         @Override

@@ -252,8 +252,8 @@ public final class NodeProbe {
      * Returns whether the server announces a takeover only after the enclosing transaction. Observed with Valkey 9.0
      * and 9.1.
      */
-    boolean announcesAfterTransaction() {
-        return start.server().isValkey() && start.server().supports(Capability.ANNOUNCES_AFTER_TRANSACTION);
+    boolean isValkeyWith(Capability capability) {
+        return start.server().isValkey() && start.server().supports(capability);
     }
 
     /** Returns the process details that the node reported on this connection. */

@@ -8,6 +8,7 @@ import io.slotkeeper.core.agent.ConnectFailure;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.agent.ProcessTracker;
 import io.slotkeeper.core.detect.ProcessEvidence;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -129,8 +130,8 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     @Override
-    public boolean announcesAfterTransaction() {
-        return probe.announcesAfterTransaction();
+    public boolean isValkeyWith(Capability capability) {
+        return probe.isValkeyWith(capability);
     }
 
     @Override

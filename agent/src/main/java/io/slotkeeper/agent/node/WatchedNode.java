@@ -1,6 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.core.agent.NodeState;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import java.util.List;
@@ -20,11 +21,8 @@ public interface WatchedNode extends NodeCommands {
      */
     boolean isViewFresh();
 
-    /**
-     * Returns whether the server is known to announce a takeover to other nodes only after the enclosing transaction
-     * has ended.
-     */
-    boolean announcesAfterTransaction();
+    /** Returns whether the server is known to be a release of Valkey with this capability. */
+    boolean isValkeyWith(Capability capability);
 
     /** Runs a full probe now. Fails with {@link NodeLostException} if the node does not reply. */
     Future<Void> refresh();

@@ -13,6 +13,7 @@ import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.NodeState;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -58,7 +59,7 @@ class PromotionWarmUpTest {
         }
 
         @Override
-        public boolean announcesAfterTransaction() {
+        public boolean isValkeyWith(Capability capability) {
             return false;
         }
 

@@ -94,7 +94,7 @@ final class ClusterPromotion implements Promotion {
 
     @Override
     public Optional<String> obstacle(AgentCommand.Promote command) {
-        return takeover(command).flatMap(Takeover::obstacle);
+        return takeover(command).flatMap(slots -> slots.obstacle().or(() -> TakeoverCommands.obstacle(slots, node)));
     }
 
     @Override

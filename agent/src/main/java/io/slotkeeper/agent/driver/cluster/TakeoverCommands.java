@@ -5,6 +5,7 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.driver.cluster.Takeover;
+import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ import java.util.stream.IntStream;
  * some of them. Both therefore get their slots before the takeover. A replica cannot set slots to IMPORTING, so a
  * Valkey replica temporarily owns the slots that it will only import, and those that it wrongly attributes to another
  * node. That ownership ends within the transaction, before Valkey announces its slots.
+ *
+ * <p>From Valkey 9.2 on, a replica cannot own slots. It gets them after the takeover, and is not promoted if that would delete keys.
  */
 final class TakeoverCommands {
     private TakeoverCommands() {}
@@ -33,9 +36,12 @@ final class TakeoverCommands {
             requests.add(takeover);
             return requests;
         }
-        Optional<ReportedNodeState> valkey = node.state().nodeState().filter(ReportedNodeState::mayBeValkey);
-        SlotSet temporarySlots = valkey.map(
-                        nodeState -> temporarySlots(slots.get(), nodeState, node.announcesAfterTransaction()))
+        Optional<ReportedNodeState> valkey = node.state()
+                .nodeState()
+                .filter(ReportedNodeState::mayBeValkey)
+                .filter(nodeState -> !node.isValkeyWith(Capability.REPLICAS_REFUSE_SLOTS));
+        SlotSet temporarySlots = valkey.map(nodeState -> temporarySlots(
+                        slots.get(), nodeState, node.isValkeyWith(Capability.ANNOUNCES_AFTER_TRANSACTION)))
                 .orElse(SlotSet.empty());
         // Use one command per slot: a slot without an owner fails its whole command, and the temporary ownership must
         // end regardless of what gossip has changed.
@@ -51,6 +57,17 @@ final class TakeoverCommands {
         requests.add(deletesKeys ? requests.size() : 0, takeover);
         requests.addAll(SlotRequests.chunked("DELSLOTS", temporarySlots));
         return requests;
+    }
+
+    /** Returns why the takeover must not run on this server; empty if it may. */
+    static Optional<String> obstacle(Takeover slots, WatchedNode node) {
+        return node.state()
+                .nodeState()
+                .filter(nodeState -> node.isValkeyWith(Capability.REPLICAS_REFUSE_SLOTS))
+                .map(nodeState -> slots.slotsAtRisk(nodeState.anomalies().open()))
+                .filter(atRisk -> !atRisk.isEmpty())
+                .map(atRisk -> "a takeover would delete the keys of slots " + atRisk.abbreviated()
+                        + ", which the node neither imports nor attributes to its primary");
     }
 
     /**

@@ -25,7 +25,10 @@ public enum Capability {
     /** The server follows Valkey's rules for gossip, failover and replicated slot states. */
     VALKEY_CLUSTER(ServerRelease::valkey),
     /** A takeover inside a transaction is announced to the cluster only after the transaction. */
-    ANNOUNCES_AFTER_TRANSACTION(release -> release.valkey() && release.isAtLeast(9, 0, 0));
+    ANNOUNCES_AFTER_TRANSACTION(release -> release.valkey() && release.isAtLeast(9, 0, 0)),
+
+    /** A replica refuses {@code CLUSTER ADDSLOTS} and {@code DELSLOTS}. */
+    REPLICAS_REFUSE_SLOTS(release -> release.valkey() && release.isAtLeast(9, 2, 0));
 
     private final Predicate<ServerRelease> rule;
 

@@ -18,7 +18,8 @@ class CapabilityTest {
         "MAY_HIDE_KEYS, Redis 8.0.0, Valkey 9.1.0",
         "HIDES_KEYS, Redis 8.4.0, Redis 8.2.3",
         "VALKEY_CLUSTER, Valkey 8.0.0, Redis 7.2.4",
-        "ANNOUNCES_AFTER_TRANSACTION, Valkey 9.0.0, Valkey 8.1.4"
+        "ANNOUNCES_AFTER_TRANSACTION, Valkey 9.0.0, Valkey 8.1.4",
+        "REPLICAS_REFUSE_SLOTS, Valkey 9.2.0, Valkey 9.1.9"
     })
     void followsFromTheRelease(Capability capability, String with, String without) {
         assertThat(ServerCapabilities.of(ServerRelease.parse(with).orElseThrow())

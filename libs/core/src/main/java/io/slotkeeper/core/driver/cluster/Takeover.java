@@ -107,6 +107,15 @@ public record Takeover(
     }
 
     /**
+     * Returns the slots whose keys a takeover on Valkey deletes unless the replica owns them beforehand.
+     *
+     * @param open the slots for which the replica has an IMPORTING or MIGRATING state
+     */
+    public SlotSet slotsAtRisk(SlotSet open) {
+        return slotsToAdd().union(misattributedSlots()).minus(open).union(slotsWithoutState(open));
+    }
+
+    /**
      * Returns why the takeover must not run because of the shard's own slots; empty if it may. A switchover needs all
      * of them, because the shard is better off with the primary that it has.
      */

@@ -10,6 +10,7 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +18,15 @@ class TakeoverTest {
     /** The shard owns slots 0-99, and other shards own 100-199. */
     private static final AgentCommand.Promote COMMAND = new AgentCommand.Promote(
             SlotSet.parse("0-99"), SlotSet.parse("100-199"), 0, "", "", LeaseTiming.defaults(), List.of(), List.of());
+
+    @Test
+    void onlySlotsThatTheReplicaImportsAreSafeWithoutAClaim() {
+        Takeover takeover = new Takeover(
+                COMMAND, Optional.of(slots("0-49")), SlotSet.empty(), List.of(slots("0-49"), slots("50-59,100-199")));
+
+        assertThat(takeover.slotsAtRisk(SlotSet.empty())).isEqualTo(slots("50-99"));
+        assertThat(takeover.slotsAtRisk(slots("50-69"))).isEqualTo(slots("70-99"));
+    }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
