@@ -12,6 +12,7 @@ import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +43,7 @@ record CopyCommands(SlotSet slots, int replicas) {
 
     AgentCommand command(AgentHarness harness, CopyStep step, int maxKeys) {
         MoveLimits limits = new MoveLimits(maxKeys, COMMAND_MILLIS, 1, 0);
-        return new SlotCommand.CopySlots(slots, harness.endpoint(1), step, replicas, limits);
+        return new SlotCommand.CopySlots(slots, harness.endpoint(1), step, replicas, limits, Optional.empty());
     }
 
     /** Starts the copy, and continues it until few keys are left. */

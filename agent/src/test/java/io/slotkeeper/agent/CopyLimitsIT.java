@@ -6,6 +6,7 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.CopyStep;
 import io.slotkeeper.core.protocol.Guard;
+import io.slotkeeper.core.protocol.MoveLimits;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.core.slot.SlotSet;
@@ -15,6 +16,7 @@ import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -95,6 +97,62 @@ class CopyLimitsIT {
             source.command("SET", TAG + "big", randomText(5 << 20));
 
             assertThat(COPY.failureOfFinish(harness)).startsWith("TARGET_OUT_OF_MEMORY: a key of ");
+            assertThat(infoValue(target, "stats", "evicted_keys")).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aNearlyFullSourceEvictsForABigKeyOnlyIfItIsACache(RedisBinary binary) {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary);
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            source.command("SET", TAG + "big", randomText(5 << 20));
+            source.command("SET", "session", VALUE, "EX", "1000");
+            source.command("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
+            // The server shrinks the query buffer of the SET by itself.
+            Awaitility.await().until(() -> infoValue(source, "memory", "mem_clients_normal") < 1 << 20);
+            source.command(
+                    "CONFIG",
+                    "SET",
+                    "maxmemory",
+                    Long.toString(infoValue(source, "memory", "used_memory") + (3 << 20)));
+            COPY.prepare(harness);
+
+            assertThat(firstFailure(harness)).startsWith("SOURCE_OUT_OF_MEMORY: a key of ");
+            assertThat(infoValue(source, "stats", "evicted_keys")).isZero();
+
+            harness.expectDone(
+                    0,
+                    new SlotCommand.CopySlots(
+                            SLOTS,
+                            harness.endpoint(1),
+                            CopyStep.BEGIN,
+                            0,
+                            new MoveLimits(0, 5000, 20, 0),
+                            Optional.of(SlotCommand.CopySlots.Evictions.SOURCE)));
+            assertThat(target.dbSize()).isOne();
+        }
+    }
+
+    /** A sample of five fields misses the large one, and its serialized form is small too. */
+    @ParameterizedTest
+    @MethodSource("binaries")
+    void aCollectionThatHidesALargeElementEvictsNothing(RedisBinary binary) {
+        try (AgentHarness harness = TopologyAnomaliesIT.formCluster(binary);
+                RedisProbe source = new RedisProbe(harness.redis.addresses().get(0));
+                RedisProbe target = new RedisProbe(harness.redis.addresses().get(1))) {
+            IntStream.range(0, KEYS).forEach(i -> source.command("HSET", TAG, "field" + i, "x"));
+            source.command("HSET", TAG, "report", "x".repeat(12 << 20));
+            target.command("CONFIG", "SET", "maxmemory-policy", "allkeys-random");
+            target.command(
+                    "CONFIG",
+                    "SET",
+                    "maxmemory",
+                    Long.toString(infoValue(target, "memory", "used_memory") + (8 << 20)));
+            COPY.prepare(harness);
+
+            assertThat(firstFailure(harness)).startsWith("TARGET_OUT_OF_MEMORY: a key of ");
             assertThat(infoValue(target, "stats", "evicted_keys")).isZero();
         }
     }

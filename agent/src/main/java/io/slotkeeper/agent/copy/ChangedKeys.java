@@ -44,6 +44,10 @@ final class ChangedKeys {
         bytes = 0;
     }
 
+    int size() {
+        return names.size();
+    }
+
     boolean isEmpty() {
         return names.isEmpty();
     }

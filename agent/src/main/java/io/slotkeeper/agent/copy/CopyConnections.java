@@ -4,6 +4,7 @@ import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSockets;
+import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
@@ -29,10 +30,10 @@ final class CopyConnections {
     private final SlotCommand.CopySlots command;
     private final NodeSockets sockets;
     private final Consumer<byte[]> onSideEffect;
-    private final Runnable onMemoryRead;
+    private final SideConnection targetQueries;
+    private final KeyInspector inspector;
     private final Consumer<String> onFailure;
     private Optional<SideEffectTracker> sideEffects = Optional.empty();
-    private Optional<TargetMemoryMonitor> memory = Optional.empty();
     private Optional<TargetKeyLossCheck> keyLossCheck = Optional.empty();
     /** Connections that may stay idle for a long time and need a keepalive. */
     private final List<NetSocket> idleConnections = new ArrayList<>();
@@ -46,16 +47,21 @@ final class CopyConnections {
             NodeCommands node,
             SlotCommand.CopySlots command,
             Consumer<byte[]> onSideEffect,
-            Runnable onMemoryRead,
+            Runnable onKeysInspected,
             Consumer<String> onFailure) {
         this.vertx = vertx;
         this.options = options;
         this.node = node;
         this.command = command;
         this.onSideEffect = onSideEffect;
-        this.onMemoryRead = onMemoryRead;
         this.onFailure = onFailure;
         this.sockets = new NodeSockets(vertx, options.tls());
+        this.targetQueries = new SideConnection(vertx, options, targetAddress());
+        this.inspector = new KeyInspector(node, targetQueries, command.evictions(), onKeysInspected, onFailure);
+    }
+
+    private RedisAddress targetAddress() {
+        return RedisAddress.tcp(command.target().host(), command.target().port());
     }
 
     /** Opens another connection to the source. It is closed together with the others. */
@@ -65,8 +71,7 @@ final class CopyConnections {
 
     /** Starts the monitors, and then opens the connections that carry the keys. */
     Future<Streams> open() {
-        RedisAddress to =
-                RedisAddress.tcp(command.target().host(), command.target().port());
+        RedisAddress to = targetAddress();
         return SideEffectTracker.isNeeded(node)
                 .compose(possible -> possible ? trackSideEffects() : Future.succeededFuture())
                 .compose(tracker -> sockets.connect(to))
@@ -74,9 +79,7 @@ final class CopyConnections {
                     idleConnections.add(watch);
                     return FlushDetector.start(watch, options.credentials(), onFailure);
                 })
-                .compose(watching -> sockets.connect(to))
-                .compose(socket -> TargetMemoryMonitor.start(socket, options.credentials(), onMemoryRead, onFailure))
-                .onSuccess(watching -> memory = Optional.of(watching))
+                .compose(watching -> inspector.open())
                 .compose(watching -> Future.all(
                         sockets.connect(options.redis()), sockets.connect(options.redis()), sockets.connect(to)))
                 .compose(all -> logIn(all.resultAt(0), all.resultAt(1), all.resultAt(2)));
@@ -99,7 +102,10 @@ final class CopyConnections {
                 .compose(in -> RawCommands.logInToTarget(
                         target, options.credentials(), SlotCopy.CONNECTION_NAME + command.slots()))
                 .compose(in -> FunctionLibraries.copyToTarget(node, target))
-                .compose(in -> TargetKeyLossCheck.start(vertx, target))
+                .compose(in -> TargetKeyLossCheck.start(
+                        vertx,
+                        target,
+                        command.evictions().equals(Optional.of(SlotCommand.CopySlots.Evictions.SOURCE_AND_TARGET))))
                 .onSuccess(opened -> {
                     keyLossCheck = Optional.of(opened);
                     idleConnections.add(lists);
@@ -111,7 +117,7 @@ final class CopyConnections {
     void keepAlive() {
         // The servers close idle connections after their `timeout` setting.
         idleConnections.forEach(socket -> socket.write(PING));
-        memory.ifPresent(TargetMemoryMonitor::poll);
+        inspector.refresh();
         sideEffects.ifPresent(SideEffectTracker::awaitDelivery);
     }
 
@@ -120,9 +126,8 @@ final class CopyConnections {
         return sideEffects;
     }
 
-    /** Returns the monitor of the target's memory. Requires that {@link #open} has succeeded. */
-    TargetMemoryMonitor memory() {
-        return memory.orElseThrow();
+    KeyInspector inspector() {
+        return inspector;
     }
 
     /** Returns the check for keys that the target has lost. Requires that {@link #open} has succeeded. */
@@ -132,5 +137,6 @@ final class CopyConnections {
 
     void close() {
         sockets.close();
+        targetQueries.close();
     }
 }

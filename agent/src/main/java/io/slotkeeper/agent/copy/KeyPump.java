@@ -12,7 +12,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Copies keys from one node to another. It runs {@code PTTL} and {@code DUMP} on the source, and then {@code RESTORE}
@@ -34,6 +33,16 @@ final class KeyPump {
     /** Caps the TTL. The target adds its current time to the TTL, and silently creates no key if the sum overflows. */
     private static final long MAX_TTL_MILLIS = Long.MAX_VALUE / 2;
 
+    /** Supplies the keys to copy. */
+    interface KeySupplier {
+        /**
+         * Returns the next key, or empty if none is ready; {@link #pump} must then be called again later.
+         *
+         * @param idle whether the target has acknowledged all earlier keys
+         */
+        Optional<byte[]> next(boolean idle);
+    }
+
     /** Receives the progress of the copy. */
     interface Listener {
         /** Returns why a value of this many bytes must not be sent, or empty if it may be sent. */
@@ -48,7 +57,7 @@ final class KeyPump {
 
     private final NetSocket source;
     private final NetSocket target;
-    private final Supplier<Optional<byte[]>> nextKey;
+    private final KeySupplier nextKey;
     private final Listener listener;
     private final CopyFlowControl flowControl;
     private final ReplyLatencySampler sourceTimer;
@@ -77,16 +86,7 @@ final class KeyPump {
     private long bytes;
     private boolean stopped;
 
-    /**
-     * @param nextKey supplies the next key to copy, or empty if none is ready; the caller must then call {@link #pump}
-     *     again later
-     */
-    KeyPump(
-            NetSocket source,
-            NetSocket target,
-            CopyFlowControl flowControl,
-            Supplier<Optional<byte[]>> nextKey,
-            Listener listener) {
+    KeyPump(NetSocket source, NetSocket target, CopyFlowControl flowControl, KeySupplier nextKey, Listener listener) {
         this.source = source;
         this.target = target;
         this.nextKey = nextKey;
@@ -126,7 +126,7 @@ final class KeyPump {
         }
         RespWriter out = toSource.clear();
         for (int i = part; i > 0; i--) {
-            Optional<byte[]> key = nextKey.get();
+            Optional<byte[]> key = nextKey.next(isIdle());
             if (key.isEmpty()) {
                 break;
             }

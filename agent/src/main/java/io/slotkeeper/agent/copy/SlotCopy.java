@@ -13,6 +13,8 @@ import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -49,6 +51,10 @@ public final class SlotCopy {
     private Optional<KeyNameStream> names = Optional.empty();
     private final ChangedKeys changed = new ChangedKeys();
     private long keys;
+    /** How many of the oldest changed keys predate the end of the listing; -1 until then. */
+    private int changedDuringListing = -1;
+    /** Whether the target has acknowledged all listed keys and those changed ones. */
+    private boolean firstPassDone;
     /** Whether the required number of the target's replicas have acknowledged all listed keys. */
     private boolean replicated;
 
@@ -160,7 +166,7 @@ public final class SlotCopy {
         if (!failureReason.isEmpty()) {
             return Future.failedFuture(failureReason);
         }
-        if (pump.filter(KeyPump::isIdle).isPresent()) {
+        if (isIdle()) {
             lastProgressNanos = System.nanoTime();
         } else if (System.nanoTime() - lastProgressNanos > NodeWatch.LARGEST_VALUE_MILLIS * 1_000_000) {
             fail("the target has not acknowledged any key for a minute");
@@ -184,9 +190,14 @@ public final class SlotCopy {
         result.ifPresent(promise -> promise.tryComplete(complete));
     }
 
-    /** Returns the progress of the copy. */
-    public MoveStats stats(boolean complete) {
-        return new MoveStats(keys, pump.map(KeyPump::bytes).orElse(0L), complete ? 0 : 1, 0);
+    /** Returns the progress of the copy, as the stats of a reply. */
+    public Map<String, Long> stats(boolean complete) {
+        Map<String, Long> stats =
+                new HashMap<>(new MoveStats(keys, pump.map(KeyPump::bytes).orElse(0L), complete ? 0 : 1, 0).toMap());
+        if (!firstPassDone && !complete) {
+            stats.put(SlotCommand.CopySlots.FIRST_PASS, 1L);
+        }
+        return stats;
     }
 
     /**
@@ -199,7 +210,7 @@ public final class SlotCopy {
     public Future<Optional<ReplicationPosition>> verifyTarget() {
         return connections
                 .keyLossCheck()
-                .verify(pump.orElseThrow(), connections.memory().isLimited())
+                .verify(pump.orElseThrow(), connections.inspector().isTargetLimited())
                 .onFailure(e -> fail(e.getMessage()));
     }
 
@@ -222,12 +233,12 @@ public final class SlotCopy {
         }
     }
 
-    private Optional<byte[]> nextKey() {
+    private Optional<byte[]> nextKey(boolean idle) {
+        return currentRun.isEmpty() ? Optional.empty() : connections.inspector().next(this::chooseKey, idle);
+    }
+
+    private Optional<byte[]> chooseKey() {
         KeyNameStream listed = names.orElseThrow();
-        if (currentRun.isEmpty()
-                || !connections.memory().checkMaySend(pump.orElseThrow().bytes())) {
-            return Optional.empty();
-        }
         boolean many = changed.isAboveHighWater();
         if (many || listed.isExhausted()) {
             flowControl.runAtFullSpeed();
@@ -241,9 +252,10 @@ public final class SlotCopy {
         }
         // Changed keys are copied last, because they may change again. They go first only if their names use too much
         // memory.
-        if (changed.isEmpty() || !(many || listed.isExhausted()) || shouldAwaitReplicas()) {
+        if (changed.isEmpty() || !(many || listed.isExhausted()) || shouldDrain()) {
             return Optional.empty();
         }
+        changedDuringListing -= changedDuringListing > 0 ? 1 : 0;
         return Optional.of(changed.removeOldest());
     }
 
@@ -252,11 +264,18 @@ public final class SlotCopy {
     }
 
     /**
-     * Returns whether to wait for the target's replicas now. They may be far behind, and should catch up before writes
-     * are paused.
+     * Returns whether to let the keys in flight arrive. That ends the first pass, and precedes the wait for the target's
+     * replicas, which may be far behind and should catch up before writes are paused.
      */
-    private boolean shouldAwaitReplicas() {
+    private boolean shouldDrain() {
+        if (!firstPassDone) {
+            return changedDuringListing == 0;
+        }
         return !replicated && !isFinishing() && changed.fitsInWritePause() && !changed.isAboveHighWater();
+    }
+
+    private boolean isIdle() {
+        return pump.orElseThrow().isIdle() && connections.inspector().isEmpty();
     }
 
     private void advance() {
@@ -265,17 +284,21 @@ public final class SlotCopy {
         }
         KeyNameStream listed = names.orElseThrow();
         listed.refill();
+        if (changedDuringListing < 0 && listed.isExhausted()) {
+            changedDuringListing = changed.size();
+        }
+        firstPassDone |= changedDuringListing == 0 && isIdle();
         pump.get().pump();
         boolean few =
                 isFinishing() ? changed.isEmpty() && follower.offset() >= untilOffset : changed.fitsInWritePause();
-        boolean settled = pump.get().isIdle() || (replicated && !isFinishing());
-        if (listed.isExhausted() && few && settled) {
+        boolean settled = isIdle() || (replicated && !isFinishing());
+        if (firstPassDone && few && settled) {
             if (replicated) {
                 completeRun(true);
             } else if (!awaitingReplicas) {
                 awaitReplicas();
             }
-        } else if (keyBudget == 0 && !listed.isEmpty() && pump.get().isIdle()) {
+        } else if (keyBudget == 0 && !listed.isEmpty() && isIdle()) {
             completeRun(false);
         }
     }
@@ -354,7 +377,7 @@ public final class SlotCopy {
     private final class PumpListener implements KeyPump.Listener {
         @Override
         public Optional<String> rejectionReason(long length) {
-            return connections.memory().rejectionReason(pump.orElseThrow().bytes(), length);
+            return connections.inspector().rejectionReason(length);
         }
 
         @Override

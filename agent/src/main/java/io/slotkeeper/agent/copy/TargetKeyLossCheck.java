@@ -22,6 +22,7 @@ final class TargetKeyLossCheck {
 
     private final Vertx vertx;
     private final LossCounters before;
+    private final boolean cache;
 
     /**
      * The target's counters of silent key losses.
@@ -39,15 +40,20 @@ final class TargetKeyLossCheck {
         }
     }
 
-    private TargetKeyLossCheck(Vertx vertx, LossCounters before) {
+    private TargetKeyLossCheck(Vertx vertx, LossCounters before, boolean cache) {
         this.vertx = vertx;
+        this.cache = cache;
         this.before = before;
     }
 
-    /** Reads the initial counters. Call it before the first key is sent. */
-    static Future<TargetKeyLossCheck> start(Vertx vertx, NetSocket target) {
+    /**
+     * Reads the initial counters. Call it before the first key is sent.
+     *
+     * @param cache whether the target may evict copied keys
+     */
+    static Future<TargetKeyLossCheck> start(Vertx vertx, NetSocket target, boolean cache) {
         return RawCommands.sendAndReadAll(target, LossCounters.infoCommands())
-                .map(replies -> new TargetKeyLossCheck(vertx, LossCounters.of(InfoReply.parse(replies))));
+                .map(replies -> new TargetKeyLossCheck(vertx, LossCounters.of(InfoReply.parse(replies)), cache));
     }
 
     /**
@@ -70,11 +76,11 @@ final class TargetKeyLossCheck {
 
     private Future<Optional<ReplicationPosition>> compare(InfoReply target) {
         LossCounters now = LossCounters.of(target);
-        if (now.evicted() > before.evicted()) {
+        if (!cache && now.evicted() > before.evicted()) {
             return Future.failedFuture(MoveProblem.TARGET_OUT_OF_MEMORY.message("the target has evicted "
                     + (now.evicted() - before.evicted()) + " keys during the copy, which may include copied keys"));
         }
-        if (!now.equals(before)) {
+        if (now.evicted() < before.evicted() || !now.flushedSlots().equals(before.flushedSlots())) {
             return Future.failedFuture("the target ran CLUSTER FLUSHSLOT or reset its stats during the copy");
         }
         return Future.succeededFuture(Optional.of(target.text("master_replid"))

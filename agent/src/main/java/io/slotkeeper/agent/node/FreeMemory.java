@@ -19,20 +19,29 @@ public record FreeMemory(long bytes, long limit, String policy) {
 
     /** Parses {@code INFO memory}. Returns empty if the node has no limit. */
     public static Optional<FreeMemory> parse(String text) {
+        return parse(text, MAX_RESERVE_BYTES);
+    }
+
+    /** Like {@link #parse(String)}, but with a reserve of at most this size. */
+    public static Optional<FreeMemory> parse(String text, long maxReserveBytes) {
         InfoReply info = InfoReply.parse(text);
         long limit = info.number("maxmemory", 0);
         if (limit == 0) {
             return Optional.empty();
         }
         long used = info.number("used_memory", 0) - info.number("mem_not_counted_for_evict", 0);
-        long reserve = Math.max(MIN_RESERVE_BYTES, Math.min(MAX_RESERVE_BYTES, limit / RESERVE_DIVISOR));
+        long reserve = Math.min(maxReserveBytes, Math.max(MIN_RESERVE_BYTES, limit / RESERVE_DIVISOR));
         return Optional.of(new FreeMemory(Math.max(0, limit - used - reserve), limit, info.text("maxmemory_policy")));
+    }
+
+    public boolean evicts() {
+        return !policy.isEmpty() && !policy.equals("noeviction");
     }
 
     /** Describes what the node would do if it received more data than fits. */
     public String consequence() {
-        return policy.isEmpty() || policy.equals("noeviction")
-                ? "it would refuse its clients' writes"
-                : "it would evict keys (maxmemory-policy " + policy + ")";
+        return evicts()
+                ? "it would evict keys (maxmemory-policy " + policy + ")"
+                : "it would refuse its clients' writes";
     }
 }

@@ -29,7 +29,7 @@ public final class NodeReply {
         return new NodeReply(text, List.of(), "");
     }
 
-    static NodeReply of(List<NodeReply> elements) {
+    public static NodeReply of(List<NodeReply> elements) {
         return new NodeReply(NO_BYTES, elements, "");
     }
 

@@ -56,7 +56,7 @@ public final class OpenSlotsHandler {
 
     public Future<Outcome> count(SlotCommand.CountKeys command, Validity validity) {
         return new ServingNode(node)
-                .run(List.of(AtomicSlotsHandler.SUPPORT_QUERY, INFO_MEMORY, NodeRequests.INFO_REPLICATION))
+                .run(List.of(INFO_MEMORY, NodeRequests.INFO_REPLICATION))
                 .compose(
                         nodeInfo -> count(command.slots()).compose(counts -> OtherDatabases.count(node, command.slots())
                                 .map(others -> counted(counts, others, nodeInfo))))
@@ -85,10 +85,9 @@ public final class OpenSlotsHandler {
         long keys = others.keys() + counts.stream().mapToLong(NodeReply::number).sum();
         Map<String, Long> stats = new TreeMap<>();
         stats.put(SlotCommand.CountKeys.KEYS, keys);
-        stats.put(SlotCommand.CountKeys.ATOMIC, AtomicSlotsHandler.isSupported(nodeInfo.get(0)) ? 1L : 0L);
-        FreeMemory.parse(nodeInfo.get(1).text())
+        FreeMemory.parse(nodeInfo.get(0).text())
                 .ifPresent(free -> stats.put(SlotCommand.CountKeys.MEMORY_LEFT, free.bytes()));
-        InfoReply replication = InfoReply.parse(nodeInfo.get(2).text());
+        InfoReply replication = InfoReply.parse(nodeInfo.get(1).text());
         HistoryFork.of(replication.text("master_replid"), replication.resumed())
                 .ifPresent(fork -> stats.putAll(fork.toMap()));
         return outcome.result() == Result.DONE ? Outcome.doneAt(keys).withStats(stats) : outcome;

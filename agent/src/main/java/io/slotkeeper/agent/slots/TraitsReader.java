@@ -8,12 +8,14 @@ import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MigrationTraits;
+import io.slotkeeper.core.protocol.Persistence;
 import io.slotkeeper.resp.Keyspace;
 import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -56,7 +58,12 @@ final class TraitsReader {
     Future<MigrationTraits> read() {
         Request commandInfo = Request.of("COMMAND").arg("INFO").arg(LIST_INDEXES);
         COMMANDS.forEach(command -> commandInfo.arg(command.split(" ", 2)[0]));
-        return node.run(List.of(commandInfo, NodeRequests.of("INFO", "modules"), NodeRequests.INFO_KEYSPACE))
+        return node.run(List.of(
+                        commandInfo,
+                        NodeRequests.of("INFO", "modules"),
+                        NodeRequests.INFO_KEYSPACE,
+                        NodeRequests.configGet("appendonly"),
+                        NodeRequests.configGet("save")))
                 .compose(replies -> listIndexes(replies.get(0))
                         .compose(listed -> denied().map(denied -> traits(replies, listed, denied))));
     }
@@ -76,7 +83,10 @@ final class TraitsReader {
                 listed.elements().stream().map(NodeReply::text).collect(Collectors.toSet()),
                 listed.isError() && mayHaveIndexes(replies.get(1).text()),
                 !Keyspace.parse(replies.get(2).text()).otherDatabases().isEmpty(),
-                refused);
+                refused,
+                Optional.ofNullable(replies.get(3).fields().get("appendonly"))
+                        .map(appendOnly -> Persistence.of(
+                                appendOnly, replies.get(4).fields().getOrDefault("save", ""))));
     }
 
     private static boolean mayHaveIndexes(String modules) {

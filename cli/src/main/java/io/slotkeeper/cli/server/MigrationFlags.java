@@ -48,13 +48,6 @@ final class MigrationFlags {
                     + " batches. Default: ${DEFAULT-VALUE}.")
     int batchSlots;
 
-    @Option(
-            names = "--migrate-atomic",
-            fallbackValue = "true",
-            description = "Uses the atomic slot migration of Valkey 9 and Redis 8.4, unless a throttle is set. It"
-                    + " is twice as fast on Valkey, but raises client latency on the source.")
-    boolean atomic;
-
     /** Returns the migration options, or throws a usage error that names the invalid flag. */
     MigrationOptions options() {
         long millis = maxBlock.toMillis();
@@ -63,6 +56,6 @@ final class MigrationFlags {
                     spec.commandLine(), "--migrate-max-block " + millis + "ms is out of range: use 1ms to 1s.");
         }
         return new MigrationOptions(
-                batchSlots, MigrationOptions.DEFAULTS.batchesPerPair(), sourcesPerTarget, sources, millis, atomic);
+                batchSlots, MigrationOptions.DEFAULTS.batchesPerPair(), sourcesPerTarget, sources, millis);
     }
 }

@@ -21,7 +21,7 @@ class ConfirmedMoveIT implements PrintLogs.Source {
     private static final int KEYS_PER_SECOND = 500;
 
     private final SystemCluster cluster = SystemCluster.start(SystemOptions.of("confirmed-move", 2, REPLICAS)
-            .withCoordinatorFlags("--write-safety", "confirmed", "--migrate-atomic")
+            .withCoordinatorFlags("--write-safety", "confirmed")
             .inOneJvm());
 
     @AfterEach

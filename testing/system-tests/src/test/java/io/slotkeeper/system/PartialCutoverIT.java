@@ -51,7 +51,6 @@ class PartialCutoverIT implements PrintLogs.Source {
     private void start(RedisBinary server, int replicas) {
         cluster = SystemCluster.start(SystemOptions.of("partial-cutover", 2, replicas)
                 .withBinary(server)
-                .withCoordinatorFlags("--migrate-atomic")
                 .inOneJvm());
         fill(cluster.primary("s1"), MOVING, replicas);
         fill(cluster.primary("s2"), STAYING, replicas);
@@ -102,10 +101,8 @@ class PartialCutoverIT implements PrintLogs.Source {
                 server.isPresent(),
                 "requires Redis 8.4 or later; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         start(server.orElseThrow(), 1);
-        for (String shard : List.of("s2", "s1")) {
-            CommandResult moved = cluster.cli("move", "--slots", Integer.toString(SLOT), "--to", shard);
-            assertThat(moved.code()).as(moved.toString()).isZero();
-        }
+        migrateAtomicallyTo("s2");
+        migrateAtomicallyTo("s1");
         String source = cluster.primary("s1");
         String target = cluster.primary("s2");
         String replica = cluster.replicas("s2").get(0);
@@ -120,6 +117,14 @@ class PartialCutoverIT implements PrintLogs.Source {
         }
         writeAsSoonAsPossible(replica);
         assertCompletesWithAllKeys(operation);
+    }
+
+    private void migrateAtomicallyTo(String shard) {
+        try (RedisProbe target = cluster.probe(cluster.primary(shard))) {
+            target.command("CLUSTER", "MIGRATION", "IMPORT", Integer.toString(SLOT), Integer.toString(SLOT));
+        }
+        Await.until(SystemCluster.SOON, () -> "the slot map to follow", () -> cluster.owns(shard, SLOT));
+        cluster.awaitHealthy();
     }
 
     /**

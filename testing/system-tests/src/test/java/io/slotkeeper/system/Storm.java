@@ -24,7 +24,6 @@ final class Storm implements AutoCloseable {
     private static final String FAULTS = "slotkeeper.storm.faults";
     static final String APPEND_ONLY = "slotkeeper.storm.append-only";
     private static final String PLAIN_CONF = "slotkeeper.storm.plain-conf";
-    private static final String ATOMIC = "slotkeeper.storm.atomic";
     private static final String REPLICAS = "slotkeeper.storm.replicas";
     private static final String COORDINATORS = "slotkeeper.storm.coordinators";
     static final String NETWORK = "slotkeeper.storm.network";
@@ -64,7 +63,7 @@ final class Storm implements AutoCloseable {
                 .withSeparateAgents()
                 .withAppendOnly(Boolean.getBoolean(APPEND_ONLY))
                 .withPlainConf(Boolean.getBoolean(PLAIN_CONF))
-                .withCoordinatorFlags("--foreign-change=adopt", "--migrate-atomic=" + Boolean.getBoolean(ATOMIC)));
+                .withCoordinatorFlags("--foreign-change=adopt"));
         this.injector = new FaultInjector(cluster, random);
         this.data = cluster.slotData();
         this.writes = new ConfirmedWrites(cluster.addresses(), cluster.login(), slots, options.replicas());

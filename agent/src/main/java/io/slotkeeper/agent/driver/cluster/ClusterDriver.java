@@ -7,7 +7,6 @@ import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.driver.ProbeAddressHandler;
 import io.slotkeeper.agent.driver.Promotion;
-import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -17,7 +16,6 @@ import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
-import io.slotkeeper.agent.slots.AtomicSlotsHandler;
 import io.slotkeeper.agent.slots.DisownSlotsHandler;
 import io.slotkeeper.agent.slots.FencedImportCleaner;
 import io.slotkeeper.agent.slots.FinishedCopies;
@@ -26,6 +24,7 @@ import io.slotkeeper.agent.slots.MoveKeysHandler;
 import io.slotkeeper.agent.slots.OpenSlotsHandler;
 import io.slotkeeper.agent.slots.PurgeSlotsHandler;
 import io.slotkeeper.agent.slots.RestoreKeysHandler;
+import io.slotkeeper.agent.slots.SaveDataHandler;
 import io.slotkeeper.agent.slots.ScanSlotsHandler;
 import io.slotkeeper.agent.slots.SetSlotsHandler;
 import io.slotkeeper.agent.slots.SlotLanes;
@@ -177,13 +176,6 @@ public final class ClusterDriver implements NodeDriver {
                 CommandType.SWITCH_SLOTS,
                 SlotCommand.CutOverSlots.class,
                 new CutoverHandler(vertx, cutovers, node, cutoverPause));
-        AtomicSlotsHandler atomic = new AtomicSlotsHandler(vertx, options, node, slotStateConnection);
-        registry.on(CommandType.MIGRATE_SLOTS, SlotCommand.MigrateSlots.class, (command, validity) -> atomic.migrate(
-                        command, validity)
-                .recover(Outcome::fromFailure));
-        registry.on(CommandType.SETTLE_SLOTS, SlotCommand.SettleSlots.class, (command, validity) -> atomic.settle(
-                        command, validity)
-                .recover(Outcome::fromFailure));
         registry.on(
                 CommandType.PURGE_SLOTS,
                 SlotCommand.PurgeSlots.class,
@@ -192,6 +184,10 @@ public final class ClusterDriver implements NodeDriver {
                 CommandType.RESTORE_KEYS,
                 SlotCommand.RestoreKeys.class,
                 new RestoreKeysHandler(vertx, options, side, finished));
+        registry.on(
+                CommandType.SAVE_DATA,
+                SlotCommand.SaveData.class,
+                new SaveDataHandler(vertx, side, options.announced().toString()));
         registry.on(CommandType.SCAN_SLOTS, SlotCommand.ScanSlots.class, new ScanSlotsHandler(side));
         registry.on(CommandType.MEASURE_SLOTS, SlotCommand.MeasureSlots.class, new MeasureSlotsHandler(side));
         OpenSlotsHandler openSlots = new OpenSlotsHandler(node, slotStateConnection);

@@ -122,10 +122,11 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
      */
     private Future<Void> requireOnlyDatabase0() {
         return node.run(NodeRequests.INFO_KEYSPACE)
-                .compose(info -> !Keyspace.parse(info.text()).otherDatabases().isEmpty()
-                        ? Future.failedFuture(MoveProblem.OTHER_DATABASES.message(
-                                "the node has keys in databases other than 0, and only database 0 can be migrated"))
-                        : Future.succeededFuture());
+                .map(info -> Keyspace.parse(info.text()).otherDatabases())
+                .compose(others -> others.isEmpty()
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(MoveProblem.OTHER_DATABASES.message("the node has keys in the databases "
+                                + others + ", and only database 0 can be migrated")));
     }
 
     private Future<SlotCopy> runningCopy(SlotCommand.CopySlots command) {
@@ -193,7 +194,7 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
 
     /** Returns the outcome of a copy step. A copy changes nothing in the node report, so no refresh is needed. */
     private static Outcome progressOutcome(SlotCopy copy, boolean complete) {
-        return Outcome.DONE.markFresh().withStats(copy.stats(complete).toMap());
+        return Outcome.DONE.markFresh().withStats(copy.stats(complete));
     }
 
     /**

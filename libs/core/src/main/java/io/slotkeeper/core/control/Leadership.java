@@ -29,7 +29,6 @@ import io.slotkeeper.core.membership.Registration;
 import io.slotkeeper.core.membership.RetiredNodes;
 import io.slotkeeper.core.migrate.Migrations;
 import io.slotkeeper.core.migrate.PlanEstimator;
-import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.ClusterWarnings;
 import io.slotkeeper.core.overview.LiveProgress;
@@ -62,7 +61,6 @@ import io.slotkeeper.core.reshard.GroupJoiner;
 import io.slotkeeper.core.reshard.OperationRequests;
 import io.slotkeeper.core.reshard.SparePolicyRunner;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The leader role of the control loop: all components that make decisions, with their in-memory state. An instance is
@@ -280,20 +278,9 @@ final class Leadership {
         }
         registration.onReport(report);
         formation.onReport(changed);
-        context.shardOf(report).filter(shard -> changed || !isStable(shard)).ifPresent(this::reconcile);
-    }
-
-    private boolean isStable(Shard shard) {
-        return shard.state() == ShardState.ACTIVE && !hasUndecidedSlots(shard);
-    }
-
-    /**
-     * Returns whether an atomic slot migration from or to the shard is running, and the servers have not yet reported
-     * which of them owns the slots.
-     */
-    private boolean hasUndecidedSlots(Shard shard) {
-        Operations known = context.state().operations();
-        return known.hasLive() && known.shardsInAtomicMigration().contains(shard.id());
+        context.shardOf(report)
+                .filter(shard -> changed || shard.state() != ShardState.ACTIVE)
+                .ifPresent(this::reconcile);
     }
 
     private void reconcile(Shard shard) {
@@ -312,10 +299,6 @@ final class Leadership {
         reconciler.reconcile(shard);
         observedRepairs.reconcile(shard);
         formation.reconcile(shard);
-        if (hasUndecidedSlots(shard)) {
-            // An election may be waiting for the end of an atomic slot migration.
-            migrations.reconcile();
-        }
     }
 
     /**
@@ -331,7 +314,6 @@ final class Leadership {
         lostWrites.onApplied(record, before);
         context.onApplied(record, outcome);
         migrations.reconcile();
-        reconcileDecided(before);
         warmUp.onApplied(record);
         drills.onApplied(record);
         leases.onApplied(record, outcome);
@@ -352,15 +334,6 @@ final class Leadership {
                     .filter(Shard::isStandalone)
                     .ifPresent(this::reconcile);
         }
-    }
-
-    /**
-     * Reconciles the shards whose atomic slot migration has just been decided. Their elections had to wait for that.
-     */
-    private void reconcileDecided(ClusterState before) {
-        Set<String> undecided = before.operations().shardsInAtomicMigration();
-        undecided.removeAll(context.state().operations().shardsInAtomicMigration());
-        undecided.forEach(shard -> context.state().map().shard(shard).ifPresent(this::reconcile));
     }
 
     void onProposalFailed(SlotMapRecord record, String reason) {

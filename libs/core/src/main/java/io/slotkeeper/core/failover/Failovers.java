@@ -108,7 +108,7 @@ public final class Failovers {
             return;
         }
         if (decision instanceof Decision.Promote promote) {
-            if (!backoff.isBackingOff(shard) && promotions.mayElect(shard.id())) {
+            if (!backoff.isBackingOff(shard)) {
                 promote(view, promote);
             }
         } else if (decision instanceof Decision.Skip skip

@@ -88,19 +88,9 @@ public final class Promotions {
         this.restartOverride = new RestartOverride(context, servingWaits, this::onRequest);
     }
 
-    /**
-     * Returns whether an election may start. It may not while an atomic slot migration of the shard is undecided; the
-     * leader checks the shard again after that.
-     */
-    boolean mayElect(String shard) {
-        return !context.state().operations().shardsInAtomicMigration().contains(shard);
-    }
-
     /** Proposes an election that the leader has decided on by itself. */
     void elect(PrimaryElected record, PromotionTimes times) {
-        if (mayElect(record.election().shard())) {
-            propose(record, Origin.ownDecision(times));
-        }
+        propose(record, Origin.ownDecision(times));
     }
 
     /** Returns why the request would be refused now; empty if it would be accepted. */

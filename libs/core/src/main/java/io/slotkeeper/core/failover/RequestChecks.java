@@ -72,11 +72,6 @@ final class RequestChecks {
                     "writes to shard " + shard.id()
                             + " are paused for the cutover of a slot migration; try again in a second");
         }
-        if (context.state().operations().shardsInAtomicMigration().contains(shard.id())) {
-            return Checked.refused(
-                    RefusalCode.OPERATION_IN_PROGRESS,
-                    "an atomic slot migration of shard " + shard.id() + " is in progress; try again in a second");
-        }
         ShardView view = context.view(shard);
         Checked checked = checkPrimary(request, view)
                 .or(() -> checkTarget(request, shard))

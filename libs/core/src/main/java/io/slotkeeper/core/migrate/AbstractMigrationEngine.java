@@ -46,6 +46,7 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> extends MigrationComma
     long movedBytes;
     private final OwnerAnnouncement announcement = new OwnerAnnouncement(this);
     private final InSyncBarrier purgeBarrier = new InSyncBarrier(this);
+    private Optional<ShardSave> targetSave = Optional.empty();
     /** The process that has completed {@link #purgeForGood}. */
     private Optional<String> purgedRunId = Optional.empty();
 
@@ -214,6 +215,7 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> extends MigrationComma
     void restart() {
         step = restartStep();
         announcement.restart();
+        targetSave = Optional.empty();
         purgedRunId = Optional.empty();
     }
 
@@ -260,6 +262,26 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> extends MigrationComma
             target = to.primary().id();
         }
         runStep(from, to, mayMove);
+    }
+
+    /**
+     * Returns whether the target has the keys on disk that it had received at the first call, and continues its save if not.
+     * That must precede the change of owner, because a source that starts afterwards may drop those keys from its own files.
+     */
+    final boolean saveTarget(Shard to) {
+        if (port.isCache(batch.move().from())) {
+            return true;
+        }
+        ShardSave save = targetSave.orElseGet(() -> new ShardSave(port));
+        targetSave = Optional.of(save);
+        boolean saved = save.advance(to);
+        waitReason = saved ? "" : save.waitReason();
+        if (save.failure().isPresent()) {
+            failure = save.failure();
+            targetSave = Optional.empty();
+            retryAfter(PROBLEM_RETRY_MILLIS);
+        }
+        return saved;
     }
 
     /** Deletes the keys of the slots on the shard's primary, and then continues with {@code next}. */

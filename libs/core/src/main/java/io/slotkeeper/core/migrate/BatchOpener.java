@@ -166,7 +166,7 @@ final class BatchOpener {
                 .map(shard -> "shard " + shard + " has no available primary");
     }
 
-    /** Applies the big-key policy: migrates such slots last and one at a time, skips them, or aborts the operation. */
+    /** Applies the big-key policy: migrates such slots last, skips them, or aborts the operation. */
     private void handleBigKeys(Operation operation, int next) {
         for (SlotMove waiting : operation.journal().pending()) {
             SlotSet big = waiting.slots().intersect(estimator.bigSlots());
@@ -190,7 +190,8 @@ final class BatchOpener {
                                     + estimator.biggestBytes()
                                     + " bytes; raise --big-key-bytes, or use --big-keys last or --big-keys skip.");
                 case LAST -> {
-                    SlotMove one = new SlotMove(SlotSizeEstimator.first(big, 1), waiting.from(), waiting.to());
+                    int count = estimator.savesEachBatch(waiting.to()).orElse(false) ? options.batchSlots() : 1;
+                    SlotMove one = new SlotMove(SlotSizeEstimator.first(big, count), waiting.from(), waiting.to());
                     if (onlyBigOnesLeft
                             && operation.journal().batches().isEmpty()
                             && isOwnedBy(one.slots(), one.from())
@@ -199,8 +200,9 @@ final class BatchOpener {
                         port.warn(
                                 one.from(),
                                 "BIG_KEY",
-                                "Migrating slot " + one.slots() + " to shard " + one.to()
-                                        + ". It holds a big key of up to " + estimator.biggestBytes()
+                                (one.slots().size() == 1 ? "Migrating slot " : "Migrating slots ") + one.slots()
+                                        + " to shard " + one.to()
+                                        + ", with a big key of up to " + estimator.biggestBytes()
                                         + " bytes, which blocks the source and the target while they read or write it.");
                     }
                 }

@@ -14,6 +14,7 @@ import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.raftlog.BatchCopyStarted;
 import io.slotkeeper.core.raftlog.BatchCutOver;
+import io.slotkeeper.core.raftlog.BatchDirectionChanged;
 import io.slotkeeper.core.raftlog.BatchHandedOver;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
@@ -29,7 +30,8 @@ import java.util.function.Consumer;
  * COPYING      1. stop any earlier copy, delete its keys on the target   WINDOW_SWITCHED, while the
  *              2. set the slots to IMPORTING on the target               source's writes are paused
  *              3. copy keys until few are left
- *              4. pause writes on the source, copy the rest
+ *              4. let the target save them, if it has persistence
+ *              5. pause writes on the source, copy the rest
  * DISCARDING   stop the copy, delete its keys on the target              WINDOWS_CLOSED
  * </pre>
  *
@@ -43,6 +45,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
         MARKING,
         BEGINNING,
         COPYING,
+        SAVING,
         FINISHING,
         COMMITTING,
         /** The last step of DISCARDING; it follows CLEARING. */
@@ -65,9 +68,16 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
      */
     private static final int MAX_IDLE_SLICES = 20;
 
+    /** The same limit before the target has received every key once. Writes cannot pause until it has saved them all. */
+    private static final int MAX_IDLE_SLICES_IN_FIRST_PASS = 200;
+
+    /** How often changed keys are copied while the target saves. */
+    private static final long FOLLOW_MILLIS = 100;
+
     private final TargetReplicas replicas = new TargetReplicas(this);
     private Optional<InSyncSet> lastInSync = Optional.empty();
     private int idleSlices;
+    private long lastSliceNanos;
     private long finishMillis = FINISH_MILLIS;
     private long finishedNanos;
     /** The epochs of both shards when the final write pause began. An election since then may have ended that pause. */
@@ -95,7 +105,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
 
     @Override
     public boolean handles(SlotBatch.State state) {
-        return state.isCopy();
+        return state.isCopy() || state == SlotBatch.State.ATOMIC;
     }
 
     @Override
@@ -131,7 +141,8 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
         switch (batch().state()) {
             case COPYING -> copy(from, to, mayMove);
             case DISCARDING -> discard(from, to);
-            case OPEN, HANDED_OVER, TAKING_BACK, SWITCHED, ATOMIC ->
+            case ATOMIC -> port.propose(new BatchDirectionChanged(operation(), batch().number(), true));
+            case OPEN, HANDED_OVER, TAKING_BACK, SWITCHED ->
                 throw new IllegalStateException("the batch is not in a copy state: " + batch());
         }
     }
@@ -184,6 +195,7 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
                     copySlice(from, to, CopyStep.GO_ON);
                 }
             }
+            case SAVING -> awaitSave(from, to, mayMove);
             case FINISHING -> finish(from, to);
             case COMMITTING, SETTLED -> throw new IllegalStateException(step + " in " + batch());
         }
@@ -234,8 +246,24 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
                 // Only changed keys were copied. Slow progress on one large value is no reason to pause writes.
                 idleSlices++;
             }
-            step = stats.remaining() == 0 || idleSlices >= MAX_IDLE_SLICES ? Step.FINISHING : Step.COPYING;
+            lastSliceNanos = port.now().nanos();
+            boolean firstPass = result.stats().containsKey(SlotCommand.CopySlots.FIRST_PASS);
+            if (firstPass && idleSlices >= MAX_IDLE_SLICES_IN_FIRST_PASS) {
+                failure = Optional.of(tooFast(from, "the copy makes no progress"));
+            }
+            boolean stuck = !firstPass && idleSlices >= MAX_IDLE_SLICES;
+            step = stats.remaining() == 0 || stuck ? Step.SAVING : Step.COPYING;
         });
+    }
+
+    private void awaitSave(Shard from, Shard to, boolean mayMove) {
+        if (saveTarget(to)) {
+            step = Step.FINISHING;
+            finish(from, to);
+        } else if (mayMove && port.now().millisSince(lastSliceNanos) >= FOLLOW_MILLIS) {
+            limiter.yieldTarget(batch().number());
+            copySlice(from, to, CopyStep.GO_ON);
+        }
     }
 
     private void finish(Shard from, Shard to) {
@@ -264,20 +292,21 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
                 step = Step.COPYING;
                 idleSlices = 0;
                 if (finishMillis == MAX_FINISH_MILLIS) {
-                    failure = Optional.of(tooFast(from));
+                    failure = Optional.of(tooFast(
+                            from,
+                            "the copy could not catch up even with writes paused for " + MAX_FINISH_MILLIS + " ms"));
                 }
                 finishMillis = Math.min(MAX_FINISH_MILLIS, 2 * finishMillis);
             }
         });
     }
 
-    private MigrationFailure tooFast(Shard from) {
+    private MigrationFailure tooFast(Shard from, String symptom) {
         MoveProblem problem = MoveProblem.KEYS_CHANGE_TOO_FAST;
         return new MigrationFailure(
                 problem,
                 problem.message("keys in slots " + batch().move().slots() + " of shard " + from.id()
-                        + " change too fast: the copy could not catch up even with writes paused for "
-                        + MAX_FINISH_MILLIS + " ms"));
+                        + " change too fast: " + symptom));
     }
 
     private static MoveLimits limits(long millis) {
@@ -304,7 +333,12 @@ final class BulkCopyEngine extends AbstractMigrationEngine<BulkCopyEngine.Step> 
 
     private AgentCommand copyCommand(Shard to, CopyStep copyStep, MoveLimits limits) {
         return new SlotCommand.CopySlots(
-                batch().move().slots(), Endpoint.of(to.primary()), copyStep, replicas.required(to, copyStep), limits);
+                batch().move().slots(),
+                Endpoint.of(to.primary()),
+                copyStep,
+                replicas.required(to, copyStep),
+                limits,
+                MoveChecks.allowedEvictions(port, batch().move()));
     }
 
     /**

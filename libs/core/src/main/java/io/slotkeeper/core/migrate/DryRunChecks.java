@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 final class DryRunChecks {
     private final MigrationPort port;
     private final MoveSettings settings;
-    private final boolean mayBeAtomic;
     private final Map<String, MigrationPort.Result> reports;
 
     /**
@@ -31,11 +30,9 @@ final class DryRunChecks {
      *
      * @param reports by shard, its primary's reply to {@link SlotCommand.CountKeys} without slots
      */
-    DryRunChecks(
-            MigrationPort port, MoveSettings settings, boolean mayBeAtomic, Map<String, MigrationPort.Result> reports) {
+    DryRunChecks(MigrationPort port, MoveSettings settings, Map<String, MigrationPort.Result> reports) {
         this.port = port;
         this.settings = settings;
-        this.mayBeAtomic = mayBeAtomic;
         this.reports = reports;
     }
 
@@ -62,16 +59,12 @@ final class DryRunChecks {
     private Stream<MoveObstacle> pauses(SlotMove move) {
         Optional<MigrationTraits> source = traits(move.from());
         Optional<MigrationTraits> target = traits(move.to());
-        boolean atomic = mayBeAtomic
-                && !ServerSideBackoff.isRuledOut(port)
-                && !settings.isThrottled()
-                && MoveChecks.supportsServerSide(reports.get(move.from()))
-                && MoveChecks.supportsServerSide(reports.get(move.to()));
-        Stream<MoveObstacle> copyObstacles = atomic
-                ? Stream.empty()
-                : Stream.concat(
-                        MoveChecks.commandObstacles(move, source, target), MoveChecks.copyObstacles(move, source));
-        return Stream.concat(MoveChecks.indexObstacles(move, source, target), copyObstacles)
+        return Stream.of(
+                        MoveChecks.indexObstacles(move, source, target),
+                        MoveChecks.commandObstacles(move, source, target),
+                        MoveChecks.durabilityObstacles(port, move, source, target),
+                        MoveChecks.copyObstacles(move, source))
+                .flatMap(Function.identity())
                 .map(found -> prediction("pause", found.code(), found.shard(), found.text()));
     }
 

@@ -9,7 +9,6 @@ import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SlotStateChange;
-import io.slotkeeper.core.raftlog.AtomicMigrationStarted;
 import io.slotkeeper.core.raftlog.BatchCopyStarted;
 import io.slotkeeper.core.raftlog.BatchDirectionChanged;
 import io.slotkeeper.core.raftlog.BatchHandedOver;
@@ -25,8 +24,7 @@ import java.util.Optional;
  * <pre>
  * batch state  steps                                         final record
  * OPEN         count the slots' keys on the target
- *              if there are none: choose another engine      WINDOW_COPYING (bulk transfer) or
- *                                                            WINDOW_ENTRUSTED (server-side)
+ *              if there are none: use bulk transfer          WINDOW_COPYING
  *              otherwise: set IMPORTING on the target and    WINDOW_HANDED_OVER
  *              MIGRATING on the source, migrate all keys
  * HANDED_OVER  SETSLOT NODE on the target, then on the       WINDOWS_CLOSED
@@ -43,7 +41,6 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
         // OPEN
         LOOKING,
         COUNTING,
-        ENTRUSTING,
         MARKING_TARGET,
         MARKING_SOURCE,
         MOVING,
@@ -61,7 +58,6 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
     }
 
     private final Preflight preflight = new Preflight(this);
-    private final ServerSideBackoff backoff;
     private final boolean inherited;
     private final KeyMover mover;
     private final long expectedBytes;
@@ -87,14 +83,12 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             MigrationPort port,
             MigrationLimiter limiter,
             MigrationRates pace,
-            ServerSideBackoff backoff,
             long operation,
             SlotBatch batch,
             long bigKeyBytes,
             long expectedBytes,
             boolean inherited) {
         super(port, limiter, pace, operation, batch, firstStep(batch));
-        this.backoff = backoff;
         this.mover = new KeyMover(this, bigKeyBytes, this::onSourceDrained, this::onMoveInterrupted);
         this.expectedBytes = expectedBytes;
         this.inherited = inherited;
@@ -181,15 +175,6 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
                 targetMayHoldKeys = true;
                 setSlotState(from, SlotStateChange.Kind.MIGRATING, target, Step.MOVING);
             }
-            case ENTRUSTING -> {
-                // Wait for the route first: in the ATOMIC state neither shard can fail over until the nodes have
-                // reported the owner.
-                if (!hasCurrentReplicaOrNone(to)) {
-                    port.propose(new BatchCopyStarted(operation(), batch().number()));
-                } else if (mayMove && limiter.tryReserve(batch().number(), source, target)) {
-                    port.propose(new AtomicMigrationStarted(operation(), batch().number()));
-                }
-            }
             case MOVING -> {
                 if (mayMove && !preflight.isPassed()) {
                     preflight.checkKeyByKey(from, to);
@@ -197,7 +182,11 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
                     mover.moveKeys(from, to);
                 }
             }
-            case DRAINED -> port.propose(new BatchHandedOver(operation(), batch().number(), movedKeys, movedBytes));
+            case DRAINED -> {
+                if (preflight.isAborting() || saveTarget(to)) {
+                    port.propose(new BatchHandedOver(operation(), batch().number(), movedKeys, movedBytes));
+                }
+            }
             default -> throw new IllegalStateException(step + " in " + batch());
         }
     }
@@ -213,7 +202,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
     /** Refreshes the source's state. The open slots in its last heartbeat may predate a previous leader's commands. */
     private void refreshSource(Shard from, Shard to) {
         if (!preflight.isPassed() && !mayHaveBegun(from)) {
-            preflight.checkWholeSlots(from, to, backoff.mayTry() && !limiter.isThrottled());
+            preflight.checkBulkTransfer(from, to);
         } else if (checkServing(from)) {
             refreshReport(from, () -> step = Step.COUNTING);
         }
@@ -248,14 +237,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             if (empty && !mayHaveBegun(from) && !preflight.isPassed()) {
                 step = Step.LOOKING;
             } else if (empty && !mayHaveBegun(from)) {
-                if (MoveChecks.supportsServerSide(result)
-                        && backoff.mayTry()
-                        && !limiter.isThrottled()
-                        && hasCurrentReplicaOrNone(to)) {
-                    step = Step.ENTRUSTING;
-                } else {
-                    port.propose(new BatchCopyStarted(operation(), batch().number()));
-                }
+                port.propose(new BatchCopyStarted(operation(), batch().number()));
             } else if (mustAskAboutStrayKeys(from)) {
                 MoveProblem problem = MoveProblem.MOVED_BY_HAND;
                 String text = "shard " + to.id() + " holds stray keys of slots "
@@ -273,17 +255,6 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
     /** Returns whether the operator must explain keys on the target that no known migration has put there. */
     private boolean mustAskAboutStrayKeys(Shard from) {
         return ConfirmedMoves.isProtected(port, from) && !inherited && !mayHaveBegun(from) && !preflight.isAborting();
-    }
-
-    /**
-     * Returns whether the shard has a replica that keeps up, or no replicas at all. A server-side migration requires
-     * that, because only bulk transfer waits for a replica.
-     *
-     * <p>Also, a partitioned former primary deletes its keys when it learns that its successor owns more slots than it
-     * had. Those keys may be the last copy if the successor has died too.
-     */
-    private boolean hasCurrentReplicaOrNone(Shard shard) {
-        return shard.replicas().isEmpty() || port.hasReplicaKeepingUp(shard.primary());
     }
 
     /**

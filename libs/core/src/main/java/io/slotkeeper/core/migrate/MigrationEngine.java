@@ -10,7 +10,6 @@ import java.util.Optional;
  * engine          states of the batch               implementation
  * bulk transfer   COPYING, DISCARDING; SWITCHED     {@link BulkCopyEngine}; {@link CutoverEngine}
  * key by key      OPEN, HANDED_OVER, TAKING_BACK    {@link KeyByKeyEngine}
- * server-side     ATOMIC                            {@link ServerSideEngine}
  * </pre>
  *
  * <p>An engine holds only soft state. A new leader starts at the first step of the batch's state, so every command must be repeatable.

@@ -8,9 +8,11 @@ import io.slotkeeper.core.operation.OperationState;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.protocol.MoveLimits;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -35,6 +37,8 @@ final class MigrationLimiter {
     private final MigrationOptions options;
     /** The reserved routes, by batch number. */
     private final Map<Integer, Route> routes = new TreeMap<>();
+    /** The batches with a route that only wait for their target to save. */
+    private final Set<Integer> yielded = new HashSet<>();
     /** By target, the batch that is in its cutover. */
     private final Map<NodeId, Integer> cutovers = new HashMap<>();
 
@@ -90,8 +94,8 @@ final class MigrationLimiter {
         if (route.equals(routes.get(batch))) {
             return true;
         }
-        long receiving = routes.values().stream()
-                .filter(other -> other.target.equals(target))
+        long receiving = routes.entrySet().stream()
+                .filter(other -> other.getValue().target.equals(target) && !yielded.contains(other.getKey()))
                 .count();
         boolean free = routes.size() < options.sources()
                 && receiving < options.sourcesPerTarget()
@@ -111,9 +115,15 @@ final class MigrationLimiter {
         routes.put(batch, new Route(source, target));
     }
 
+    /** Lets another source send to the batch's target. The batch keeps its route. */
+    void yieldTarget(int batch) {
+        yielded.add(batch);
+    }
+
     /** Releases everything that the batch has reserved. */
     void release(int batch) {
         routes.remove(batch);
+        yielded.remove(batch);
         queued.values().remove(batch);
         endCutover(batch);
         cleanups.values().removeIf(cleanup -> cleanup.batch() == batch);

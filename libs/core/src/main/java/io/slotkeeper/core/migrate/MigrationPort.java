@@ -68,6 +68,12 @@ public interface MigrationPort {
     /** Returns whether a replica has acknowledged this primary's stream within the last second or two. */
     boolean hasReplicaKeepingUp(Node node);
 
+    /** Returns whether the operator has declared that the shard's data may be lost. */
+    boolean isCache(String shard);
+
+    /** Returns whether the shard's primary has loaded keys of other shards from disk, which a repair has yet to delete. */
+    boolean hasLeftoverKeys(Shard shard);
+
     /** Returns whether every shard with a promotable replica gets an in-sync set. */
     boolean confirmsWrites();
 

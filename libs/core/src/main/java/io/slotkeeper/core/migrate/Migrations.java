@@ -136,6 +136,16 @@ public final class Migrations implements MigrationPort {
     }
 
     @Override
+    public boolean isCache(String shard) {
+        return context.options().policies().disposableData().includes(shard);
+    }
+
+    @Override
+    public boolean hasLeftoverKeys(Shard shard) {
+        return !context.leftoverKeysAt(shard.id()).isEmpty();
+    }
+
+    @Override
     public boolean confirmsWrites() {
         return context.options().policies().writeSafety() == WriteSafety.CONFIRMED;
     }

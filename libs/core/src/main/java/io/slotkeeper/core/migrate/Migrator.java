@@ -43,7 +43,7 @@ public final class Migrator implements ActiveMigrations {
     private MigrationRates rates;
     private SlotSizeEstimator estimator;
     private BatchOpener opener;
-    private ServerSideBackoff backoff;
+    private FinalSaves finalSaves;
     private long operationId;
     private boolean reconciling;
     private boolean reconcileAgain;
@@ -63,7 +63,7 @@ public final class Migrator implements ActiveMigrations {
         rates = new MigrationRates();
         estimator = new SlotSizeEstimator(port, options, rates);
         opener = new BatchOpener(port, options, estimator, lifecycle);
-        backoff = new ServerSideBackoff(port, options);
+        finalSaves = new FinalSaves(port);
         operationId = 0;
     }
 
@@ -135,12 +135,12 @@ public final class Migrator implements ActiveMigrations {
                     return;
                 }
                 opener.openMore(operation);
-                lifecycle.endWhenFinished(operation, OperationState.DONE, "OPERATION_DONE");
+                endWhenSaved(operation, OperationState.DONE, "OPERATION_DONE");
             }
             case ABORTING -> {
                 opener.resetWait();
                 rollBackWherePossible(operation);
-                lifecycle.endWhenFinished(operation, OperationState.ABORTED, "OPERATION_ABORTED");
+                endWhenSaved(operation, OperationState.ABORTED, "OPERATION_ABORTED");
             }
             case PAUSED -> {
                 opener.resetWait();
@@ -150,6 +150,12 @@ public final class Migrator implements ActiveMigrations {
                 }
             }
             case QUEUED, DONE, ABORTED -> {}
+        }
+    }
+
+    private void endWhenSaved(Operation operation, OperationState state, String code) {
+        if (operation.journal().isFinished() && finalSaves.advance(operation)) {
+            lifecycle.endWhenFinished(operation, state, code);
         }
     }
 
@@ -188,15 +194,13 @@ public final class Migrator implements ActiveMigrations {
 
     private MigrationEngine newEngine(Operation operation, SlotBatch batch, boolean inherited) {
         return switch (batch.state()) {
-            case ATOMIC -> new ServerSideEngine(port, limiter, rates, backoff, operation.id(), batch);
-            case COPYING, DISCARDING -> new BulkCopyEngine(port, limiter, rates, operation.id(), batch);
+            case COPYING, DISCARDING, ATOMIC -> new BulkCopyEngine(port, limiter, rates, operation.id(), batch);
             case SWITCHED -> new CutoverEngine(port, limiter, rates, operation.id(), batch);
             case OPEN, HANDED_OVER, TAKING_BACK ->
                 new KeyByKeyEngine(
                         port,
                         limiter,
                         rates,
-                        backoff,
                         operation.id(),
                         batch,
                         bigKeyBytes(operation, batch, inherited),
@@ -316,7 +320,7 @@ public final class Migrator implements ActiveMigrations {
     public Optional<String> waitReason() {
         return Stream.concat(
                         engines.values().stream().map(MigrationEngine::waitReason),
-                        Stream.of(estimator.waitReason(), opener.waitReason()))
+                        Stream.of(estimator.waitReason(), opener.waitReason(), finalSaves.waitReason()))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .or(() -> port.state().operations().current().flatMap(this::movedExternally));

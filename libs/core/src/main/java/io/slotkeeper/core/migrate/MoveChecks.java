@@ -4,7 +4,8 @@ import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.MoveObstacle;
 import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveProblem;
-import io.slotkeeper.core.protocol.SlotCommand;
+import io.slotkeeper.core.protocol.Persistence;
+import io.slotkeeper.core.protocol.SlotCommand.CopySlots.Evictions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -42,9 +43,26 @@ final class MoveChecks {
                 refused(MoveProblem.TARGET_REFUSES, move.to(), target, MigrationTraits.TARGET_COMMANDS).stream());
     }
 
-    /** Returns whether a primary's reply says that it supports server-side migration. */
-    static boolean supportsServerSide(MigrationPort.Result report) {
-        return report.stats().getOrDefault(SlotCommand.CountKeys.ATOMIC, 0L) == 1;
+    /** Checks that the keys are as durable on the target as on the source, unless the source is a cache. */
+    static Stream<MoveObstacle> durabilityObstacles(
+            MigrationPort port, SlotMove move, Optional<MigrationTraits> source, Optional<MigrationTraits> target) {
+        Optional<Persistence> from = source.flatMap(MigrationTraits::persistence);
+        Optional<Persistence> to = target.flatMap(MigrationTraits::persistence);
+        if (port.isCache(move.from())
+                || from.isEmpty()
+                || to.isEmpty()
+                || to.get().compareTo(from.get()) >= 0) {
+            return Stream.empty();
+        }
+        String text = "has " + to.get().description() + ", but shard " + move.from() + " has "
+                + from.get().description();
+        return obstacle(MoveProblem.TARGET_LESS_DURABLE, move.to(), text).stream();
+    }
+
+    /** Returns which nodes may evict keys. A target could evict the source's keys too, so both must be caches. */
+    static Optional<Evictions> allowedEvictions(MigrationPort port, SlotMove move) {
+        return Optional.of(port.isCache(move.to()) ? Evictions.SOURCE_AND_TARGET : Evictions.SOURCE)
+                .filter(allowed -> port.isCache(move.from()));
     }
 
     /** Returns the obstacles that the agents would hit while they copy keys or delete leftover keys. */

@@ -52,10 +52,9 @@ public final class PlanEstimator {
     /**
      * Queries all source and target shards in parallel.
      *
-     * @param mayBeAtomic whether server-side migration is enabled for servers that support it
      * @param callback receives the estimates exactly once, unless leadership is lost first
      */
-    public void estimate(OperationPlan plan, MoveSettings settings, boolean mayBeAtomic, Consumer<Estimates> callback) {
+    public void estimate(OperationPlan plan, MoveSettings settings, Consumer<Estimates> callback) {
         List<SlotMove> moves = plan.moves();
         List<String> shards = moves.stream()
                 .flatMap(move -> Stream.of(move.from(), move.to()))
@@ -71,7 +70,7 @@ public final class PlanEstimator {
                         moves.stream()
                                 .map(move -> memoryLeft(reports.get(move.to())))
                                 .toList(),
-                        new DryRunChecks(port, settings, mayBeAtomic, reports).obstacles(moves, slotStats)));
+                        new DryRunChecks(port, settings, reports).obstacles(moves, slotStats)));
             }
         };
         for (int i = 0; i < moves.size(); i++) {

@@ -12,7 +12,6 @@ import io.slotkeeper.core.slot.SlotSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -54,19 +53,14 @@ final class Preflight {
         passed = false;
     }
 
-    /** Queries both primaries before a bulk transfer or a server-side migration. */
-    void checkWholeSlots(Shard from, Shard to, boolean mayBeAtomic) {
-        check(
-                from,
-                to,
-                (source, target) -> !(mayBeAtomic
-                        && MoveChecks.supportsServerSide(source)
-                        && MoveChecks.supportsServerSide(target)));
+    /** Queries both primaries before a bulk transfer. */
+    void checkBulkTransfer(Shard from, Shard to) {
+        check(from, to, true);
     }
 
     /** Queries both primaries before a key-by-key migration. */
     void checkKeyByKey(Shard from, Shard to) {
-        check(from, to, (source, target) -> false);
+        check(from, to, false);
     }
 
     /**
@@ -75,7 +69,10 @@ final class Preflight {
      */
     boolean checkMemory(MigrationPort.Result reply, Shard to, long expectedBytes) {
         OptionalLong left = PlanEstimator.memoryLeft(reply);
-        if (left.isEmpty() || left.getAsLong() >= expectedBytes) {
+        boolean mayEvict = MoveChecks.allowedEvictions(
+                        engine.port, engine.batch().move())
+                .equals(Optional.of(SlotCommand.CopySlots.Evictions.SOURCE_AND_TARGET));
+        if (mayEvict || left.isEmpty() || left.getAsLong() >= expectedBytes) {
             return true;
         }
         MoveProblem problem = MoveProblem.TARGET_OUT_OF_MEMORY;
@@ -86,7 +83,7 @@ final class Preflight {
         return false;
     }
 
-    private void check(Shard from, Shard to, BiPredicate<MigrationPort.Result, MigrationPort.Result> isCopied) {
+    private void check(Shard from, Shard to, boolean copied) {
         SlotMove move = engine.batch().move();
         query(
                 from,
@@ -95,8 +92,10 @@ final class Preflight {
                     Optional<MigrationTraits> target = MigrationTraits.of(second.stats());
                     evaluate(Stream.concat(
                                     MoveChecks.indexObstacles(move, source, target),
-                                    isCopied.test(first, second)
-                                            ? MoveChecks.commandObstacles(move, source, target)
+                                    copied
+                                            ? Stream.concat(
+                                                    MoveChecks.commandObstacles(move, source, target),
+                                                    MoveChecks.durabilityObstacles(engine.port, move, source, target))
                                             : Stream.empty())
                             .toList());
                 }));

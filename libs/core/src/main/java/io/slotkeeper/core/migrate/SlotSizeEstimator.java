@@ -31,10 +31,18 @@ final class SlotSizeEstimator {
     private static final long MAX_KEYS = 50_000;
     private static final long MIN_KEYS = 500;
 
+    /** A target with persistence saves once for each batch, so the slots from one source are split into no more parts than this. */
+    private static final int MAX_SAVED_BATCHES = 4;
+
     private final MigrationPort port;
     private final MigrationOptions options;
     private final MigrationRates rates;
     private final Map<String, Scan> scans = new HashMap<>();
+    /** By target shard, the query for its persistence. */
+    private final Map<String, ShardSave> targets = new HashMap<>();
+    /** By pair of shards, how many slots were pending at the first batch. */
+    private final Map<String, Integer> totalSlots = new HashMap<>();
+
     private SlotSet big = SlotSet.empty();
     private long biggestBytes;
     /** How many slots one command scans. The number shrinks when a scan times out. */
@@ -93,11 +101,17 @@ final class SlotSizeEstimator {
     SlotSet nextBatch(SlotMove waiting, MoveSettings settings) {
         SlotSet left = waiting.slots().minus(big);
         String pair = pair(waiting);
+        int total = totalSlots.merge(pair, waiting.slots().size(), Math::max);
+        Optional<Boolean> saves = savesEachBatch(waiting.to());
         Scan known = scans.get(pair);
         if (known != null && known.completed()) {
+            if (saves.isEmpty()) {
+                return SlotSet.empty();
+            }
             SlotSet usable = known.slots().intersect(left);
             if (!usable.isEmpty()) {
-                return first(usable, batchSize(waiting.from(), known.keysPerSlot(), settings));
+                int size = batchSize(waiting.from(), known.keysPerSlot(), settings);
+                return first(usable, saves.get() ? Math.max(size, total / MAX_SAVED_BATCHES + 1) : size);
             }
             scans.remove(pair);
             known = null;
@@ -107,6 +121,12 @@ final class SlotSizeEstimator {
             startScan(pair, waiting, first(left, slotsPerScan), settings.bigKeyBytes());
         }
         return SlotSet.empty();
+    }
+
+    /** Returns whether a target has persistence; empty while its nodes are being asked. */
+    Optional<Boolean> savesEachBatch(String target) {
+        return targets.computeIfAbsent(target, id -> new ShardSave(port))
+                .isNeeded(port.state().map().shard(target).orElseThrow());
     }
 
     private void startScan(String pair, SlotMove move, SlotSet slots, long bigKeyBytes) {

@@ -30,15 +30,14 @@ public final class OpenSlots {
     }
 
     /**
-     * Returns the migrating slots that concern a shard: those from or to the shard, and those of any atomic migration.
+     * Returns the migrating slots that concern a shard: those from or to the shard.
      * Their owner is not settled until the nodes have been queried or updated.
      */
     public static SlotSet underMigrationOf(ClusterState state, String shard) {
         return state.operations()
                 .batches()
-                .filter(batch -> batch.state() == SlotBatch.State.ATOMIC
-                        || batch.move().from().equals(shard)
-                        || batch.move().to().equals(shard))
+                .filter(batch ->
+                        batch.move().from().equals(shard) || batch.move().to().equals(shard))
                 .map(batch -> batch.move().slots())
                 .reduce(SlotSet.empty(), SlotSet::union);
     }
@@ -76,11 +75,6 @@ public final class OpenSlots {
             return Optional.empty();
         }
         String other = source ? move.to() : move.from();
-        if (batch.state() == SlotBatch.State.ATOMIC) {
-            // During an atomic migration, no replica is promoted until the nodes have reported which of them owns the
-            // slots.
-            return Optional.empty();
-        }
         if (source && batch.isOpen() && batch.state().isCopy()) {
             // During a bulk copy the source still has all keys, and redirects no clients.
             return Optional.empty();

@@ -134,7 +134,7 @@ public record MoveJournal(List<SlotMove> pending, List<SlotBatch> batches, int n
         return new MoveJournal(pending, others, nextBatch + 1, progress);
     }
 
-    /** Lets the servers move a batch themselves, by atomic slot migration. */
+    /** Sets the state {@link SlotBatch.State#ATOMIC}. */
     public MoveJournal startAtomic(int number) {
         return replace(number, w -> w.withState(SlotBatch.State.ATOMIC));
     }

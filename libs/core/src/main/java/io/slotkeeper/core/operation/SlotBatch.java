@@ -35,8 +35,8 @@ public record SlotBatch(int number, SlotMove move, State state) {
          */
         DISCARDING,
         /**
-         * The servers move the slots by atomic slot migration, and the target claims them when it has their keys.
-         * Neither primary is replaced until the target has reported the outcome.
+         * Stored by releases up to 0.4.0, which could leave the migration to the servers. Such a batch is rolled back. If the
+         * servers complete the migration, the slot map follows them.
          */
         ATOMIC;
 

@@ -11,15 +11,11 @@ import io.slotkeeper.core.protocol.MoveLimits;
  * @param sourcesPerTarget the maximum number of sources that send keys to one target at a time, 1 to 1000
  * @param sources the maximum number of sources that send keys at a time in the whole cluster, 1 to 1000
  * @param maxBlockMillis how long one batch of keys may block a node, 1 to 1000
- * @param atomic whether to use atomic slot migration on servers that support it
  */
 public record MigrationOptions(
-        int batchSlots, int batchesPerPair, int sourcesPerTarget, int sources, long maxBlockMillis, boolean atomic) {
-    /**
-     * The defaults: 1024 slots per batch, 3 batches per pair, 1 source per target, 16 sources in total, 20 ms, and no
-     * atomic migration.
-     */
-    public static final MigrationOptions DEFAULTS = new MigrationOptions(1024, 3, 1, 16, 20, false);
+        int batchSlots, int batchesPerPair, int sourcesPerTarget, int sources, long maxBlockMillis) {
+    /** The defaults: 1024 slots per batch, 3 batches per pair, 1 source per target, 16 sources in total, and 20 ms. */
+    public static final MigrationOptions DEFAULTS = new MigrationOptions(1024, 3, 1, 16, 20);
 
     public MigrationOptions {
         check("batchSlots", batchSlots, 1, 1024);

@@ -17,9 +17,14 @@ import java.util.stream.Collectors;
  * @param otherDatabases the node has keys in databases other than 0
  * @param refusedCommands the commands in {@link #SOURCE_COMMANDS} and {@link #TARGET_COMMANDS} that are known to be
  *     disabled or denied
+ * @param persistence empty if the agent does not report it
  */
 public record MigrationTraits(
-        Set<String> indexes, boolean indexesHidden, boolean otherDatabases, Set<String> refusedCommands) {
+        Set<String> indexes,
+        boolean indexesHidden,
+        boolean otherDatabases,
+        Set<String> refusedCommands,
+        Optional<Persistence> persistence) {
     /** The command that deletes the source's leftover keys after the slots have moved. */
     public static final String CLEANUP_COMMAND = "UNLINK";
 
@@ -51,6 +56,7 @@ public record MigrationTraits(
 
     private static final String INDEX = "index ";
     private static final String REFUSED = "refused ";
+    private static final String PERSISTENCE = "persistence ";
     private static final String HIDDEN = "indexesHidden";
     private static final String DATABASES = "otherDatabases";
 
@@ -64,6 +70,7 @@ public record MigrationTraits(
         Map<String, Long> stats = new TreeMap<>();
         indexes.forEach(name -> stats.put(INDEX + name, 1L));
         refusedCommands.forEach(name -> stats.put(REFUSED + name, 1L));
+        persistence.ifPresent(kind -> stats.put(PERSISTENCE + kind, 1L));
         stats.put(HIDDEN, indexesHidden ? 1L : 0L);
         stats.put(DATABASES, otherDatabases ? 1L : 0L);
         return stats;
@@ -76,7 +83,10 @@ public record MigrationTraits(
                         names(stats, INDEX),
                         hidden == 1,
                         stats.getOrDefault(DATABASES, 0L) == 1,
-                        names(stats, REFUSED)));
+                        names(stats, REFUSED),
+                        names(stats, PERSISTENCE).stream()
+                                .map(Persistence::valueOf)
+                                .findFirst()));
     }
 
     private static Set<String> names(Map<String, Long> stats, String prefix) {

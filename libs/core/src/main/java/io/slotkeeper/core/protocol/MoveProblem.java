@@ -10,6 +10,12 @@ import java.util.Optional;
 public enum MoveProblem {
     TARGET_OUT_OF_MEMORY(
             "free memory on the target, or raise maxmemory with `slotkeeper settings set`, then resume or abort the operation"),
+    SOURCE_OUT_OF_MEMORY(
+            "free memory on the source, raise maxmemory with `slotkeeper settings set`, or declare the shard a cache with --allow-data-loss; then resume the operation"),
+    TARGET_LESS_DURABLE("give the target the same persistence, then resume the operation"),
+    SAVE_FAILED("fix the cause that its log names, then resume the operation"),
+    COMPACTION_RULES(
+            "note the rules with TS.INFO, delete them with TS.DELETERULE, resume the operation, and create them again afterwards"),
     BUSY_KEY("delete the wrong copy of the key, then resume the operation"),
     TARGET_REFUSES("fix that error on the target, then resume the operation"),
     SOURCE_REFUSES("enable that command or grant it to the agents' user, then resume the operation"),
@@ -39,7 +45,12 @@ public enum MoveProblem {
 
     /** Returns an agent's error text without the code, followed by the remedy. */
     public String withRemedy(String text) {
-        return text.substring(name().length() + 2) + "; " + remedy + ".";
+        return details(text) + "; " + remedy + ".";
+    }
+
+    /** Returns an agent's error text without the code. */
+    public String details(String text) {
+        return text.substring(name().length() + 2);
     }
 
     /** Returns the error text that an agent sends: the code, followed by the details. */

@@ -7,7 +7,7 @@ import java.util.Map;
  *
  * @param moved the number of keys that the node has sent
  * @param bytes the memory usage of those keys, as far as it was measured
- * @param remaining the number of keys that remain in the slots. For copies, purges and atomic migrations it is only a flag:
+ * @param remaining the number of keys that remain in the slots. For copies and purges it is only a flag:
  *     1 if any keys remain, otherwise 0
  * @param blockedMicros the longest time for which one batch of keys blocked the node
  */

@@ -36,8 +36,8 @@ public sealed interface SlotCommand extends AgentCommand {
     /**
      * Counts the keys in slots, regardless of their owner, including keys that the server hides. Changes nothing.
      *
-     * <p>The reply carries the count as its offset and as the stat {@link #KEYS}. {@link #ATOMIC} shows whether the
-     * server supports {@link MigrateSlots}, and a {@link HistoryFork} gives the origin of its data.
+     * <p>The reply carries the count as its offset and as the stat {@link #KEYS}. A
+     * {@link HistoryFork} gives the origin of its data.
      *
      * @param slots the slots to count. With an empty set, the reply has only the other stats and the node's
      *     {@link MigrationTraits}. The slots must not be put into the IMPORTING or MIGRATING state during the command,
@@ -46,8 +46,6 @@ public sealed interface SlotCommand extends AgentCommand {
     record CountKeys(SlotSet slots) implements SlotCommand {
         /** Reply stat: the number of keys. */
         public static final String KEYS = "keys";
-        /** Reply stat: 1 if the server supports atomic slot migration, otherwise 0. */
-        public static final String ATOMIC = "atomic";
         /**
          * Reply stat: the bytes that the node can store before it evicts keys or rejects writes. Missing if the node
          * has no memory limit.
@@ -94,8 +92,15 @@ public sealed interface SlotCommand extends AgentCommand {
      * @param step the next step
      * @param replicas how many replicas of the target must receive the keys before the copy counts as complete
      * @param limits when to reply, and how many keys to copy until then
+     * @param evictions which nodes may evict keys for the copy; empty if neither may
      */
-    record CopySlots(SlotSet slots, Endpoint target, CopyStep step, int replicas, MoveLimits limits)
+    record CopySlots(
+            SlotSet slots,
+            Endpoint target,
+            CopyStep step,
+            int replicas,
+            MoveLimits limits,
+            @AddedField Optional<Evictions> evictions)
             implements SlotCommand {
         /**
          * How long writes stay paused for a {@link CutOverSlots}, beyond the time allowed for {@link CopyStep#FINISH}.
@@ -104,6 +109,15 @@ public sealed interface SlotCommand extends AgentCommand {
          */
         public static final long PAUSE_MILLIS = 1500;
 
+        /** Reply stat: present until the target has received every key that existed when the last slot was listed. */
+        public static final String FIRST_PASS = "firstPass";
+
+        /** The nodes that may evict keys, because their shards are caches. */
+        public enum Evictions {
+            SOURCE,
+            SOURCE_AND_TARGET
+        }
+
         /** Returns a copy whose time limit is at most that long. */
         public CopySlots within(long millis) {
             MoveLimits shorter = new MoveLimits(
@@ -111,7 +125,7 @@ public sealed interface SlotCommand extends AgentCommand {
                     Math.max(1, Math.min(millis, limits.maxMillis())),
                     limits.maxBlockMillis(),
                     limits.bigKeyBytes());
-            return new CopySlots(slots, target, step, replicas, shorter);
+            return new CopySlots(slots, target, step, replicas, shorter, evictions);
         }
     }
 
@@ -128,36 +142,13 @@ public sealed interface SlotCommand extends AgentCommand {
     record CutOverSlots(SlotSet slots, Endpoint target, boolean sourceOnly) implements SlotCommand {}
 
     /**
-     * Starts an atomic slot migration, in which the server itself moves whole slots with all their keys. The target
-     * claims the slots when the keys have arrived. The {@link MoveStats} in the reply report the number of keys and
-     * whether any remain, and the leader repeats the command until none remain.
+     * Makes sure that the node's current data is on its disk. The {@link MoveStats} in the reply report whether the save is
+     * still running, and the leader repeats the command until it is not.
      *
-     * <p>The leader sends the command to the source first. If the source replies with {@link #BY_TARGET}, later
-     * commands go to the target. A target cancels the migration if the command is not repeated within a second.
-     *
-     * @param slots at least one slot
-     * @param target the primary that receives the slots
-     * @param maxMillis how long to wait for completion before replying
+     * @param request identifies the save; a new value starts another one
+     * @param offset the replication offset that a replica must reach first
      */
-    record MigrateSlots(SlotSet slots, Endpoint target, long maxMillis) implements SlotCommand {
-        /** Reply stat: 1 if the target drives the migration on this kind of server, instead of the source. */
-        public static final String BY_TARGET = "byTarget";
-    }
-
-    /**
-     * Ends a migration that {@link MigrateSlots} started. After this command, a target no longer claims the slots. A
-     * source stops sending them, but cannot know what happened to slots that it has already sent. A replica changes
-     * nothing, and only reports its view.
-     *
-     * @param slots the slots of the migration
-     * @param source the source primary
-     * @param target the target primary
-     * @param refused the target has already run this command, so the source resumes the writes that wait for the target
-     */
-    record SettleSlots(SlotSet slots, NodeId source, NodeId target, boolean refused) implements SlotCommand {
-        /** Reply stat: 1 if the target owns the slots in this node's view, otherwise 0. */
-        public static final String TAKEN = "taken";
-    }
+    record SaveData(long request, long offset) implements SlotCommand {}
 
     /**
      * Restores keys that the owner of the slots has lost, from the leftover keys on this node. Existing keys on the

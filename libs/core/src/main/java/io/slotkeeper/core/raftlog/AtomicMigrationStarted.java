@@ -8,9 +8,7 @@ import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.stream.Stream;
 
 /**
- * Lets the servers move a batch themselves, by atomic slot migration. From this record on, the target may own the slots
- * at any moment. The primaries of both shards are therefore not replaced until the batch is handed over or falls back
- * to copying.
+ * Sets a batch to {@link SlotBatch.State#ATOMIC}. Only stored logs contain this record.
  *
  * @param operation the id of the operation
  * @param batch the batch number

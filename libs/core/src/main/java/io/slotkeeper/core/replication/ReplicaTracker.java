@@ -185,14 +185,13 @@ final class ReplicaTracker {
                 && (committed.get().isProvisional() || view.anyReplica(ObservedNode::awaitsFirstHeartbeat));
     }
 
-    /** A server-side migration from before the setting may complete by itself, without the target's replicas. */
+    /** A key-by-key migration completes without the target's replicas. */
     private boolean isMovingUnconfirmed(String shard) {
         return context.state()
                 .operations()
                 .batches()
                 .filter(batch -> batch.move().from().equals(shard))
-                .anyMatch(batch ->
-                        batch.state() == SlotBatch.State.ATOMIC || batch.state() == SlotBatch.State.HANDED_OVER);
+                .anyMatch(batch -> batch.state() == SlotBatch.State.HANDED_OVER);
     }
 
     /** Clients may still use the values of a set that has just ended, so a new one starts with 1. */

@@ -121,7 +121,6 @@ final class MemoryRebalances {
             estimator.estimate(
                     plan,
                     start.settings(),
-                    context.options().migration().atomic(),
                     estimates -> context.emit(new Effect.Answer(requestId, measured.dryRun(plan, balance, estimates))));
         } else if (plan.isEmpty()) {
             context.refuse(requestId, RefusalCode.NOTHING_TO_DO, nothingToDo(balance));

@@ -110,7 +110,6 @@ public final class OperationRequests {
             estimator.estimate(
                     plan,
                     start.settings(),
-                    context.options().migration().atomic(),
                     estimates -> context.emit(new Effect.Answer(
                             requestId,
                             new OperationResult.Planned(

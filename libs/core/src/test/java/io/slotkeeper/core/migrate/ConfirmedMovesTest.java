@@ -43,13 +43,10 @@ class ConfirmedMovesTest extends MigrationFixture {
     }
 
     @Test
-    void theCopyEndsWithTheTargetsAcksEvenIfTheServersCouldMigrateAtomically() {
-        port.atomic = true;
-
+    void theCopyEndsWithTheTargetsAcks() {
         runUntilDone();
 
         assertThat(finishes()).singleElement().asString().contains("replicas=2");
-        assertThat(port.trace).noneMatch(line -> line.contains("MigrateSlots"));
     }
 
     @Test
@@ -117,21 +114,6 @@ class ConfirmedMovesTest extends MigrationFixture {
         runUntilDone();
 
         assertThat(finishes()).hasSize(2).last().asString().contains("replicas=2");
-    }
-
-    @Test
-    void aServerSideMigrationEndsWhenTheModeIsSwitchedOn() {
-        port.atomic = true;
-        port.confirmed = false;
-        endInSyncSet("s1");
-        endInSyncSet("s2");
-        runUntil(() -> port.hasBatch(SlotBatch.State.ATOMIC));
-        inSync("s1", 2, 3);
-        inSync("s2", 5);
-
-        runUntilDone();
-
-        assertThat(finishes()).singleElement().asString().contains("replicas=2");
     }
 
     @Test

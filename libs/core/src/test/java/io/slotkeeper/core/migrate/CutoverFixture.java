@@ -25,7 +25,7 @@ import java.util.Random;
 
 /** Migrates ten slots from s1 to s2, and lets a test replace the leader or the target around the cutover. */
 abstract class CutoverFixture {
-    private static final MigrationOptions OPTIONS = new MigrationOptions(4, 2, 4, 16, 20, false);
+    private static final MigrationOptions OPTIONS = new MigrationOptions(4, 2, 4, 16, 20);
 
     final FakePort port = new FakePort(Samples.after(
             Samples.formed(),

@@ -18,31 +18,6 @@ final class FakeKeyTransfers {
         this.cluster = cluster;
     }
 
-    Result migrateSlots(NodeId id, SlotCommand.MigrateSlots command) {
-        if (cluster.refusal.isPresent()) {
-            return new Result(false, cluster.refusal.get(), Map.of());
-        }
-        boolean taken =
-                cluster.node(id).ownsAll(command.slots(), command.target().id());
-        boolean toTarget = id.equals(command.target().id());
-        if (!taken && cluster.byTarget && !toTarget) {
-            return new Result(true, "", Map.of(SlotCommand.MigrateSlots.BY_TARGET, 1L));
-        }
-        if (!taken && !cluster.byTarget && !cluster.node(id).ownsAll(command.slots(), id)) {
-            return new Result(false, "Slots are not served by this node.", Map.of());
-        }
-        if (!taken && !cluster.node(command.target().id()).importing.isEmpty()) {
-            return new Result(false, "Slots are being manually imported", Map.of());
-        }
-        if (!taken) {
-            cluster.atomicMigrations.put(command.slots(), command);
-        }
-        return new Result(
-                true,
-                "",
-                new MoveStats(FakeSlotNodes.KEYS_PER_SLOT * command.slots().size(), 0, taken ? 0 : 1, 0).toMap());
-    }
-
     Result copySlots(FakeSlots from, SlotCommand.CopySlots command) {
         FakeSlots to = cluster.node(command.target().id());
         from.finished = from.finished.minus(command.slots());

@@ -161,6 +161,16 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
     }
 
     @Override
+    public boolean isCache(String shard) {
+        return caches.contains(shard);
+    }
+
+    @Override
+    public boolean hasLeftoverKeys(Shard shard) {
+        return false;
+    }
+
+    @Override
     public boolean confirmsWrites() {
         return confirmed;
     }
@@ -300,9 +310,6 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
 
     /** Executes or loses one pending action. */
     void step(Random random, double lossProbability) {
-        if (!atomicMigrations.isEmpty() && random.nextInt(4) == 0) {
-            completeAtomicMigration();
-        }
         if (pending.isEmpty()) {
             nanos += 150_000_000;
             return;

@@ -10,6 +10,8 @@ import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.HistoryFork;
 import io.slotkeeper.core.protocol.KeysLeft;
 import io.slotkeeper.core.protocol.MigrationTraits;
+import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.protocol.SlotCommand;
@@ -18,7 +20,6 @@ import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.slot.SlotSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,17 +35,17 @@ class FakeSlotNodes {
     SlotSet bigSlots = SlotSet.empty();
     /** The nodes that do not respond. */
     final Set<NodeId> down = new HashSet<>();
-    /** Whether the servers support atomic slot migration. */
-    boolean atomic;
-    /** Whether the target drives an atomic migration. The source then only replies that the target must be asked. */
-    boolean byTarget;
-    /** The atomic migrations in progress. Each can complete at any time, whether or not it is polled. */
-    final Map<SlotSet, SlotCommand.MigrateSlots> atomicMigrations = new LinkedHashMap<>();
     /** The free memory of every node, in bytes. */
     Optional<Long> memoryLeft = Optional.empty();
 
     /** Whether the operator has started to migrate the slots manually. */
     boolean startedManually;
+
+    final Set<String> caches = new HashSet<>();
+    /** Whether saves keep running. */
+    boolean saving;
+
+    Optional<String> saveFailure = Optional.empty();
     /** The replication position of every target when it has received all keys. */
     static final ReplicationPosition COPIED = new ReplicationPosition(7, 4711);
 
@@ -124,11 +125,15 @@ class FakeSlotNodes {
                     .sum();
             Map<String, Long> stats = new TreeMap<>();
             stats.put(SlotCommand.CountKeys.KEYS, startedManually ? 1 : keys);
-            stats.put(SlotCommand.CountKeys.ATOMIC, atomic ? 1L : 0L);
             Optional.ofNullable(traits.get(id)).ifPresent(own -> stats.putAll(own.toMap()));
             fork.ifPresent(last -> stats.putAll(last.toMap()));
             memoryLeft.ifPresent(bytes -> stats.put(SlotCommand.CountKeys.MEMORY_LEFT, bytes));
             return new Result(true, "", stats);
+        }
+        if (command instanceof SlotCommand.SaveData) {
+            return saveFailure
+                    .map(text -> new Result(false, MoveProblem.SAVE_FAILED.message(text), Map.of()))
+                    .orElse(new Result(true, "", new MoveStats(0, 0, saving ? 1 : 0, 0).toMap()));
         }
         if (command instanceof SlotCommand.CopySlots copy) {
             return transfers.copySlots(nodes.get(id), copy);
@@ -149,20 +154,6 @@ class FakeSlotNodes {
         if (command instanceof SlotCommand.PurgeSlots purge) {
             return node(id).purge(id, purge);
         }
-        if (command instanceof SlotCommand.MigrateSlots migrate) {
-            return transfers.migrateSlots(id, migrate);
-        }
-        if (command instanceof SlotCommand.SettleSlots settle) {
-            if (id.equals(settle.source()) || id.equals(settle.target())) {
-                atomicMigrations.remove(settle.slots());
-            }
-            if (id.equals(settle.target()) && !nodes.get(id).ownsAll(settle.slots(), id)) {
-                // A server starts no atomic import while one of its slots is in the IMPORTING state.
-                nodes.get(id).importing.put(settle.slots().first(), settle.source());
-            }
-            long taken = nodes.get(id).ownsAll(settle.slots(), settle.target()) ? 1 : 0;
-            return new Result(true, "", Map.of(SlotCommand.SettleSlots.TAKEN, taken));
-        }
         return transfers.moveKeys(id, (SlotCommand.MoveKeys) command);
     }
 
@@ -177,27 +168,8 @@ class FakeSlotNodes {
                 .forEach(slots -> node.finished = node.finished.union(slots));
     }
 
-    /** Completes one atomic migration. All nodes learn the new owner, but the slot map does not change. */
-    void completeAtomicMigration() {
-        SlotCommand.MigrateSlots done =
-                atomicMigrations.remove(atomicMigrations.keySet().iterator().next());
-        NodeId to = done.target().id();
-        done.slots().stream().forEach(slot -> {
-            FakeSlots from = nodes.get(nodes.get(to).owners.get(slot));
-            nodes.get(to).keys.put(slot, from.keys.remove(slot));
-            nodes.get(to).writes.put(slot, from.writes.getOrDefault(slot, 0L));
-            nodes.values().forEach(node -> node.owners.put(slot, to));
-        });
-    }
-
-    /** Crashes a primary, which also cancels its atomic migrations. */
     void crash(NodeId id) {
         down.add(id);
-        atomicMigrations
-                .values()
-                .removeIf(command -> command.target().id().equals(id)
-                        || command.slots().stream()
-                                .anyMatch(slot -> id.equals(nodes.get(id).owners.get(slot))));
     }
 
     /**

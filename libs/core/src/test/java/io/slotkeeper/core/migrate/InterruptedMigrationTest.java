@@ -29,8 +29,6 @@ class InterruptedMigrationTest extends MigrationFixture {
         checkProperty(200, input -> {
             long seed = input.draw("seed", longs());
             boolean startedManually = input.draw("startedManually", booleans());
-            boolean atomic = input.draw("atomic", booleans());
-            port.atomic = atomic;
             port.startedManually = startedManually;
             Random random = new Random(seed);
             int abortAt = random.nextInt(60);

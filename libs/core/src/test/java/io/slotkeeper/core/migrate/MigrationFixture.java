@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -33,7 +34,7 @@ import java.util.stream.Collectors;
  */
 abstract class MigrationFixture {
     static final String SLOTS = "0-9";
-    static final MigrationOptions OPTIONS = new MigrationOptions(4, 2, 4, 16, 20, true);
+    static final MigrationOptions OPTIONS = new MigrationOptions(4, 2, 4, 16, 20);
 
     FakePort port = new FakePort(started(Samples.formed()));
     Migrator migrator = new Migrator(port, OPTIONS);
@@ -62,6 +63,18 @@ abstract class MigrationFixture {
             migrator.reconcile();
             port.step(random, lossProbability);
             checkInvariants();
+        }
+    }
+
+    /** Runs until the condition is false, which it must become. Commands that were just sent are still pending then. */
+    void runWhile(Random random, BooleanSupplier condition) {
+        migrator.reconcile();
+        for (int steps = 0; condition.getAsBoolean(); steps++) {
+            assertThat(steps).as("the number of steps").isLessThan(5000);
+            port.step(random, 0);
+            if (condition.getAsBoolean()) {
+                migrator.reconcile();
+            }
         }
     }
 

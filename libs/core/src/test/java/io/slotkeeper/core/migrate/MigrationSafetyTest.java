@@ -35,7 +35,7 @@ class MigrationSafetyTest {
                     MoveSettings.DEFAULTS,
                     AT)));
 
-    private final Migrator migrator = new Migrator(port, new MigrationOptions(4, 2, 4, 16, 20, false));
+    private final Migrator migrator = new Migrator(port, new MigrationOptions(4, 2, 4, 16, 20));
     private final Random random = new Random(1);
 
     private void runSteps(int steps) {

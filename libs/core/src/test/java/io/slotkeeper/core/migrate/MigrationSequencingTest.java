@@ -42,7 +42,7 @@ class MigrationSequencingTest extends MigrationFixture {
      * were in the IMPORTING state together.
      */
     private int maxImportingBatches(long seed) {
-        migrator = new Migrator(port, new MigrationOptions(1, 10, 4, 16, 20, false));
+        migrator = new Migrator(port, new MigrationOptions(1, 10, 4, 16, 20));
         Random random = new Random(seed);
         int most = 0;
         for (int i = 0; i < 5000 && operation().isLive(); i++) {

@@ -9,13 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.observation.OpenSlots;
-import io.slotkeeper.core.operation.OperationState;
-import io.slotkeeper.core.operation.OperationStatus;
 import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.raftlog.ElectionAborted;
 import io.slotkeeper.core.raftlog.ElectionKind;
-import io.slotkeeper.core.raftlog.OperationChanged;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
 import io.slotkeeper.core.raftlog.PrimaryElected;
 import io.slotkeeper.core.slot.SlotSet;
@@ -31,10 +28,8 @@ class MigratorFaultsTest extends MigrationFixture {
     void aTargetThatDroppedItsImportingStatesGetsThemAgain() {
         port.startedManually = true;
         Random random = new Random(1);
-        while (port.pending.stream().noneMatch(command -> command.description().contains("MoveKeys"))) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
+        runWhile(random, () -> port.pending.stream()
+                .noneMatch(command -> command.description().contains("MoveKeys")));
         port.node(4).importing.clear();
 
         run(2, 0);
@@ -42,98 +37,11 @@ class MigratorFaultsTest extends MigrationFixture {
         checkMoved();
     }
 
-    /** The target may already own the slots, so the source's replica must not claim them. */
-    @Test
-    void noFailoverStartsBeforeTheSlotOwnerIsKnown() {
-        port.atomic = true;
-        Random random = new Random(4);
-        while (!port.hasBatch(SlotBatch.State.ATOMIC)) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
-        Shard source = port.state.map().shard("s1").orElseThrow();
-        PrimaryElected election = new PrimaryElected(
-                new Election(
-                        "s1",
-                        port.state.nextElectionEpoch(source),
-                        ElectionKind.FAILOVER,
-                        source.replicas().get(0).id(),
-                        source.primary().id(),
-                        "PRIMARY_CRASHED",
-                        0,
-                        AT),
-                source.epoch(),
-                "Because.");
-        assertThat(election.applyTo(port.state).rejection()).isPresent();
-        port.crash(id(1));
-        while (port.hasBatch(SlotBatch.State.ATOMIC)) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
-        assertThat(election.applyTo(port.state).rejection()).isEmpty();
-    }
-
-    /** The primaries may continue the migration without their replicas learning of it. */
-    @Test
-    void theSlotOwnerIsNotGuessedWhileBothPrimariesAreUnreachable() {
-        port.atomic = true;
-        Random random = new Random(4);
-        while (!port.hasBatch(SlotBatch.State.ATOMIC)) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
-        port.silent.addAll(List.of(id(1), id(4)));
-        port.down.addAll(port.silent);
-        for (int i = 0; i < 500; i++) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
-        assertThat(port.hasBatch(SlotBatch.State.ATOMIC)).isTrue();
-        assertThat(migrator.waitReason())
-                .hasValueSatisfying(text -> assertThat(text).contains("abort the operation"));
-        int wakeUps = port.wakeUps;
-        migrator.reconcile();
-        migrator.reconcile();
-        assertThat(port.wakeUps)
-                .as("wake-ups would multiply if each requested another")
-                .isLessThanOrEqualTo(wakeUps + 1);
-
-        port.apply(new OperationChanged(
-                1, OperationState.RUNNING, new OperationStatus(OperationState.ABORTING, "ABORT_REQUESTED", ""), AT));
-        for (int i = 0; i < 500 && port.hasBatch(SlotBatch.State.ATOMIC); i++) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
-        assertThat(port.hasBatch(SlotBatch.State.ATOMIC)).isFalse();
-    }
-
-    /** The source's shard cannot fail over while the owner of the slots is unknown. */
-    @Test
-    void anAtomicMigrationIsResolvedWhenItsTargetIsLost() {
-        port.atomic = true;
-        Random random = new Random(4);
-        while (port.atomicMigrations.isEmpty()) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
-        port.completeAtomicMigration();
-        loseShard("s2", "s1");
-        for (int i = 0; i < 500; i++) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
-
-        assertThat(port.state.operations().shardsInAtomicMigration()).isEmpty();
-    }
-
     /** An election that was aborted in the meantime has resumed writes, and the copy does not contain those writes. */
     @Test
     void theCopyRestartsAfterAnAbortedElection() {
         Random random = new Random(2);
-        while (pendingMatching("step=FINISH").isEmpty()) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
+        runWhile(random, () -> pendingMatching("step=FINISH").isEmpty());
         FakePort.Pending finish = pendingMatching("step=FINISH").get(0);
         assertThat(migrator.isInCutover("s1")).isTrue();
         Shard source = port.state.map().shard("s1").orElseThrow();
@@ -163,10 +71,7 @@ class MigratorFaultsTest extends MigrationFixture {
     @Test
     void theSourceReleasesItsSlotsWhileTheTargetIsDown() {
         Random random = new Random(7);
-        while (!port.hasBatch(SlotBatch.State.SWITCHED)) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
+        runWhile(random, () -> !port.hasBatch(SlotBatch.State.SWITCHED));
         SlotSet given = operation().journal().batches().stream()
                 .filter(w -> w.state() == SlotBatch.State.SWITCHED)
                 .findFirst()
@@ -223,10 +128,6 @@ class MigratorFaultsTest extends MigrationFixture {
         checkProperty(100, input -> {
             long seed = input.draw("seed", longs());
             boolean startedManually = input.draw("startedManually", booleans());
-            boolean atomic = input.draw("atomic", booleans());
-            boolean byTarget = input.draw("byTarget", booleans());
-            port.atomic = atomic;
-            port.byTarget = byTarget;
             port.startedManually = startedManually;
             run(seed, 0.3);
             checkMoved();
@@ -238,10 +139,6 @@ class MigratorFaultsTest extends MigrationFixture {
         checkProperty(100, input -> {
             long seed = input.draw("seed", longs());
             boolean startedManually = input.draw("startedManually", booleans());
-            boolean atomic = input.draw("atomic", booleans());
-            boolean byTarget = input.draw("byTarget", booleans());
-            port.atomic = atomic;
-            port.byTarget = byTarget;
             port.startedManually = startedManually;
             Random random = new Random(seed);
             for (int i = 0; i < 5000 && operation().isLive(); i++) {
@@ -262,10 +159,6 @@ class MigratorFaultsTest extends MigrationFixture {
         checkProperty(100, input -> {
             long seed = input.draw("seed", longs());
             boolean startedManually = input.draw("startedManually", booleans());
-            boolean atomic = input.draw("atomic", booleans());
-            boolean byTarget = input.draw("byTarget", booleans());
-            port.atomic = atomic;
-            port.byTarget = byTarget;
             port.startedManually = startedManually;
             Random random = new Random(seed);
             int left = 3;
@@ -287,8 +180,6 @@ class MigratorFaultsTest extends MigrationFixture {
     void noWriteIsLostByACopy() {
         checkProperty(100, input -> {
             long seed = input.draw("seed", longs());
-            boolean atomic = input.draw("atomic", booleans());
-            port.atomic = atomic;
             Random random = new Random(seed);
             long written = 0;
             for (int i = 0; i < 5000 && operation().isLive(); i++) {

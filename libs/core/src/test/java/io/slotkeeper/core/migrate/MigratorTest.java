@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.operation.BigKeyPolicy;
 import io.slotkeeper.core.operation.MovePlans;
 import io.slotkeeper.core.operation.MoveSettings;
@@ -17,7 +18,9 @@ import io.slotkeeper.core.operation.SlotBatch;
 import io.slotkeeper.core.options.MigrationOptions;
 import io.slotkeeper.core.plan.Spread;
 import io.slotkeeper.core.protocol.MoveProblem;
+import io.slotkeeper.core.raftlog.AtomicMigrationStarted;
 import io.slotkeeper.core.raftlog.BatchCopyStarted;
+import io.slotkeeper.core.raftlog.BatchesOpened;
 import io.slotkeeper.core.raftlog.OperationChanged;
 import io.slotkeeper.core.raftlog.OperationStarted;
 import io.slotkeeper.core.raftlog.OperationThrottled;
@@ -38,50 +41,13 @@ class MigratorTest extends MigrationFixture {
     }
 
     @Test
-    void usesAtomicMigrationWhereSupported() {
-        port.atomic = true;
+    void aStoredAtomicBatchIsRolledBackAndCopied() {
+        port.apply(new BatchesOpened(1, 1, List.of(new SlotMove(SlotSet.parse("0-3"), "s1", "s2"))));
+        port.apply(new AtomicMigrationStarted(1, 1));
+
         run(1, 0);
-        checkMoved();
-        assertThat(port.trace).anyMatch(line -> line.contains("MigrateSlots"));
-        assertThat(port.trace).noneMatch(line -> line.contains("CopySlots"));
-    }
 
-    /** Redis 8.4 works this way. */
-    @Test
-    void usesAtomicMigrationThatTheTargetDrives() {
-        port.atomic = true;
-        port.byTarget = true;
-        run(1, 0);
         checkMoved();
-        String target = port.state.map().shard("s2").orElseThrow().primary().agent();
-        assertThat(port.trace).anyMatch(line -> line.startsWith(target + " MigrateSlots"));
-        assertThat(port.trace).noneMatch(line -> line.contains("CopySlots"));
-    }
-
-    /**
-     * Slots that the server refuses to migrate atomically are copied instead. The atomic migration is not retried
-     * immediately.
-     */
-    @Test
-    void aRefusedAtomicMigrationFallsBackToCopying() {
-        port.atomic = true;
-        port.refusal = Optional.of("Slots are not served by this node.");
-        Random random = new Random(1);
-        while (!port.hasBatch(SlotBatch.State.COPYING)) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
-        port.refusal = Optional.empty();
-        int attempts = atomicMigrationCount();
-        run(2, 0);
-        checkMoved();
-        assertThat(atomicMigrationCount()).isEqualTo(attempts);
-    }
-
-    private int atomicMigrationCount() {
-        return (int) port.trace.stream()
-                .filter(line -> line.startsWith("AtomicMigrationStarted"))
-                .count();
     }
 
     /**
@@ -91,10 +57,7 @@ class MigratorTest extends MigrationFixture {
     @Test
     void aRestartedCopyWaitsForPendingCommands() {
         Random random = new Random(2);
-        while (pendingMatching("PurgeSlots").isEmpty()) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
+        runWhile(random, () -> pendingMatching("PurgeSlots").isEmpty());
         FakePort.Pending purge = pendingMatching("PurgeSlots").get(0);
         SlotBatch copying = operation().journal().batches().stream()
                 .filter(w -> purge.description().contains("slots=" + w.move().slots() + ","))
@@ -116,10 +79,7 @@ class MigratorTest extends MigrationFixture {
     @Test
     void aProblemDuringAPauseIsReportedAndNotRetried() {
         Random random = new Random(3);
-        while (!port.hasBatch(SlotBatch.State.COPYING)) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
+        runWhile(random, () -> !port.hasBatch(SlotBatch.State.COPYING));
         port.refusal = Optional.of(MoveProblem.KEYS_CHANGE_TOO_FAST.message("keys change too fast"));
         change(OperationState.RUNNING, OperationState.PAUSED, "PAUSE_REQUESTED");
         for (int i = 0; i < 300; i++) {
@@ -134,16 +94,10 @@ class MigratorTest extends MigrationFixture {
     void aThrottledOperationPausesAtOnce() {
         port.apply(new OperationThrottled(1, 1, AT));
         Random random = new Random(3);
-        while (!port.hasBatch(SlotBatch.State.COPYING)) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
+        runWhile(random, () -> !port.hasBatch(SlotBatch.State.COPYING));
         change(OperationState.RUNNING, OperationState.PAUSED, "PAUSE_REQUESTED");
         long startNanos = port.nanos;
-        while (!operation().journal().batches().isEmpty()) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
+        runWhile(random, () -> !operation().journal().batches().isEmpty());
         assertThat(port.nanos - startNanos).isLessThan(2_000_000_000L);
         assertThat(operation().journal().pendingSlotCount()).isEqualTo(10);
     }
@@ -189,10 +143,7 @@ class MigratorTest extends MigrationFixture {
     @Test
     void aPauseCompletesTheOpenBatches() {
         Random random = new Random(5);
-        while (!port.hasBatch(SlotBatch.State.OPEN)) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
+        runWhile(random, () -> !port.hasBatch(SlotBatch.State.OPEN));
         port.apply(new OperationChanged(
                 1, OperationState.RUNNING, new OperationStatus(OperationState.PAUSED, "PAUSE_REQUESTED", ""), AT));
         for (int i = 0; i < 300; i++) {
@@ -222,10 +173,7 @@ class MigratorTest extends MigrationFixture {
             scan.lose().run();
             port.nanos += 300_000_000;
         }
-        while (!port.hasBatch(SlotBatch.State.OPEN)) {
-            migrator.reconcile();
-            port.step(random, 0);
-        }
+        runWhile(random, () -> !port.hasBatch(SlotBatch.State.OPEN));
         assertThat(operation().journal().batches().get(0).move().slots()).isEqualTo(SlotSet.parse("0-3"));
     }
 
@@ -270,7 +218,7 @@ class MigratorTest extends MigrationFixture {
         OperationPlan late = MovePlans.move(port.state.map(), SlotSet.parse("100-109"), "s2");
         port.apply(new OperationStarted(2, removal, MoveSettings.DEFAULTS, AT));
         port.apply(new OperationStarted(3, late, MoveSettings.DEFAULTS, AT));
-        migrator = new Migrator(port, new MigrationOptions(1024, 2, 4, 16, 20, false));
+        migrator = new Migrator(port, new MigrationOptions(1024, 2, 4, 16, 20));
         Random random = new Random(9);
         for (int i = 0;
                 i < 5000 && port.state.operations().find(3).orElseThrow().isLive();
@@ -294,7 +242,7 @@ class MigratorTest extends MigrationFixture {
         port.bigSlots = SlotSet.parse("16000");
         OperationPlan removal = MovePlans.spread(port.state.map(), OperationKind.REMOVE_SHARD, "s2", Spread.EVEN);
         port.apply(new OperationStarted(2, removal, new MoveSettings(0, 1024, BigKeyPolicy.SKIP), AT));
-        migrator = new Migrator(port, new MigrationOptions(1024, 2, 4, 16, 20, false));
+        migrator = new Migrator(port, new MigrationOptions(1024, 2, 4, 16, 20));
         Random random = new Random(10);
         for (int i = 0;
                 i < 5000 && port.state.operations().find(2).orElseThrow().isLive();

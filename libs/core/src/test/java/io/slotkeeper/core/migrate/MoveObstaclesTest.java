@@ -30,16 +30,15 @@ class MoveObstaclesTest extends MigrationFixture {
     private static final int TARGET = 4;
 
     @ParameterizedTest
-    @ValueSource(strings = {"copy", "atomic", "key by key"})
+    @ValueSource(strings = {"copy", "key by key"})
     void aMovePausesUntilTheTargetHasTheSearchIndexes(String method) {
-        port.atomic = method.equals("atomic");
         port.startedManually = method.equals("key by key");
         indexes(SOURCE, "books", "films", "users");
         indexes(TARGET, "films");
         run(1, 0);
         assertThat(operation().status().code()).isEqualTo("INDEXES_MISSING");
         assertThat(operation().status().text()).contains("shard s2 lacks search indexes of shard s1: books, users ");
-        assertThat(port.trace).noneMatch(line -> line.matches(".*(MoveKeys|CopySlots|MigrateSlots).*"));
+        assertThat(port.trace).noneMatch(line -> line.matches(".*(MoveKeys|CopySlots).*"));
 
         indexes(TARGET, "books", "films", "users");
         change(OperationState.PAUSED, OperationState.RUNNING, "RESUME_REQUESTED");
@@ -62,8 +61,9 @@ class MoveObstaclesTest extends MigrationFixture {
     @ParameterizedTest
     @CsvSource({"1, DUMP, SOURCE_REFUSES", "4, CLUSTER ADDSLOTS, TARGET_REFUSES"})
     void noCopyStartsIfARequiredCommandIsUnavailable(int node, String command, String code) {
-        port.traits.put(Samples.id(node), new MigrationTraits(Set.of(), false, false, Set.of(command)));
-        assertThat(dryRun(false)).singleElement().extracting(MoveObstacle::code).isEqualTo(code);
+        port.traits.put(
+                Samples.id(node), new MigrationTraits(Set.of(), false, false, Set.of(command), Optional.empty()));
+        assertThat(dryRun()).singleElement().extracting(MoveObstacle::code).isEqualTo(code);
         run(1, 0);
         assertThat(operation().status().code()).isEqualTo(code);
         assertThat(operation().status().text()).contains(command);
@@ -82,16 +82,11 @@ class MoveObstaclesTest extends MigrationFixture {
 
     @Test
     void aDryRunNamesIndexesAndOtherDatabases() {
-        assertThat(dryRun(false)).isEmpty();
-        port.traits.put(Samples.id(SOURCE), new MigrationTraits(Set.of("books"), false, true, Set.of()));
+        assertThat(dryRun()).isEmpty();
+        port.traits.put(
+                Samples.id(SOURCE), new MigrationTraits(Set.of("books"), false, true, Set.of(), Optional.empty()));
         indexes(TARGET);
-        assertThat(dryRun(true)).extracting(MoveObstacle::code).containsExactly("INDEXES_MISSING", "OTHER_DATABASES");
-        port.atomic = true;
-        assertThat(dryRun(true))
-                .as("atomic migration moves all databases")
-                .extracting(MoveObstacle::text)
-                .containsExactly(
-                        "The operation would pause (INDEXES_MISSING): shard s2 lacks search indexes of shard s1: books.");
+        assertThat(dryRun()).extracting(MoveObstacle::code).containsExactly("INDEXES_MISSING", "OTHER_DATABASES");
     }
 
     @Test
@@ -108,18 +103,17 @@ class MoveObstaclesTest extends MigrationFixture {
     }
 
     private void indexes(int node, String... names) {
-        port.traits.put(Samples.id(node), new MigrationTraits(Set.of(names), false, false, Set.of()));
+        port.traits.put(Samples.id(node), new MigrationTraits(Set.of(names), false, false, Set.of(), Optional.empty()));
     }
 
     /** Returns the obstacles of a dry run, encoded and decoded as a follower receives them from the leader. */
-    private List<MoveObstacle> dryRun(boolean mayBeAtomic) {
+    private List<MoveObstacle> dryRun() {
         OperationPlan plan = operation().plan();
         List<OperationResult> results = new ArrayList<>();
         new PlanEstimator(port)
                 .estimate(
                         plan,
                         MoveSettings.DEFAULTS,
-                        mayBeAtomic,
                         found -> results.add(new OperationResult.Planned(
                                 plan, found.slotStats(), found.memoryLeft(), found.obstacles())));
         while (!port.pending.isEmpty()) {

@@ -3,6 +3,7 @@ package io.slotkeeper.core.raftlog;
 import static io.slotkeeper.core.fixture.Samples.AT;
 import static io.slotkeeper.core.fixture.Samples.id;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.slotkeeper.core.codec.MalformedEncodingException;
@@ -322,13 +323,28 @@ class GoldenFilesTest {
                 entry.stats());
     }
 
+    /** A leader of release 0.4.0 sends these only to agents that offer them. */
+    static Stream<String> removedCommands() {
+        return Stream.of("AgentCommand-MigrateSlots", "AgentCommand-SettleSlots");
+    }
+
+    @ParameterizedTest
+    @MethodSource("removedCommands")
+    void removedCommandsAreRefused(String name) throws IOException {
+        byte[] bytes = Files.readAllBytes(GOLDEN.resolve(name + SUFFIX));
+
+        assertThatThrownBy(() -> GuardedCommand.decode(bytes)).isInstanceOf(MalformedEncodingException.class);
+    }
+
     @Test
     void everyGoldenFileHasASample() throws IOException {
         try (Stream<Path> files = Files.list(GOLDEN)) {
             assertThat(files.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrderElementsOf(Stream.concat(all().map(Golden::file), Stream.of("Heartbeat"))
-                            .map(name -> name + SUFFIX)
-                            .toList());
+                    .containsExactlyInAnyOrderElementsOf(
+                            Stream.of(all().map(Golden::file), Stream.of("Heartbeat"), removedCommands())
+                                    .flatMap(Function.identity())
+                                    .map(name -> name + SUFFIX)
+                                    .toList());
         }
     }
 

@@ -11,6 +11,7 @@ import io.slotkeeper.core.protocol.CommandReply.Result;
 import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.Guard;
 import io.slotkeeper.core.protocol.GuardedCommand;
+import io.slotkeeper.core.protocol.MigrationTraits;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.ObservedWrites;
@@ -19,7 +20,6 @@ import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ResumePoint;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.protocol.SyncGuard;
-import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.redis.ClusterCommandEffects;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.FakeRedisCluster;
@@ -27,6 +27,7 @@ import io.slotkeeper.simulation.redis.StandaloneCommandEffects;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Executes the commands for one process of a {@link FakeAgent}, if the product's checks allow them. */
@@ -133,8 +134,14 @@ final class FakeExecutor {
     private Map<String, Long> stats(AgentCommand command) {
         return switch (command.type()) {
             case COPY_SLOTS -> copy.stats(command);
-            case MOVE_KEYS, PURGE_SLOTS, RESTORE_KEYS, MIGRATE_SLOTS -> new MoveStats(0, 0, 0, 0).toMap();
-            case COUNT_KEYS -> Map.of(SlotCommand.CountKeys.KEYS, 0L, SlotCommand.CountKeys.ATOMIC, 1L);
+            case MOVE_KEYS, PURGE_SLOTS, RESTORE_KEYS, SAVE_DATA -> new MoveStats(0, 0, 0, 0).toMap();
+            case COUNT_KEYS -> {
+                Map<String, Long> stats = new MigrationTraits(
+                                Set.of(), false, false, Set.of(), Optional.of(redis.reportedPersistence()))
+                        .toMap();
+                stats.put(SlotCommand.CountKeys.KEYS, 0L);
+                yield stats;
+            }
             case REPORT ->
                 agent.reportsReplication() && agent.connection().isSilent()
                         ? Map.of(AgentCommand.Report.OUTDATED, 1L)
@@ -142,11 +149,6 @@ final class FakeExecutor {
             case BAR_REPLICAS -> Map.of(AgentCommand.BarReplicas.CONNECTED, (long) redis.countConnections(node()));
             case DISCLOSE -> node().localConfigStats;
             case LOOK -> probeStats((AgentCommand.ProbeNode) command);
-            case SETTLE_SLOTS -> {
-                SlotCommand.SettleSlots settle = (SlotCommand.SettleSlots) command;
-                SlotSet owned = cluster.redis().node(settle.target()).slots;
-                yield Map.of(SlotCommand.SettleSlots.TAKEN, owned.containsAll(settle.slots()) ? 1L : 0L);
-            }
             default -> Map.of();
         };
     }

@@ -53,17 +53,7 @@ public final class ClusterCommandEffects {
             case DECLARE, DISCLOSE, CHECK_USER -> Result.DONE;
 
             case SET_SLOTS -> setSlots((SlotCommand.SetSlots) command, node, redis);
-            case MOVE_KEYS, SCAN_SLOTS, MEASURE_SLOTS, PURGE_SLOTS, RESTORE_KEYS -> Result.DONE;
-            case MIGRATE_SLOTS -> {
-                SlotCommand.MigrateSlots move = (SlotCommand.MigrateSlots) command;
-                FakeNode target = redis.node(move.target().id());
-                if (target.refuses(move.slots(), time.nanos())) {
-                    yield Result.FAILED;
-                }
-                redis.commands().bumpEpoch(target);
-                yield redis.commands().giveSlots(node, target, move.slots()) ? Result.DONE : Result.FAILED;
-            }
-            case SETTLE_SLOTS -> done(() -> settle((SlotCommand.SettleSlots) command, node, time));
+            case MOVE_KEYS, SCAN_SLOTS, MEASURE_SLOTS, PURGE_SLOTS, RESTORE_KEYS, SAVE_DATA -> Result.DONE;
             case COUNT_KEYS -> Result.DONE;
             case CLOSE_SLOTS -> close((SlotCommand.CloseSlots) command, node, redis);
             case FORGET -> done(() -> forget((AgentCommand.Forget) command, node, redis));
@@ -93,13 +83,6 @@ public final class ClusterCommandEffects {
                     RESUME_PRIMARY ->
                 throw new IllegalArgumentException(command + " is executed by the agent, not on the node");
         };
-    }
-
-    /** The target sets one of the slots to IMPORTING, after which it refuses a server-side migration of any of them. */
-    private static void settle(SlotCommand.SettleSlots command, FakeNode node, VirtualTime time) {
-        if (node.id.equals(command.target()) && !node.slots.containsAll(command.slots())) {
-            node.refuse(command.slots(), time.nanos());
-        }
     }
 
     private static void forget(AgentCommand.Forget command, FakeNode node, FakeRedisCluster redis) {

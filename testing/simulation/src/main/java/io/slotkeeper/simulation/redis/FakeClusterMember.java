@@ -16,7 +16,6 @@ import java.util.Set;
  * The cluster state of a {@link FakeNode}: its role, slots and epochs, and what gossip has told it about other nodes.
  */
 public abstract class FakeClusterMember {
-    private static final long REFUSAL_NANOS = 5_000_000_000L;
 
     public final Set<NodeId> known = new HashSet<>();
     /** The nodes that this node knows only at an outdated address. */
@@ -52,11 +51,6 @@ public abstract class FakeClusterMember {
     /** The number of keys in slots that are in IMPORTING state. */
     public long strandedKeys;
 
-    /** The slots for which this node refuses a server-side migration, and since when. */
-    private SlotSet refused = SlotSet.empty();
-
-    private long refusedNanos;
-
     public long configEpoch;
     /** The config epoch that each other node last announced. */
     final Map<NodeId, Long> seenEpochs = new HashMap<>();
@@ -68,19 +62,6 @@ public abstract class FakeClusterMember {
     public long currentEpoch;
 
     FakeClusterMember() {}
-
-    void refuse(SlotSet settled, long nanos) {
-        refused = settled;
-        refusedNanos = nanos;
-    }
-
-    /**
-     * Returns whether the node refuses a server-side migration of these slots. It does so for as long as a command can
-     * be delayed; the leader starts no other such migration during that time.
-     */
-    boolean refuses(SlotSet offered, long nanos) {
-        return refused.intersects(offered) && nanos - refusedNanos < REFUSAL_NANOS;
-    }
 
     long seenEpoch(NodeId other) {
         return seenEpochs.getOrDefault(other, 0L);

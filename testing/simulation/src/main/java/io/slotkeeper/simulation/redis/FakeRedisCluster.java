@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.redis;
 
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.Persistence;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.slot.SlotSet;
@@ -58,6 +59,7 @@ public final class FakeRedisCluster {
 
     private boolean fencesLeak;
     private boolean startsDuringOtherFault;
+    private Persistence persistence = Persistence.NONE;
     private Release release = Release.REDIS_7_0;
 
     /** Receives the events that affect a shard's data. */
@@ -116,6 +118,15 @@ public final class FakeRedisCluster {
     /** Sets whether another fault is active when the next nodes start. */
     public void startsDuringOtherFault(boolean during) {
         startsDuringOtherFault = during;
+    }
+
+    /** Sets the persistence that the nodes report to migrations. It does not affect their simulated disks. */
+    public void reportPersistence(Persistence reported) {
+        persistence = reported;
+    }
+
+    public Persistence reportedPersistence() {
+        return persistence;
     }
 
     /** Injects a bug: a starting node allows full syncs at once. */

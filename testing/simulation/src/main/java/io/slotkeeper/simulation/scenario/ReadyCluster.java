@@ -10,6 +10,7 @@ import io.slotkeeper.core.options.Policies;
 import io.slotkeeper.core.options.WriteSafety;
 import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentIdentity;
+import io.slotkeeper.core.protocol.Persistence;
 import io.slotkeeper.core.raftlog.ClusterInitialized;
 import io.slotkeeper.core.raftlog.GroupChanged;
 import io.slotkeeper.core.raftlog.ManagementModeChanged;
@@ -52,8 +53,8 @@ final class ReadyCluster {
      * Returns options that let several sources send to one target at a time, which exposes more races than the
      * defaults.
      */
-    private static MigrationOptions concurrentMigrations(boolean atomic) {
-        return new MigrationOptions(1024, 3, 4, 16, 20, atomic);
+    private static MigrationOptions concurrentMigrations() {
+        return new MigrationOptions(1024, 3, 4, 16, 20);
     }
 
     private final Setup setup;
@@ -74,10 +75,11 @@ final class ReadyCluster {
         this.random = random;
         ControlOptions options = ControlOptions.of(new ClusterSettings(setup.shards(), setup.replicas()))
                 .withWarmUpRounds(WARM_UP_ROUNDS)
-                .withMigration(concurrentMigrations(setup.atomic()))
+                .withMigration(concurrentMigrations())
                 .withPolicies(Policies.DEFAULTS.with(setup.strict() ? WriteSafety.STRICT : WriteSafety.LEASE))
                 .withFailover(FailoverSettings.defaults().withPromotePartitioned(setup.promotePartitioned()));
         cluster = FakeCluster.withRaft(change.apply(options), setup.coordinators(), random, flaws, traced);
+        cluster.redis().reportPersistence(setup.saves() ? Persistence.RDB : Persistence.NONE);
     }
 
     static FakeCluster of(Setup setup, Optional<GroupSetup> groups, Random random, Set<Flaw> flaws, boolean traced) {

@@ -109,12 +109,7 @@ final class RecoveryPhase {
             return;
         }
         for (Shard shard : cluster.map().shards()) {
-            if (isUndecided(shard)) {
-                // No replica may take over for several seconds, and an agent that starts together with its node does
-                // not fence it (docs/design/slots.md).
-                cluster.redis().startsDuringOtherFault(true);
-                start(shard);
-            } else if (shard.nodes().noneMatch(node -> isUsable(shard, node))
+            if (shard.nodes().noneMatch(node -> isUsable(shard, node))
                     || hasOutdatedReplicas(shard)
                     || awaitsData(shard)
                     || awaitsReplica(shard)
@@ -144,15 +139,6 @@ final class RecoveryPhase {
                         .filter(replica -> replica.up && replica.primary.isPresent())
                         .allMatch(replica ->
                                 cluster.redis().slotsOfPrimary(replica).intersects(others));
-    }
-
-    /**
-     * Returns whether both primaries of a server-side migration are down, so that the owner of the slots is unknown.
-     * The status then asks the operator to start one of them.
-     */
-    private boolean isUndecided(Shard shard) {
-        Set<String> undecided = cluster.consensus().state().operations().shardsInAtomicMigration();
-        return undecided.contains(shard.id()) && undecided.stream().noneMatch(id -> node(cluster.shard(id)).up);
     }
 
     /**

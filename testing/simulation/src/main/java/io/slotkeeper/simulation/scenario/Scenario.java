@@ -101,7 +101,7 @@ record Scenario(
         // These values are drawn last, so that they do not change the earlier draws of any seed.
         boolean strict = random.nextInt(STRICT_ONE_IN) == 0;
         faults.addAll(maintenance(random, at));
-        boolean atomic = random.nextBoolean();
+        boolean saves = random.nextBoolean();
         if (setup.shards() > 1 && random.nextInt(RESHARDING_ONE_IN) == 0) {
             faults.addAll(randomFaults(FaultKind.resharding(), MAX_MOVES, random, at));
         }
@@ -116,7 +116,7 @@ record Scenario(
             faults.addAll(randomFaults(FaultKind.absences(), 2, random, at));
         }
         faults.sort(Comparator.comparingLong(Fault::atMillis));
-        return new Scenario(seed, setup.withStrict(strict).withAtomic(atomic).with(release), faults);
+        return new Scenario(seed, setup.withStrict(strict).withSaves(saves).with(release), faults);
     }
 
     /** Generates maintenance requests. Each kind occurs in one of {@value #MAINTENANCE_ONE_IN} scenarios. */

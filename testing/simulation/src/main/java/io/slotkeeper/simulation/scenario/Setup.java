@@ -12,7 +12,7 @@ import java.util.Random;
  * @param promotePartitioned whether to fail over a primary that some replica can still reach
  * @param stepDownMicros how long a leader without a quorum continues before it steps down
  * @param strict whether writes need a replica while one exists ({@code write-safety strict})
- * @param atomic whether the servers migrate slots themselves ({@code migrate-atomic})
+ * @param saves whether migrations must save the data of the nodes
  * @param release the server release, unless a fault switches to an older one
  */
 record Setup(
@@ -24,10 +24,10 @@ record Setup(
         Impairments impairments,
         long stepDownMicros,
         boolean strict,
-        boolean atomic,
+        boolean saves,
         Release release) {
 
-    /** Returns a random setup with Redis 7.0, lease-based write safety, and migration by copy. */
+    /** Returns a random setup with Redis 7.0, lease-based write safety, and no saves. */
     static Setup draw(Random random) {
         return new Setup(
                 1 + random.nextInt(2),
@@ -52,7 +52,7 @@ record Setup(
                 impairments,
                 stepDownMicros,
                 other,
-                atomic,
+                saves,
                 release);
     }
 
@@ -66,11 +66,11 @@ record Setup(
                 impairments,
                 stepDownMicros,
                 strict,
-                atomic,
+                saves,
                 release);
     }
 
-    Setup withAtomic(boolean other) {
+    Setup withSaves(boolean other) {
         return new Setup(
                 shards,
                 replicas,
@@ -94,7 +94,7 @@ record Setup(
                 impairments,
                 stepDownMicros,
                 strict,
-                atomic,
+                saves,
                 other);
     }
 
@@ -108,7 +108,7 @@ record Setup(
                 other,
                 stepDownMicros,
                 strict,
-                atomic,
+                saves,
                 release);
     }
 
@@ -116,7 +116,7 @@ record Setup(
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%s, %d shards with %d replicas, %d coordinators, %d zones, partitioned primaries are %s, write safety %s, slots are %s; %s,"
+                "%s, %d shards with %d replicas, %d coordinators, %d zones, partitioned primaries are %s, write safety %s, migrated keys are %s; %s,"
                         + " a leader without a quorum steps down after %d ms",
                 release,
                 shards,
@@ -125,7 +125,7 @@ record Setup(
                 zones,
                 promotePartitioned ? "replaced" : "kept",
                 strict ? "strict" : "lease",
-                atomic ? "moved by the servers" : "copied",
+                saves ? "saved" : "not saved",
                 impairments,
                 stepDownMicros / 1000);
     }

@@ -2,16 +2,10 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.core.operation.OperationKind;
-import io.slotkeeper.core.options.ControlOptions;
-import io.slotkeeper.core.options.MigrationOptions;
-import io.slotkeeper.core.plan.ClusterSettings;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.NodeRole;
-import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.simulation.cluster.FakeAgent;
-import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -55,29 +49,6 @@ class CandidateScenarioTest {
                 .as(cluster::trace)
                 .isTrue();
         assertThat(replica.node().keys()).isEqualTo(100);
-    }
-
-    /** No election is possible during a server-side slot migration until the owner of the slots is known. */
-    @Test
-    void replicasAreNotPolledRepeatedlyWhileNoElectionIsPossible() {
-        StagedCluster migrating = StagedCluster.formed(ControlOptions.of(new ClusterSettings(2, 2))
-                .withMigration(new MigrationOptions(1024, 3, 1, 16, 20, true)));
-        FakeAgent source = migrating.primaryOf("s1");
-        source.scheduleReaction(CommandType.MIGRATE_SLOTS, Reaction.LOST);
-        OperationHelpers.accepted(migrating, OperationHelpers.request(OperationKind.MOVE, "s2"));
-        assertThat(migrating.runUntil(
-                        () -> !migrating.sent(SlotCommand.MigrateSlots.class).isEmpty(), 2000))
-                .isTrue();
-        migrating.primaryOf("s2").scheduleReaction(CommandType.SETTLE_SLOTS, Reaction.LOST);
-        int before = migrating.sent(AgentCommand.Report.class).size();
-
-        migrating.crash(source);
-        migrating.run(200);
-
-        assertThat(migrating.primaryOf("s1")).isSameAs(source);
-        assertThat(migrating.sent(AgentCommand.Report.class)).hasSizeLessThan(before + 10);
-        assertThat(migrating.runUntil(() -> migrating.primaryOf("s1") != source, 10_000))
-                .isTrue();
     }
 
     @Test
