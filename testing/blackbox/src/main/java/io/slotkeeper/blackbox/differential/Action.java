@@ -10,6 +10,7 @@ import io.slotkeeper.blackbox.plan.Names;
 import io.slotkeeper.blackbox.plan.Part;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -191,6 +192,38 @@ record Action(String text, Effect effect) {
             scene.manager()
                     .moveSlot(
                             Site.SECOND_TAG, scene.application().primaryOf(Site.SECOND_TAG), scene.host(Role.PRIMARY));
+        });
+    }
+
+    /** Stores keys in a slot of the second shard, and waits until they are on its disks. */
+    static Action storeOnDisk() {
+        return new Action("store keys on the disks of the second shard", scene -> {
+            scene.application().store(Site.SECOND_TAG, "moved", 1_000);
+            NoManager.saveAll(scene.site());
+        });
+    }
+
+    /**
+     * Migrates the slot of {@link #storeOnDisk} to the primary, and cuts the power of all servers for 3 s.
+     *
+     * @param atCutover whether to do that as soon as the primary serves the slot, instead of after the migration
+     */
+    static Action moveSlotAndCutPower(boolean atCutover) {
+        return new Action("move a slot and cut the power " + (atCutover ? "at its cutover" : "afterwards"), scene -> {
+            Host from = scene.application().primaryOf(Site.SECOND_TAG);
+            Host to = scene.host(Role.PRIMARY);
+            FutureTask<Void> move = new FutureTask<>(() -> {
+                scene.manager().moveSlot(Site.SECOND_TAG, from, to);
+                return null;
+            });
+            new Thread(move, "move").start();
+            Site.await(
+                    "the migration",
+                    () -> (atCutover || move.isDone())
+                            && scene.site().call(to, "EXISTS", "{" + Site.SECOND_TAG + "}") instanceof Long);
+            scene.site().servers().parallelStream().forEach(Host::cutPower);
+            Wait.millis(3_000);
+            scene.site().servers().parallelStream().forEach(Host::restore);
         });
     }
 

@@ -23,7 +23,15 @@ public final class Incidents {
     private static final String DEBUG = "enable-debug-command yes";
 
     public static final List<Incident> ALL = Stream.of(
-                    failures(), restarts(), load(), resources(), settings(), oldData(), adoption(), network())
+                    failures(),
+                    restarts(),
+                    load(),
+                    resources(),
+                    settings(),
+                    oldData(),
+                    migrations(),
+                    adoption(),
+                    network())
             .flatMap(List::stream)
             .toList();
 
@@ -190,6 +198,24 @@ public final class Incidents {
                         .with(AOF)
                         .then(cutClusterBus(), stop(REPLICA), moveSlotHere(), start(REPLICA), sleep(30))
                         .then(kill(PRIMARY), sleep(8), start(PRIMARY), reconnect(PRIMARY)));
+    }
+
+    private static List<Incident> migrations() {
+        return List.of(
+                migration(
+                        "power-cut-during-migration", "as a slot changes its owner. They have only save points.", true),
+                migration("power-cut-after-migration", "after a slot has migrated. They have only save points.", false),
+                migration("power-cut-during-migration-aof", "as a slot changes its owner. They have an AOF.", true)
+                        .with(AOF),
+                migration("power-cut-after-migration-aof", "after a slot has migrated. They have an AOF.", false)
+                        .with(AOF));
+    }
+
+    private static Incident migration(String name, String circumstances, boolean atCutover) {
+        return incident(name, "All servers lose power " + circumstances)
+                .only(CLUSTER)
+                .given(TWO_SHARDS, IDLE)
+                .then(storeOnDisk(), moveSlotAndCutPower(atCutover), sleep(15), startWriting());
     }
 
     private static List<Incident> adoption() {

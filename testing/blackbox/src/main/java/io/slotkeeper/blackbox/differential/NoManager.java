@@ -5,6 +5,7 @@ import io.slotkeeper.blackbox.client.Resp;
 import io.slotkeeper.blackbox.client.SlotMap;
 import io.slotkeeper.blackbox.differential.Incident.Setup;
 import io.slotkeeper.blackbox.lab.Host;
+import io.slotkeeper.blackbox.lab.Wait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +97,7 @@ final class NoManager implements Manager {
         }
     }
 
-    /** The steps of {@code redis-cli --cluster reshard}. */
+    /** The steps of {@code redis-cli --cluster reshard}, by a careful operator who saves before the owner changes. */
     static void migrate(Site site, String tag, Host from, Host to) throws IOException {
         String slot = Integer.toString(SlotMap.slotOf(tag));
         site.call(to, "CLUSTER", "SETSLOT", slot, "IMPORTING", id(site, from));
@@ -106,8 +107,21 @@ final class NoManager implements Manager {
         ((List<?>) site.call(from, "CLUSTER", "GETKEYSINSLOT", slot, "100000"))
                 .forEach(key -> command.add((String) key));
         site.call(from, command.toArray(String[]::new));
+        saveAll(site);
         for (Host node : List.of(to, from)) {
             site.call(node, "CLUSTER", "SETSLOT", slot, "NODE", id(site, to));
+        }
+    }
+
+    /** Waits for replication and the next fsync of the AOFs, and then saves an RDB on every server that is up. */
+    static void saveAll(Site site) {
+        Wait.millis(2_500);
+        for (Host server : site.servers()) {
+            try {
+                site.call(server, "SAVE");
+            } catch (IOException down) {
+                // An incident may have stopped the server.
+            }
         }
     }
 
