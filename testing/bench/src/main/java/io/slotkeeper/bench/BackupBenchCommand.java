@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Measure how fast a cluster is backed up under load, compared with redis-cli --rdb of each primary. The backup is then restored into a cluster of a different size, and every key is compared. Exits with 1 if a key differs.")
+                "Measure how fast a cluster is backed up under load, compared with redis-cli --rdb of each primary. The backup is then restored into a cluster of a different size, compared with redis-cli --pipe, and every key is compared. Exits with 1 if a key differs.")
 final class BackupBenchCommand implements Callable<Integer> {
     @Option(
             names = "--keys",

@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
             ClientsCommand.class,
             RequestsCommand.class,
             ConfirmedBenchCommand.class,
+            CommandsBenchCommand.class,
             ScaleCommand.class
         })
 final class BenchCommand implements Runnable {

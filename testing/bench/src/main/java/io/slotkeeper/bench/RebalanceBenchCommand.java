@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description =
                 "Measure how fast a shard is added while clients read, write and verify every reply. Compares Slotkeeper with"
-                        + " redis-cli --cluster rebalance, with its defaults and with --cluster-pipeline 100. All keys are"
+                        + " redis-cli --cluster rebalance, with its defaults and with --cluster-pipeline 100, and with the servers' own slot migration. All keys are"
                         + " compared before and after. Exits with 1 if a key differs, or if a client of Slotkeeper's cluster gets a wrong reply.")
 final class RebalanceBenchCommand implements Callable<Integer> {
     @Option(

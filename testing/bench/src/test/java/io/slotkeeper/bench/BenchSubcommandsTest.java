@@ -26,6 +26,7 @@ class BenchSubcommandsTest {
                         "rebalance",
                         "backup",
                         "import",
+                        "commands",
                         "stream",
                         "clients",
                         "requests",

@@ -5,6 +5,7 @@ import io.slotkeeper.bench.cluster.BenchSetup;
 import io.slotkeeper.bench.cluster.Polls;
 import io.slotkeeper.local.ProcessReaper;
 import io.slotkeeper.local.RedisServerOptions;
+import io.slotkeeper.testkit.ClusterView;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.NativeCluster;
 import io.slotkeeper.testkit.RedisProbe;
@@ -19,26 +20,26 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import redis.clients.jedis.HostAndPort;
 
-/** A native Redis Cluster that grows with {@code redis-cli --cluster rebalance}. */
+/** A native Redis Cluster that grows with {@code redis-cli --cluster rebalance}, or with the servers' own slot migration. */
 final class NativeGrowth implements GrowingCluster {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(60);
     private static final long REBALANCE_MINUTES = 30;
 
     private final String name;
-    private final Path redisCli;
-    private final OptionalInt pipeline;
+    private final Consumer<NativeGrowth> migration;
     private final NativeCluster cluster;
     private final LocalRedisGroup joining;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private NativeGrowth(Path redisCli, OptionalInt pipeline, NativeCluster cluster, LocalRedisGroup joining) {
-        this.name = pipeline.isPresent() ? "redis-cli " + pipeline.getAsInt() : "redis-cli";
-        this.redisCli = redisCli;
-        this.pipeline = pipeline;
+    private NativeGrowth(
+            String name, Consumer<NativeGrowth> migration, NativeCluster cluster, LocalRedisGroup joining) {
+        this.name = name;
+        this.migration = migration;
         this.cluster = cluster;
         this.joining = joining;
     }
@@ -49,6 +50,19 @@ final class NativeGrowth implements GrowingCluster {
      * @param pipeline the value of {@code --cluster-pipeline}; empty for the default of redis-cli
      */
     static NativeGrowth start(BenchSetup layout, Path redisCli, OptionalInt pipeline) {
+        String name = pipeline.isPresent() ? "redis-cli " + pipeline.getAsInt() : "redis-cli";
+        return start(layout, name, growth -> growth.rebalance(redisCli, pipeline));
+    }
+
+    /** Like {@link #start(BenchSetup, Path, OptionalInt)}, but with the servers' own slot migration. */
+    static NativeGrowth startAtomic(BenchSetup layout) {
+        return start(
+                layout,
+                "atomic migration",
+                growth -> growth.migrateAtomically(layout.binary().isValkey()));
+    }
+
+    private static NativeGrowth start(BenchSetup layout, String name, Consumer<NativeGrowth> migration) {
         NativeCluster cluster = NativeCluster.start(
                 layout.binary(), layout.shards(), layout.replicas(), NODE_TIMEOUT, layout::debuggable);
         LocalRedisGroup joining = null;
@@ -57,7 +71,7 @@ final class NativeGrowth implements GrowingCluster {
             joining = LocalRedisGroup.start(
                     layout.binary(), 1 + layout.replicas(), options -> template.extraLines().stream()
                             .reduce(options.withSyncGuard(false), RedisServerOptions::withLine, (a, b) -> b));
-            return new NativeGrowth(redisCli, pipeline, cluster, joining);
+            return new NativeGrowth(name, migration, cluster, joining);
         } catch (RuntimeException e) {
             cluster.close();
             if (joining != null) {
@@ -124,6 +138,39 @@ final class NativeGrowth implements GrowingCluster {
 
     @Override
     public void grow() {
+        migration.accept(this);
+    }
+
+    /** Migrates the first slots of one primary after the other, each with one command. */
+    private void migrateAtomically(boolean valkey) {
+        List<ClusterView.Primary> sources = ClusterView.read(addresses()).primaries().stream()
+                .filter(primary -> !spares().contains(primary.address()))
+                .toList();
+        int share = NativeCluster.SLOTS / (sources.size() + 1) / sources.size();
+        try (RedisProbe target = new RedisProbe(spares().get(0))) {
+            for (ClusterView.Primary source : sources) {
+                try (RedisProbe from = new RedisProbe(source.address())) {
+                    int first = source.node().slots().set().nextSetBit(0);
+                    String[] range = {Integer.toString(first), Integer.toString(first + share - 1)};
+                    if (valkey) {
+                        from.command(
+                                "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", range[0], range[1], "NODE", target.nodeId());
+                    } else {
+                        target.command("CLUSTER", "MIGRATION", "IMPORT", range[0], range[1]);
+                    }
+                    String owned = " " + range[0] + "-" + range[1];
+                    Polls.until(
+                            () -> from.command("CLUSTER", "NODES").toString().contains(owned)
+                                    ? Optional.empty()
+                                    : Optional.of("slots" + owned + " have not moved"),
+                            name,
+                            Duration.ofMinutes(REBALANCE_MINUTES));
+                }
+            }
+        }
+    }
+
+    private void rebalance(Path redisCli, OptionalInt pipeline) {
         List<String> command = new ArrayList<>(List.of(
                 redisCli.toString(),
                 "--cluster",

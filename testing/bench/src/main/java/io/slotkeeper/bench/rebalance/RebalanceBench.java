@@ -32,6 +32,9 @@ public record RebalanceBench(BenchSetup layout, int keys, int clients, Duration 
         redisCli.ifPresent(cli -> List.of(OptionalInt.empty(), OptionalInt.of(PIPELINE))
                 .forEach(pipeline ->
                         outcomes.add(measure(session, run, () -> NativeGrowth.start(layout, cli, pipeline)))));
+        if (redisCli.isPresent() && layout.binary().hasAtomicMigration()) {
+            outcomes.add(measure(session, run, () -> NativeGrowth.startAtomic(layout)));
+        }
         return new RebalanceReport(outcomes);
     }
 

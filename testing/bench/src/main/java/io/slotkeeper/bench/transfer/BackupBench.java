@@ -8,11 +8,12 @@ import io.slotkeeper.bench.cluster.ProcessesContender;
 import io.slotkeeper.bench.data.DataFingerprint;
 import io.slotkeeper.bench.data.DataSet;
 import io.slotkeeper.bench.report.Distribution;
+import io.slotkeeper.bench.report.Ratio;
 import io.slotkeeper.commandline.RedisAccess;
-import io.slotkeeper.local.ProcessReaper;
 import io.slotkeeper.testkit.ClusterView;
 import io.slotkeeper.testkit.Login;
 import io.slotkeeper.testkit.NativeCluster;
+import io.slotkeeper.testkit.RedisProbe;
 import io.slotkeeper.testkit.check.CheckingClient;
 import io.slotkeeper.transfer.backup.Backup;
 import io.slotkeeper.transfer.backup.BackupOpener;
@@ -26,6 +27,7 @@ import io.slotkeeper.transfer.storage.Storage;
 import io.slotkeeper.transfer.storage.StorageOptions;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,14 +36,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Backs up a cluster under load, restores the backup into a cluster of a different size, and compares every key. The
- * baseline is {@code redis-cli --rdb} of each primary.
+ * baselines are {@code redis-cli --rdb} and {@code --pipe} on each primary.
  */
 public final class BackupBench {
     static final NodeAccess NO_AUTH = new NodeAccess(RedisAccess.none(), Optional.empty(), false);
@@ -49,7 +51,6 @@ public final class BackupBench {
     private static final int KEYS_PER_CLIENT = 1_000;
     private static final long WARM_ANSWERS = 5_000;
     private static final long IDLE_NANOS = 3_000_000_000L;
-    private static final long DUMP_MINUTES = 10;
 
     private final BenchSetup layout;
     private final int restoredShards;
@@ -80,7 +81,8 @@ public final class BackupBench {
             progress.accept("restoring into " + restoredShards + " shards");
             return session.with(
                     () -> ProcessesContender.start(other, 0, other::debuggable),
-                    cluster -> restore(cluster, backup, saved));
+                    cluster ->
+                            restore(cluster, backup, saved, redisCli.map(cli -> new RedisCli(cli, directory.path()))));
         }
     }
 
@@ -113,7 +115,7 @@ public final class BackupBench {
             redisCli.ifPresent(cli -> {
                 progress.accept("redis-cli --rdb of each primary");
                 long begun = System.nanoTime();
-                dump(cli, cluster, directory);
+                new RedisCli(cli, directory).dump(cluster.addresses());
                 long ended = System.nanoTime();
                 variants.add(new Variant(
                         "redis-cli --rdb",
@@ -134,39 +136,8 @@ public final class BackupBench {
         return Distribution.ofNanos(Arrays.stream(nanos).boxed().toList());
     }
 
-    private static void dump(Path redisCli, ProcessesContender cluster, Path directory) {
-        List<Process> dumps = new ArrayList<>();
-        try {
-            for (ClusterView.Primary primary :
-                    ClusterView.read(cluster.addresses()).primaries()) {
-                String port = Integer.toString(primary.address().getPort());
-                dumps.add(ProcessReaper.start(new ProcessBuilder(
-                                redisCli.toString(),
-                                "-h",
-                                primary.address().getHost(),
-                                "-p",
-                                port,
-                                "--rdb",
-                                directory.resolve(port + ".rdb").toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(directory.resolve(port + ".out").toFile())));
-            }
-            for (Process dump : dumps) {
-                if (!dump.waitFor(DUMP_MINUTES, TimeUnit.MINUTES) || dump.exitValue() != 0) {
-                    throw new BenchFailure("redis-cli --rdb failed.");
-                }
-            }
-        } catch (IOException e) {
-            throw new BenchFailure(redisCli + " cannot be run: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new BenchFailure("Interrupted.", e);
-        } finally {
-            dumps.forEach(Process::destroyForcibly);
-        }
-    }
-
-    private TransferReport restore(ProcessesContender cluster, Path backup, List<Variant> saved) {
+    private TransferReport restore(
+            ProcessesContender cluster, Path backup, List<Variant> saved, Optional<RedisCli> redisCli) {
         long from = System.nanoTime();
         RestoreResult result;
         try (Storage storage = new Storage(StorageOptions.of(Map.of()), message -> {});
@@ -182,17 +153,41 @@ public final class BackupBench {
         List<Variant> variants = new ArrayList<>(saved);
         Variant ours = variants.get(0);
         variants.set(0, new Variant(ours.name(), ours.seconds(), ours.keys(), ours.idle(), ours.busy(), wrong));
-        return new TransferReport(
-                "backup of " + layout.shards() + " shards under load",
-                variants,
-                List.of(String.format(
+        List<String> notes = new ArrayList<>();
+        notes.add(String.format(
+                Locale.ROOT,
+                "restored into %d shards: %d keys in %.1f s, %.0f keys/s; of %d keys %d differ",
+                restoredShards,
+                result.restored(),
+                seconds,
+                result.restored() / seconds,
+                data.keys(),
+                wrong));
+        redisCli.map(cli -> pipe(cli, cluster, backup))
+                .ifPresent(piped -> notes.add(String.format(
                         Locale.ROOT,
-                        "restored into %d shards: %d keys in %.1f s, %.0f keys/s; of %d keys %d differ",
-                        restoredShards,
-                        result.restored(),
-                        seconds,
-                        result.restored() / seconds,
-                        data.keys(),
-                        wrong)));
+                        "redis-cli --pipe of prepared RESTORE commands: %.1f s; restore ratio %s",
+                        piped,
+                        Ratio.text(piped / seconds))));
+        return new TransferReport("backup of " + layout.shards() + " shards under load", variants, notes);
+    }
+
+    /** Empties the cluster, and returns how many seconds redis-cli needs to load the same keys. */
+    private static double pipe(RedisCli redisCli, ProcessesContender cluster, Path backup) {
+        try (Stream<Path> files = Files.list(backup)) {
+            redisCli.preparePipe(
+                    files.filter(file -> file.toString().endsWith(".rdb")).toList(), cluster.addresses());
+        } catch (IOException e) {
+            throw new BenchFailure("The backup cannot be converted: " + e.getMessage(), e);
+        }
+        for (ClusterView.Primary primary : ClusterView.read(cluster.addresses()).primaries()) {
+            try (RedisProbe node = new RedisProbe(primary.address())) {
+                node.command("FLUSHALL", "SYNC");
+                node.command("WAIT", "1", "10000");
+            }
+        }
+        long from = System.nanoTime();
+        redisCli.pipe(cluster.addresses());
+        return (System.nanoTime() - from) / 1e9;
     }
 }

@@ -1,0 +1,2 @@
+/** Times everyday commands on inputs of different sizes and shapes. */
+package io.slotkeeper.bench.commands;
