@@ -181,13 +181,16 @@ public final class StallGuard {
                     }));
         }
 
-        /** The transaction is discarded if the timer has ended early because the key's slot has moved. */
+        /**
+         * The timer ends early if its command is denied, or the key's slot has moved. The transaction repeats that command, which
+         * does not block there, so that the server discards the transaction in both cases.
+         */
         private Future<?> armGuard(Pipeline guard) {
             List<Request> timer = new ArrayList<>(List.of(TimerRequests.delay(key, millis)));
             timer.addAll(STOP_IF_RESET);
             timer.addAll(List.of(
                     NodeRequests.of("MULTI"),
-                    NodeRequests.of("EXISTS", key),
+                    TimerRequests.delay(key, 1),
                     TimerRequests.PAUSE,
                     TimerRequests.COUNT,
                     TimerRequests.DISCONNECT_CLIENTS,
