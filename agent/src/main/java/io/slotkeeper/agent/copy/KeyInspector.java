@@ -5,7 +5,6 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.SlotCommand.CopySlots.Evictions;
 import io.vertx.core.Future;
@@ -66,7 +65,7 @@ final class KeyInspector {
             Runnable readyListener,
             Consumer<String> failureListener) {
         this.source = source;
-        this.target = new ServingNode(target);
+        this.target = target;
         this.allowed = allowed;
         this.readyListener = readyListener;
         this.failureListener = failureListener;
@@ -169,7 +168,11 @@ final class KeyInspector {
 
     private Future<Void> readMemory() {
         Future<NodeReply> ofSource = source.run(INFO_MEMORY);
-        Future<NodeReply> ofTarget = target.run(INFO_MEMORY);
+        Future<NodeReply> ofTarget = target.run(INFO_MEMORY)
+                .compose(reply -> reply.isError("BUSY") || reply.isError("LOADING")
+                        ? Future.failedFuture(
+                                "the target is running a long script (BUSY) or loading its data (LOADING)")
+                        : Future.succeededFuture(reply));
         return Future.all(ofSource, ofTarget).map(both -> {
             freeOnSource = FreeMemory.parse(ofSource.result().text(), SOURCE_RESERVE_BYTES)
                     .filter(free -> free.evicts() && allowed.isEmpty());

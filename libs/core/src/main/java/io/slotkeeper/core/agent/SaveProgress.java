@@ -1,7 +1,6 @@
 package io.slotkeeper.core.agent;
 
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Decides when a node has the data on disk that it held at the first reading. Reads no clock and does no I/O.
@@ -18,9 +17,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class SaveProgress {
     /** The server starts an fsync at its first timer after a second. The default timer interval is 100 ms. */
-    private static final long FSYNC_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1200);
+    private static final long FSYNC_INTERVAL_NANOS = 1_200_000_000L;
 
-    private static final long MAX_FSYNC_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MAX_FSYNC_WAIT_NANOS = 10_000_000_000L;
 
     private final long offset;
     private String runId = "";

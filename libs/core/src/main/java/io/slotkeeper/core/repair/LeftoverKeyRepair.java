@@ -34,11 +34,10 @@ import java.util.function.Predicate;
 /**
  * Removes leftover keys that a primary has loaded from a file which is older than the migration of their slots.
  *
- * <p>Redis sets such slots to IMPORTING, so they look like a manual migration. They are leftovers if the owner does not have them
- * open, and the primary's previous process did not either. A leader that has not seen that process requires an operation that
- * migrated the slots.
+ * <p>Redis sets such slots to IMPORTING, so they look like a manual migration. They are leftovers if an operation has migrated them,
+ * and neither the owner nor the primary's previous process had them open. {@link OrphanSlotRepair} handles the other cases.
  *
- * <p>The keys are deleted at once if an operation has migrated the slots, and the owner cannot have lost them:
+ * <p>The keys are deleted at once if the owner cannot have lost them:
  *
  * <ul>
  *   <li>It has not restarted since that operation began, and was the primary before the holder's start.
@@ -122,8 +121,7 @@ final class LeftoverKeyRepair {
             SlotSet held = before.nodeState.anomalies().open().union(before.nodeState.slots());
             find(shard, OptionalLong.of(before.seenNanos), open.minus(held), claimed.minus(held));
         } else if (firstSight && nodeState.isUnverified()) {
-            SlotSet migrated = migratedSlots(shard, operation -> true);
-            find(shard, OptionalLong.empty(), open.intersect(migrated), SlotSet.empty());
+            find(shard, OptionalLong.empty(), open, SlotSet.empty());
         }
     }
 
@@ -132,8 +130,10 @@ final class LeftoverKeyRepair {
      * @param claimed slots that the holder claims because it had forgotten their owner
      */
     private void find(Shard holder, OptionalLong runningNanos, SlotSet open, SlotSet claimed) {
-        SlotSet unexplained =
-                open.union(claimed).minus(context.movingSlots()).minus(context.manualMigrationsTo(holder.id()));
+        SlotSet unexplained = open.union(claimed)
+                .intersect(migratedSlots(holder, operation -> true))
+                .minus(context.movingSlots())
+                .minus(context.manualMigrationsTo(holder.id()));
         if (unexplained.isEmpty()) {
             return;
         }

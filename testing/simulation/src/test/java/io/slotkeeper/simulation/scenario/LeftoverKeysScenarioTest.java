@@ -9,12 +9,14 @@ import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationKind;
 import io.slotkeeper.core.operation.OperationState;
+import io.slotkeeper.core.protocol.CommandType;
 import io.slotkeeper.core.protocol.OpenSlotGroup;
 import io.slotkeeper.core.protocol.OpenSlotGroup.Direction;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotRange;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.simulation.cluster.FakeAgent;
+import io.slotkeeper.simulation.cluster.Reaction;
 import io.slotkeeper.simulation.cluster.StagedCluster;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,8 +76,31 @@ class LeftoverKeysScenarioTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void leftoverKeysAreKeptInCaseOfDoubt(Doubt doubt) {
+    @EnumSource(names = {"OWNER_SENDS_CLIENTS_THERE", "MARKED_BEFORE", "NEVER_MOVED"})
+    void keysThatMayBeNewerAreKept(Doubt doubt) {
+        restartSource(doubt);
+
+        assertThat(cluster.runUntil(() -> cluster.log().state().operations().hasLive(), 20_000))
+                .as("the keys are migrated to their owner")
+                .isTrue();
+        assertThat(purges()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OWNER_RESTARTED_BEFORE", "OWNER_RESTARTED_MEANWHILE", "OWNER_RETURNS_LATER"})
+    void keysThatMayBeTheLastCopyAreKeptUntilTheOwnerHasThem(Doubt doubt) {
+        source.scheduleReaction(CommandType.RESTORE_KEYS, Reaction.FAIL);
+        restartSource(doubt);
+
+        assertThat(cluster.runUntil(() -> !purges().isEmpty(), 20_000)).isTrue();
+        assertThat(cluster.sent(SlotCommand.RestoreKeys.class))
+                .as("the failed attempt and the one that precedes the purge")
+                .hasSize(2);
+        assertPurgesLeftoverKeys(purges().get(0));
+        assertThat(cluster.log().state().operations().all()).hasSize(1);
+    }
+
+    private void restartSource(Doubt doubt) {
         switch (doubt) {
             case OWNER_RESTARTED_BEFORE -> cluster.restartUnnoticed(owner, false);
             case OWNER_RESTARTED_MEANWHILE, OWNER_RETURNS_LATER -> cluster.crash(owner);
@@ -93,11 +118,6 @@ class LeftoverKeysScenarioTest {
             cluster.run(10_000);
             cluster.start(owner, false);
         }
-
-        assertThat(cluster.runUntil(() -> cluster.log().state().operations().hasLive(), 20_000))
-                .as("the keys are migrated to their owner")
-                .isTrue();
-        assertThat(purges()).isEmpty();
     }
 
     private void startWithKeysOf(int slot) {
