@@ -13,7 +13,7 @@ final class Security {
     private static final String AGENT_PASSWORD = "secret-of-the-agents";
     private static final String AGENT_RULES =
             "~* resetchannels &__slotkeeper__:slots &__sentinel__:hello +acl +asking +bgrewriteaof +bgsave +client +cluster"
-                    + " +command +config +del +dump +eval +exec +exists +flushall +getrange +hello +hrandfield +info +lolwut +lrange +memory +migrate +multi"
+                    + " +command +config +del +dump +eval +exec +flushall +getrange +hello +hrandfield +info +lolwut +lrange +memory +migrate +multi"
                     + " +ping +psync +pttl +publish +readonly +replconf +replicaof +restore-asking +save +scan +script +select"
                     + " +srandmember +subscribe +type +unlink +wait +watch +xread +xrevrange +zrange";
     private static final Path AUTHORITY = Lab.CONFIGURATION.resolve("ca.crt");
