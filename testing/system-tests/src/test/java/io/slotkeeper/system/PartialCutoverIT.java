@@ -48,9 +48,10 @@ class PartialCutoverIT implements PrintLogs.Source {
         DIES_WITH_THE_SOURCE
     }
 
-    private void start(RedisBinary server, int replicas) {
+    private void start(RedisBinary server, int replicas, String... flags) {
         cluster = SystemCluster.start(SystemOptions.of("partial-cutover", 2, replicas)
                 .withBinary(server)
+                .withCoordinatorFlags(flags)
                 .inOneJvm());
         fill(cluster.primary("s1"), MOVING, replicas);
         fill(cluster.primary("s2"), STAYING, replicas);
@@ -100,7 +101,7 @@ class PartialCutoverIT implements PrintLogs.Source {
         assumeTrue(
                 server.isPresent(),
                 "requires Redis 8.4 or later; add its path to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
-        start(server.orElseThrow(), 1);
+        start(server.orElseThrow(), 1, "--foreign-change=adopt");
         migrateAtomicallyTo("s2");
         migrateAtomicallyTo("s1");
         String source = cluster.primary("s1");
