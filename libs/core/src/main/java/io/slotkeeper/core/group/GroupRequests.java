@@ -16,6 +16,7 @@ import io.slotkeeper.core.request.ManagementRequest;
 import io.slotkeeper.core.request.ManagementResult;
 import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,18 +171,22 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
                             + ", and would undo Slotkeeper's failovers;" + " run `slotkeeper adopt --sentinel "
                             + nodes.sentinels().get(0) + "`, or stop them");
         }
-        beginGenerationIfFirst();
+        beginGenerationIfNeeded(group);
         propose(id, records.adoption(group, "Slotkeeper now manages group " + group.id() + ", with " + roles));
     }
 
     /** The agents may have obeyed other coordinators, with higher terms and epochs than these have. */
-    private void beginGenerationIfFirst() {
-        if (context.state().map().shards().stream().allMatch(group -> group.state() == ShardState.OBSERVED)) {
+    private void beginGenerationIfNeeded(Shard adopted) {
+        Collection<Shard> groups = context.state().map().shards();
+        if (context.isSuperseded(adopted) || groups.stream().allMatch(group -> group.state() == ShardState.OBSERVED)) {
+            if (groups.stream()
+                    .anyMatch(group -> group.state().isManaged()
+                            && context.state().election(group.id()).isPresent())) {
+                throw new RefusedException(
+                        RefusalCode.OPERATION_IN_PROGRESS,
+                        "another group is changing its primary; try again in a moment");
+            }
             context.beginGeneration();
-        } else if (context.isSuperseded()) {
-            throw new RefusedException(
-                    RefusalCode.OPERATION_IN_PROGRESS,
-                    "other coordinators have just taken over; try again in a moment");
         }
     }
 

@@ -31,7 +31,7 @@ import java.util.SortedMap;
  * OBSERVED    adopt; see {@link GroupAdoptionCheck}                                ACTIVE
  * OBSERVED    an agent has missed its release; its node is released now            OBSERVED
  * ACTIVE      release                                                              RELEASING
- * ACTIVE      the agents obey other coordinators; the nodes are not touched        OBSERVED
+ * ACTIVE      its agents obey other coordinators; the nodes are not touched        OBSERVED
  * RELEASING   every agent has released its node                                    OBSERVED
  * RELEASING   a node has failed or restarted; see {@link GroupReleaseCheck}        ACTIVE
  * any         release, while all its agents are lost                               (none)
@@ -83,7 +83,7 @@ public final class Groups {
             if (group.state() == ShardState.OBSERVED) {
                 Optional.ofNullable(reported.get(group.id())).ifPresent(nodes -> follow(group, nodes));
                 completeRelease(group);
-            } else if (context.isSuperseded()) {
+            } else if (context.isSuperseded(group)) {
                 yieldToOtherCoordinators(group);
             } else if (group.state() == ShardState.RELEASING) {
                 continueRelease(group);
@@ -106,16 +106,23 @@ public final class Groups {
     }
 
     private void plan(GroupNodes nodes) {
-        if (context.isSuperseded()) {
-            context.beginGeneration();
-            return;
-        }
         nodes.primaryOfNewGroup(context.options().failover().preferredZone())
                 .map(primary -> nodes.asShard(records.firstEpoch(nodes.name()), ShardState.FORMING, primary))
-                .ifPresent(group -> context.propose(records.change(
-                        group,
-                        "FORMATION_PLANNED",
-                        "Group " + group.id() + " is formed from " + GroupRecords.describe(group))));
+                .ifPresent(this::form);
+    }
+
+    /** A new generation affects all groups, so once there are any, only the operator's adoption begins one. */
+    private void form(Shard group) {
+        if (!context.isSuperseded(group)) {
+            context.propose(records.change(
+                    group,
+                    "FORMATION_PLANNED",
+                    "Group " + group.id() + " is formed from " + GroupRecords.describe(group)));
+        } else if (context.state().map().shards().isEmpty()) {
+            context.beginGeneration();
+        } else {
+            observe(group.withState(ShardState.OBSERVED));
+        }
     }
 
     /** Keeps the published roles of an observed group current. The primary stays until another node has clearly replaced it. */
@@ -157,7 +164,7 @@ public final class Groups {
     private void completeRelease(Shard group) {
         ShardView view = context.view(group);
         if (view.anyNode(Groups::isStillManaged)
-                && !context.isSuperseded()
+                && !context.isSuperseded(group)
                 && records.wasReleased(group)
                 && GroupReleaseCheck.problems(view).isEmpty()) {
             releaseOf(group).advance();

@@ -54,7 +54,7 @@ final class LeaseTimers {
     void reconcile(Shard shard) {
         if (shard.state() == ShardState.FAILING_OVER
                 || shard.state() == ShardState.SWITCHING_OVER
-                || context.isSuperseded()) {
+                || context.isSuperseded(shard)) {
             return;
         }
         ShardView view = context.view(shard);

@@ -11,6 +11,7 @@ import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 public final class AgentHeartbeats {
     private final FailureDetector detector;
     private final Map<String, Latest> latest = new HashMap<>();
+    /** The highest leader fencing token that each agent reports having accepted. */
+    private final Map<String, Long> fencingTokens = new HashMap<>();
+
     private long highestFencingToken;
 
     /** The cached result of {@link #areLocalConfigsEqual}; empty after a node condition has changed. */
@@ -50,11 +54,11 @@ public final class AgentHeartbeats {
      * or if another agent process holds the agent's name.
      */
     public boolean accept(Heartbeat heartbeat, Moment now) {
-        highestFencingToken = Math.max(
-                highestFencingToken,
-                heartbeat.leaseStatus().map(AgentLeaseStatus::highestTerm).orElse(0L));
         AgentReport report = heartbeat.report();
         String agent = report.identity().name();
+        long token = heartbeat.leaseStatus().map(AgentLeaseStatus::highestTerm).orElse(0L);
+        fencingTokens.merge(agent, token, Math::max);
+        highestFencingToken = Math.max(highestFencingToken, token);
         if (detector.session(agent)
                         .filter(session -> session.isSameAgentProcess(report))
                         .isEmpty()
@@ -167,7 +171,21 @@ public final class AgentHeartbeats {
         return highestFencingToken;
     }
 
+    long fencingTokenOf(Node node) {
+        return fencingTokens.getOrDefault(node.agent(), 0L);
+    }
+
+    /** Returns the highest generation that an agent reports and that a coordinator can have begun. */
+    long highestGeneration() {
+        return fencingTokens.values().stream()
+                .mapToLong(FencingToken::generation)
+                .filter(generation -> generation < FencingToken.GENERATION_LIMIT)
+                .max()
+                .orElse(0);
+    }
+
     void forget(String agent) {
+        fencingTokens.remove(agent);
         latest.remove(agent);
         conditionsChanged();
     }

@@ -188,17 +188,27 @@ public abstract class ClusterModel {
     }
 
     /**
-     * Returns whether agents reject this coordinator's commands because they have accepted a later leader or another
-     * coordinator group. A follower may not know the newest term yet, so it compares only the coordinator generation.
+     * Returns whether the agents of the cluster reject this coordinator's commands, because they have accepted a later leader or
+     * another coordinator group. Groups are superseded one by one, so that an agent can speak only for its own group.
      */
     public boolean isSuperseded() {
-        long known = leader ? fencingToken() : FencingToken.of(state.generation() + 1, 0) - 1;
-        return heartbeats.highestFencingToken() > known;
+        return heartbeats.highestFencingToken() > knownToken() && !state.map().isStandalone();
+    }
+
+    /** Like {@link #isSuperseded()}, for a shard of the cluster or for a group. */
+    public boolean isSuperseded(Shard shard) {
+        return heartbeats.highestFencingToken() > knownToken()
+                && (isSuperseded() || shard.nodes().anyMatch(node -> heartbeats.fencingTokenOf(node) > knownToken()));
+    }
+
+    /** A follower may not know the newest term yet, so it compares only the coordinator generation. */
+    private long knownToken() {
+        return leader ? fencingToken() : FencingToken.of(state.generation() + 1, 0) - 1;
     }
 
     /** Returns a coordinator generation whose fencing tokens are higher than any that agents have seen. */
     protected long nextGeneration() {
-        return Math.max(now.epochMillis() / 1000, FencingToken.generation(heartbeats.highestFencingToken()) + 1);
+        return Math.max(now.epochMillis() / 1000, heartbeats.highestGeneration() + 1);
     }
 
     /** Records the term that the leader has announced in the Raft log. */
@@ -426,7 +436,7 @@ public abstract class ClusterModel {
 
     /** Returns whether Slotkeeper may act on the nodes of this shard. Groups are adopted and released one by one. */
     public boolean isManaging(Shard shard) {
-        return shard.state().isManaged() && isManaging();
+        return shard.state().isManaged() && isManaging() && !isSuperseded(shard);
     }
 
     /** Returns the group section of the latest heartbeat about a node; empty in cluster mode, or without a heartbeat. */

@@ -72,10 +72,8 @@ final class GroupSummary {
     /** Returns sentences about the groups that are not fully protected, and about the agents that are in no group. */
     Stream<String> notices(List<NodeStatus> nodes) {
         return Stream.of(
-                        context.isSuperseded()
-                                        && !context.state().map().shards().isEmpty()
-                                ? Stream.of("The agents follow other coordinators.")
-                                : Stream.<String>empty(),
+                        groups().filter(context::isSuperseded)
+                                .map(group -> "The agents of " + group.id() + " follow other coordinators."),
                         groups().flatMap(group -> notice(group).stream()),
                         GroupNodes.byName(context).values().stream()
                                 .filter(reported -> context.state()

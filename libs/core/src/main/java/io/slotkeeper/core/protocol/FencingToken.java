@@ -15,6 +15,9 @@ package io.slotkeeper.core.protocol;
  * release compare tokens as plain numbers, and need not know their structure.
  */
 public final class FencingToken {
+    /** Generations count seconds since 1970. One beyond this limit is forged, and following it could overflow the token. */
+    public static final long GENERATION_LIMIT = 1L << 32;
+
     private static final int COUNTER_BITS = 30;
 
     private FencingToken() {}

@@ -18,6 +18,8 @@ import io.slotkeeper.simulation.cluster.StagedGroups;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks how groups without cluster mode are formed, observed, adopted, extended and released. */
 class GroupManagementScenarioTest {
@@ -32,6 +34,42 @@ class GroupManagementScenarioTest {
         assertThat(cluster.shard("cache").nodes().map(Node::agent)).containsExactly("a3", "a4");
         assertThat(cluster.agents()).allMatch(agent -> agent.node().keys == 100);
         assertThat(cluster.isHealthy()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {500, 1L << 61, Long.MAX_VALUE})
+    void aForgedTermAffectsOnlyTheGroupOfItsAgent(long term) {
+        StagedCluster cluster = StagedGroups.formed(1, "jobs", "cache");
+        cluster.primaryOf("jobs").highestTerm(term);
+        await(
+                cluster,
+                "the agent's group is observed",
+                () -> cluster.shard("jobs").state() == ShardState.OBSERVED);
+        FakeAgent primary = cluster.primaryOf("cache");
+
+        cluster.crash(primary);
+
+        await(
+                cluster,
+                "the other group fails over",
+                () -> !cluster.primaryOf("cache").equals(primary) && cluster.acceptsWrites(cluster.primaryOf("cache")));
+    }
+
+    @Test
+    void adoptingASupersededGroupKeepsTheOthersManaged() {
+        StagedCluster cluster = StagedGroups.formed(1, GROUP, "cache");
+        cluster.primaryOf(GROUP).highestTerm(500);
+        await(
+                cluster,
+                "the agent's group is observed",
+                () -> cluster.shard(GROUP).state() == ShardState.OBSERVED);
+        cluster.run(LISTEN_MILLIS);
+
+        assertThat(request(cluster, ManagementAction.ADOPT)).isInstanceOf(ManagementResult.Accepted.class);
+
+        assertThat(cluster.runUntil(() -> !cluster.acceptsWrites(cluster.primaryOf("cache")), 5000))
+                .isFalse();
+        assertThat(cluster.allActive()).isTrue();
     }
 
     @Test
