@@ -1,17 +1,17 @@
 package io.slotkeeper.k8s.api;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * The encryption of Slotkeeper's own connections.
  *
- * @param enabled whether agents and coordinators use mutual TLS; null to keep what a running resource has
+ * @param enabled whether agents and coordinators use mutual TLS; null means true
  * @param caSecretName the Secret with the CA that issues the certificates; null for one that the Kubernetes operator creates
  * @param api whether REST, the stream and the bridge use TLS
  */
@@ -22,7 +22,7 @@ import java.util.Optional;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EncryptionSpec(
         @JsonPropertyDescription("Whether agents and coordinators use mutual TLS. A change replaces the pods."
-                + " Default: true for a new resource, and unchanged for a running one.")
+                + " Default: true. With false, every pod that reaches them can read and change all data.")
         Boolean enabled,
 
         @JsonPropertyDescription(
@@ -38,8 +38,9 @@ public record EncryptionSpec(
         api = Objects.requireNonNullElse(api, false);
     }
 
-    /** Returns whether the spec asks for mutual TLS; empty if it leaves that open. */
-    public Optional<Boolean> requested() {
-        return Optional.ofNullable(enabled).or(() -> Optional.of(true).filter(implied -> api || caSecretName != null));
+    /** Returns whether the spec turns mutual TLS off. */
+    @JsonIgnore
+    public boolean isDisabled() {
+        return Boolean.FALSE.equals(enabled);
     }
 }

@@ -11,7 +11,9 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -104,9 +106,32 @@ record Certificates(ClusterActions actions, RedisResource owner) {
                 && now().isAfter(Credential.issuedAt(credential.certificate()).plus(DISTRUST_DELAY))) {
             trusted = Set.of(authority.certificate());
         }
-        Secret desired = Secrets.create(owner, names.coordinatorCertificate(), files(credential, trusted));
+        Map<String, String> files = new HashMap<>(files(credential, trusted));
+        files.put(CERTIFICATE, Pem.of(chain(credential, secret)));
+        Secret desired = Secrets.create(owner, names.coordinatorCertificate(), files);
         desired.getMetadata().getAnnotations().put(TRUSTED_SINCE, since.toString());
         return save(secret, desired);
+    }
+
+    /**
+     * Returns a certificate with its intermediate CAs, so that clients can verify it with the root. Agents and coordinators do not
+     * trust that root, which signs for others too.
+     */
+    private List<X509Certificate> chain(Credential credential, Optional<Secret> former)
+            throws GeneralSecurityException {
+        List<X509Certificate> known = new ArrayList<>();
+        String given = owner.clusterSpec().encryption().caSecretName();
+        if (given != null) {
+            known.addAll(certificates(required(given), CERTIFICATE));
+        }
+        former.ifPresent(secret -> known.addAll(certificates(secret, CERTIFICATE)));
+        List<X509Certificate> chain = new ArrayList<>(List.of(credential.certificate()));
+        for (X509Certificate issuer : known) {
+            if (Credential.hasIssued(issuer, chain.get(chain.size() - 1)) && !Credential.hasIssued(issuer, issuer)) {
+                chain.add(issuer);
+            }
+        }
+        return chain;
     }
 
     /** The certificate of a group with shared coordinators is valid only for that group and its pods. */
@@ -206,8 +231,12 @@ record Certificates(ClusterActions actions, RedisResource owner) {
     }
 
     private static List<X509Certificate> authorities(Secret secret) {
+        return certificates(secret, AUTHORITIES);
+    }
+
+    private static List<X509Certificate> certificates(Secret secret, String key) {
         try {
-            return Pem.certificates(Secrets.text(secret, AUTHORITIES).orElse(""));
+            return Pem.certificates(Secrets.text(secret, key).orElse(""));
         } catch (GeneralSecurityException damaged) {
             return List.of();
         }

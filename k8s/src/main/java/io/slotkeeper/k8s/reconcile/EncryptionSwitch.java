@@ -39,8 +39,7 @@ record EncryptionSwitch(
                         .map(set -> set.getSpec().getTemplate())
                         .map(template -> Encryption.of(template.getMetadata(), template.getSpec()))
                         .collect(Collectors.toSet());
-        boolean byDefault = !live.equals(Set.of(Encryption.OFF));
-        if (!spec.encryption().requested().orElse(byDefault)) {
+        if (spec.encryption().isDisabled()) {
             return Encryption.OFF;
         }
         return live.isEmpty() || live.contains(Encryption.ON) || (windowOpen && isPrepared())

@@ -69,6 +69,7 @@ final class Reconciliation {
         try {
             new RedisVolumes(applier, actions.claims())
                     .retainWhenScaled(live.all(StatefulSet.class).toList());
+            renewCertificates();
             Optional<String> problem = SpecChecks.problem(cluster);
             if (problem.isPresent()) {
                 report.refused("InvalidSpec", problem.get());
@@ -92,6 +93,17 @@ final class Reconciliation {
         return report.isInProgress();
     }
 
+    /** Runs before anything that can stop the reconciliation, because an outdated certificate or CA would cut the agents off. */
+    private void renewCertificates() {
+        if (pods().all().stream().anyMatch(pod -> Encryption.of(pod.getMetadata(), pod.getSpec()) != Encryption.OFF)) {
+            String shared = cluster.clusterSpec().coordinators().shared();
+            (shared == null
+                            ? Optional.of(cluster)
+                            : SharedCoordinators.find(actions, shared).map(SharedCoordinators::set))
+                    .ifPresent(owner -> new Certificates(actions, owner).ensure());
+        }
+    }
+
     private void reconcile(Images images, CoordinatorsFactory factory) {
         ClusterPods pods = pods();
         Bootstrap bootstrap = new Bootstrap(actions, live, pods);
@@ -110,11 +122,6 @@ final class Reconciliation {
         // Label the pods even if the cluster is paused. Otherwise Kubernetes nodes could not be drained.
         view.ifPresent(new PodMaintenance(applier, pods.of(ResourceNames.REDIS))::labelJoined);
         if (cluster.clusterSpec().paused()) {
-            // Expired certificates would cut the agents off.
-            if (pods.all().stream()
-                    .anyMatch(pod -> Encryption.of(pod.getMetadata(), pod.getSpec()) != Encryption.OFF)) {
-                new Certificates(actions, owner).ensure();
-            }
             report.paused();
             return;
         }

@@ -112,7 +112,7 @@ final class SpecChecks {
     private static Optional<String> encryptionProblem(RedisResource cluster) {
         RedisClusterSpec spec = cluster.clusterSpec();
         boolean set = cluster instanceof RedisCoordinatorSet;
-        if (set && spec.encryption().requested().equals(Optional.of(false))) {
+        if (set && spec.encryption().isDisabled()) {
             return Optional.of(
                     "encryption.enabled: shared coordinators need certificates, which keep each agent to its group");
         }

@@ -47,6 +47,7 @@ public enum Encryption {
     /** Gives a container of the pod the certificate in a Secret. */
     void addTo(PodSpec pod, Container container, String secret) {
         if (this == OFF) {
+            container.getEnv().add(Pods.env("SLOTKEEPER_INSECURE", "true"));
             return;
         }
         pod.getVolumes()

@@ -295,8 +295,8 @@ spec:
                     type: "string"
                   enabled:
                     description: "Whether agents and coordinators use mutual TLS.\
-                      \ A change replaces the pods. Default: true for a new resource,\
-                      \ and unchanged for a running one."
+                      \ A change replaces the pods. Default: true. With false, every\
+                      \ pod that reaches them can read and change all data."
                     type: "boolean"
                 type: "object"
                 x-kubernetes-validations:

@@ -8,6 +8,9 @@ import io.slotkeeper.certs.Pem;
 import io.slotkeeper.k8s.Clusters;
 import io.slotkeeper.k8s.render.Encryption;
 import io.slotkeeper.k8s.render.Secrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -18,6 +21,9 @@ import org.junit.jupiter.api.Test;
 
 class EncryptionTest extends ReconcilerFixture {
     private static final String COORDINATORS = "demo-coordinator-cert";
+    /** A CA that another has signed. It was made for this test, and protects nothing. */
+    private static final Path INTERMEDIATE = Path.of("src/test/resources/intermediate-ca");
+
     private static final String AGENTS = "demo-agent-cert";
 
     @Test
@@ -72,16 +78,47 @@ class EncryptionTest extends ReconcilerFixture {
     }
 
     @Test
-    void aResourceWithoutEncryptionKeepsItsPodsWhenTheFieldIsRemoved() {
+    void onlyAnExplicitFieldKeepsAResourceUnencrypted() {
         applySpec("encryption: {enabled: false}");
         settle();
-        Map<String, String> before = uids();
+        assertThat(redisPods()).allSatisfy(pod -> assertThat(
+                        pod.getSpec().getInitContainers().get(0).getEnv())
+                .anyMatch(variable -> variable.getName().equals("SLOTKEEPER_INSECURE")));
 
         applySpec("{}");
         settle();
 
-        assertThat(uids()).isEqualTo(before);
-        assertThat(redisPods()).allMatch(pod -> Encryption.of(pod.getMetadata(), pod.getSpec()) == Encryption.OFF);
+        assertThat(shardSets())
+                .isNotEmpty()
+                .extracting(set -> set.getSpec().getTemplate())
+                .noneMatch(template -> Encryption.of(template.getMetadata(), template.getSpec()) == Encryption.OFF);
+    }
+
+    @Test
+    void aNewAuthorityIsTrustedEvenUnderAnInvalidSpec() throws GeneralSecurityException {
+        Credential first = authority("first");
+        applySpec("encryption: {caSecretName: ca}");
+        settle();
+        applySpec("{encryption: {caSecretName: ca}, backup: {schedule: '0 25 * * *', volumeClaim: backups}}");
+        Credential second = authority("second");
+
+        reconcileOnce();
+
+        assertThat(status("Degraded")).isEqualTo("True InvalidSpec");
+        assertSecrets(first, first, second);
+    }
+
+    @Test
+    void theCoordinatorsPresentAnIntermediateAuthority() throws GeneralSecurityException, IOException {
+        Credential intermediate = Credential.parse(
+                Files.readString(INTERMEDIATE.resolve("tls.crt")), Files.readString(INTERMEDIATE.resolve("tls.key")));
+        save("ca", intermediate);
+        applySpec("encryption: {caSecretName: ca}");
+
+        settle();
+
+        assertThat(certificates(COORDINATORS, "tls.crt")).hasSize(2).endsWith(intermediate.certificate());
+        assertSecrets(intermediate, intermediate);
     }
 
     @Test

@@ -309,11 +309,11 @@ class RenderingTest {
     @Test
     void podFingerprintsAreStable() {
         String images = "agent: {image: 'agent:1'}\nredis: {image: 'redis:7.2'";
-        assertThat(template(spec -> spec.append(images).append("}\n"))).isEqualTo("d4b2c83d0631c685");
+        assertThat(template(spec -> spec.append(images).append("}\n"))).isEqualTo("5b74cf94e519e201");
         assertThat(template(spec -> spec.append(images)
                         .append(", config: {maxmemory: 1gb, save: 60 1000, tcp-backlog: 1024}}\n")
                         .append("storage: {size: 1Gi}\nauth: {secretName: pw}\ntls: {secretName: tls}\n")))
-                .isEqualTo("83d44eca0b97f598");
+                .isEqualTo("995d61661652138d");
     }
 
     @Test

@@ -105,6 +105,11 @@ public record Credential(PrivateKey key, X509Certificate certificate) {
 
     /** Returns whether this credential has signed the certificate. */
     public boolean hasIssued(X509Certificate other) {
+        return hasIssued(certificate, other);
+    }
+
+    /** Returns whether the key of the first certificate has signed the other. */
+    public static boolean hasIssued(X509Certificate certificate, X509Certificate other) {
         try {
             other.verify(certificate.getPublicKey());
             return other.getIssuerX500Principal().equals(certificate.getSubjectX500Principal());
