@@ -226,7 +226,6 @@
               <evalHostname>false</evalHostname>
               <skipSigning>true</skipSigning>
               <requires>
-                <require><name>(jre-17-headless or jre-21-headless or jre-25-headless)</name></require>
                 <require><name>bash</name></require>
                 <require><name>findutils</name></require>
                 <require><name>util-linux</name></require>
@@ -237,9 +236,11 @@
                 <prerequisite><name>sed</name></prerequisite>
                 <prerequisite><name>systemd</name></prerequisite>
               </prerequisites>
-              <recommends>
-                <recommend><name>(redis or valkey)</name></recommend>
-              </recommends>
+              <!-- dnf removes what it has installed for a package, even if that package refuses its own removal. -->
+              <suggests>
+                <suggest><name>(jre-17-headless or jre-21-headless or jre-25-headless)</name></suggest>
+                <suggest><name>(redis or valkey)</name></suggest>
+              </suggests>
               <beforeInstallation><file>${project.build.directory}/rpm/scriptlets/pre</file></beforeInstallation>
               <afterInstallation><file>${project.build.directory}/rpm/scriptlets/post</file></afterInstallation>
               <beforeRemoval><file>${project.build.directory}/rpm/scriptlets/preun</file></beforeRemoval>
