@@ -6,7 +6,8 @@
 #
 # As in production, each redis-server and its agent run on one host (h1 to h6). They share its network and PID namespaces, so that the
 # agent can detect a crash and kill a hung server. The addresses are fixed, because nodes announce them to clients. On Linux, a client
-# on this machine can reach them. This setup uses no certificates or tokens; docs/production.md covers shared networks.
+# on this machine can reach them. The servers have no password, so Slotkeeper runs with SLOTKEEPER_INSECURE on this private network.
+# If you add a password, replace that setting with certificates and tokens; see docs/security.md.
 name: slotkeeper
 
 x-host: &host
@@ -30,7 +31,7 @@ x-seeds: &seeds 172.31.71.1:5701,172.31.71.2:5701,172.31.71.3:5701
 x-agent: &agent
   image: slotkeeper/agent
   build: {context: .., dockerfile: deploy/images/Dockerfile, target: agent}
-  environment: {SLOTKEEPER_SEEDS: *seeds}
+  environment: {SLOTKEEPER_SEEDS: *seeds, SLOTKEEPER_INSECURE: "true"}
   restart: always
 
 x-coordinator: &coordinator
@@ -39,6 +40,7 @@ x-coordinator: &coordinator
   environment:
     SLOTKEEPER_SEEDS: *seeds
     SLOTKEEPER_PEERS: c1=172.31.71.1:6701,c2=172.31.71.2:6701,c3=172.31.71.3:6701
+    SLOTKEEPER_INSECURE: "true"
     SLOTKEEPER_DATA_DIR: /data
     SLOTKEEPER_SHARDS: 3
     SLOTKEEPER_REPLICAS: 1

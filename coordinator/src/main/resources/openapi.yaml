@@ -1695,6 +1695,7 @@ components:
         leader: {type: [string, 'null'], description: ID of the leader; null while there is none}
         clusterId: {type: string}
         clusterName: {type: string, description: Display name of the cluster; omitted if no name is configured}
+        insecure: {type: boolean, description: Present if this coordinator uses --insecure to run without certificates or tokens}
         version: {$ref: '#/components/schemas/Version'}
         mode: {type: string, enum: [cluster, standalone], description: Whether the coordinators manage a cluster or groups}
         ready: {type: boolean}

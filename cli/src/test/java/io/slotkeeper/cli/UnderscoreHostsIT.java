@@ -127,7 +127,8 @@ class UnderscoreHostsIT {
     private void startCoordinator(int index, String flags) throws IOException {
         start(
                 "c" + index,
-                "coordinator --id c" + index + " --data-dir c" + index + " --host shop_keeper_1 --topology-port 0"
+                "coordinator --id c" + index + " --data-dir c" + index
+                        + " --host shop_keeper_1 --topology-port 0 --insecure"
                         + " --http-port " + ports.get(3 * index) + " --cluster-port " + ports.get(3 * index + 1)
                         + " --raft-port " + ports.get(3 * index + 2) + flags + membership("c"));
     }

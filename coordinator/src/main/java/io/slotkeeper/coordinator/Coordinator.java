@@ -279,18 +279,6 @@ public final class Coordinator {
 
     private void useAccess(Access opened) {
         access = opened;
-        if (options.identity().isEmpty() && !isLocal(options.host())) {
-            LOG.warn(
-                    "Agents and coordinators do not authenticate each other, so anyone who can reach {} can send them commands."
-                            + " Create certificates with `slotkeeper certs`, and set --cluster-ca-file, --cluster-cert-file and"
-                            + " --cluster-key-file.",
-                    options.host());
-        }
-        if (!opened.hasTokens() && !isLocal(options.host())) {
-            LOG.warn(
-                    "The REST API requires no token, so anyone who can reach {} can change the cluster. Set --api-tokens-file.",
-                    options.host());
-        }
         parts.addImmediate(opened::close);
     }
 

@@ -25,7 +25,7 @@ final class PemFile {
         write(file, "rw-------", Pem.of(key));
     }
 
-    private static void write(Path file, String permissions, String text) throws IOException {
+    static void write(Path file, String permissions, String text) throws IOException {
         Path partial = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(partial);
         boolean posix = Files.getFileStore(file.toAbsolutePath().getParent()).supportsFileAttributeView("posix");

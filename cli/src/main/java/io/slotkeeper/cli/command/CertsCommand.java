@@ -3,6 +3,7 @@ package io.slotkeeper.cli.command;
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.cli.certs.CertificateAuthority;
+import io.slotkeeper.cli.certs.Tokens;
 import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.core.protocol.GroupReport;
@@ -27,7 +28,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "certs",
         mixinStandardHelpOptions = true,
         description = {
-            "Creates a CA, and certificates for mutual TLS between agents and coordinators.",
+            "Creates a CA, certificates for mutual TLS between agents and coordinators, and an admin token.",
             "Run it again with the same --dir to add hosts or to renew certificates."
         })
 public final class CertsCommand implements Callable<Integer> {
@@ -38,8 +39,9 @@ public final class CertsCommand implements Callable<Integer> {
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = "certs",
-            description = "Directory for ca.crt, ca.key, NAME.crt and NAME.key. Keep ca.key off the cluster's"
-                    + " hosts: it can issue coordinator certificates. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Directory for ca.crt, ca.key, NAME.crt, NAME.key, tokens and admin-token. Keep ca.key off the cluster's"
+                            + " hosts: it can issue coordinator certificates. Default: ${DEFAULT-VALUE}.")
     Path dir;
 
     @Option(
@@ -139,6 +141,9 @@ public final class CertsCommand implements Callable<Integer> {
                 ? authority.issueInGroup(member.name(), group, member.addresses(), days)
                 : authority.issue(member.name(), role, member.addresses(), days);
         terminal.line("--cluster-ca-file " + files.ca() + " --cluster-cert-file " + files.certificate()
-                + " --cluster-key-file " + files.key());
+                + " --cluster-key-file " + files.key()
+                + (role == ClusterRole.COORDINATOR
+                        ? " --api-tokens-file " + new Tokens(dir).create(false).list()
+                        : ""));
     }
 }

@@ -33,6 +33,10 @@ public final class RedisTlsOptions {
             description = "Unencrypted private key (PEM) for --redis-cert-file.")
     Path redisKeyFile;
 
+    public boolean hasClientCertificate() {
+        return redisCertFile != null;
+    }
+
     public Optional<RedisTls> tls() {
         return TlsFiles.check(redisTls, redisCaFile, redisCertFile, redisKeyFile);
     }

@@ -29,6 +29,10 @@ public final class StatusView {
                 + (status.hasNonNull("leader") ? Json.text(status.path("leader")) : "none")
                 + (status.hasNonNull("clusterName") ? "  cluster " + Json.text(status.path("clusterName")) : "") + "\n"
                 + String.join("\n", TextWrap.lines(Json.text(status.path("text")), columns)) + "\n"
+                + (status.path("insecure").asBoolean()
+                        ? terminal.paint(Style.WARNING, "insecure: anyone who reaches the ports has admin access")
+                                + "\n"
+                        : "")
                 + Json.elements(status.path("pauses"))
                         .map(pause -> terminal.paint(Style.WARNING, pause(pause, hasGroups(status))) + "\n")
                         .collect(Collectors.joining());

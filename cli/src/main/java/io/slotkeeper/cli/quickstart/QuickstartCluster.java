@@ -1,10 +1,12 @@
 package io.slotkeeper.cli.quickstart;
 
+import io.slotkeeper.admin.ClientAccess;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.cli.certs.CertificateAuthority;
+import io.slotkeeper.cli.certs.Tokens;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
 import io.slotkeeper.cli.process.JoinSettings;
@@ -20,6 +22,7 @@ import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.local.RedisBinary;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -59,6 +62,9 @@ public final class QuickstartCluster implements AutoCloseable {
     private QuickstartDirectory directory;
     private RedisNodes nodes;
     private final Map<ClusterRole, ClusterFiles> certificates = new EnumMap<>(ClusterRole.class);
+    /** Present if the servers require a password. Everyone may still read the topology. */
+    private Optional<Tokens> tokens = Optional.empty();
+
     private boolean closed;
 
     QuickstartCluster(QuickstartSettings settings, ProcessLauncher launcher, QuickstartConsole console) {
@@ -69,10 +75,16 @@ public final class QuickstartCluster implements AutoCloseable {
 
     /** Returns a client for the coordinators' REST API. */
     CoordinatorClient client() {
-        return new CoordinatorClient(IntStream.range(0, settings.coordinators())
-                .mapToObj(i -> URI.create("http://" + QuickstartSettings.HOST + ":"
-                        + settings.ports().of(i).http()))
-                .toList());
+        return new CoordinatorClient(
+                IntStream.range(0, settings.coordinators())
+                        .mapToObj(i -> URI.create("http://" + QuickstartSettings.HOST + ":"
+                                + settings.ports().of(i).http()))
+                        .toList(),
+                ClientAccess.read(adminToken().orElse(null), null, null));
+    }
+
+    Optional<Path> adminToken() {
+        return tokens.map(Tokens::admin);
     }
 
     /**
@@ -137,9 +149,10 @@ public final class QuickstartCluster implements AutoCloseable {
         console.log("redis-server " + binary.version() + " from " + binary.path()
                 + (binary.origin() == RedisBinary.Origin.EMBEDDED ? " (embedded)" : ""));
         console.log("data in " + directory.root() + (directory.isTemporary() ? " (removed on exit)" : ""));
-        if (settings.tls()) {
+        if (settings.tls() || settings.redis().password().isPresent()) {
             issueCertificates();
         }
+        tokens = settings.redis().password().map(password -> new Tokens(directory.certificates()).create(true));
         nodes = new RedisNodes(settings, binary, directory, scheduler, console::log);
     }
 
@@ -199,7 +212,7 @@ public final class QuickstartCluster implements AutoCloseable {
                         settings.preference(),
                         Duration.ZERO),
                 DrillPermission.SHARED_PROCESS,
-                AccessOptions.OPEN,
+                new AccessOptions(tokens.map(Tokens::list), Optional.empty()),
                 settings.ports().topologyOf(index),
                 NotifyOptions.NONE,
                 Optional.of("quickstart"));

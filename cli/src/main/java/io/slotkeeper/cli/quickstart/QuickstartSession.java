@@ -114,7 +114,7 @@ final class QuickstartSession {
 
     private void printReady() {
         console.line("READY " + settings.url());
-        console.line(console.terminal().paint(Style.FAINT, hints.text(cluster.client())));
+        console.line(console.terminal().paint(Style.FAINT, hints.text(cluster.client(), cluster.adminToken())));
     }
 
     private void show(long since, StopSignal signal) {

@@ -5,8 +5,10 @@ import io.slotkeeper.admin.Json;
 import io.slotkeeper.coordinator.topology.TopologyOptions;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.local.FreePorts;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,7 +33,7 @@ record UsageHints(QuickstartSettings settings, List<Integer> sentinelPorts) {
                         .toList());
     }
 
-    String text(CoordinatorClient client) {
+    String text(CoordinatorClient client, Optional<Path> adminToken) {
         boolean standalone = settings.topology().standalone();
         List<String> lines = new ArrayList<>();
         if (standalone) {
@@ -42,6 +44,8 @@ record UsageHints(QuickstartSettings settings, List<Integer> sentinelPorts) {
         }
         lines.add("slotkeeper status"
                 + (settings.ports().http() == DEFAULT_HTTP_PORT ? "" : " --coordinator " + settings.url()));
+        adminToken.ifPresent(
+                file -> lines.add("export SLOTKEEPER_API_TOKEN_FILE=" + file.toAbsolutePath() + "    for changes"));
         lines.add("dashboard: open the READY URL in a browser");
         lines.add("also: " + (standalone ? "" : "slots, ") + "nodes, watch, history, switchover, failover");
         lines.add("kill -9 a redis-server to see a failover; Ctrl-C stops everything");

@@ -16,7 +16,7 @@ final class ApiAccessOptions {
             names = "--api-tokens-file",
             paramLabel = "FILE",
             description = "File with `admin TOKEN` and `read TOKEN` lines for REST, the stream and the bridge."
-                    + " Without it, anyone who reaches the ports has admin access.")
+                    + " Required on an address other than loopback, and with certificates.")
     Path apiTokensFile;
 
     @Option(
@@ -32,8 +32,9 @@ final class ApiAccessOptions {
     Path apiKeyFile;
 
     /** Validates the files before anything starts, and returns the access settings. */
-    AccessOptions access() {
-        return checked(apiTokensFile, apiCertFile, apiKeyFile);
+    AccessOptions access(boolean insecure) {
+        AccessOptions files = checked(apiTokensFile, apiCertFile, apiKeyFile);
+        return new AccessOptions(files.tokens(), files.identity(), files.passwords(), insecure);
     }
 
     /** Validates the given files and returns the access settings. Each file may be null. */

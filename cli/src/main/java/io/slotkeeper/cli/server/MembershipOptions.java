@@ -6,6 +6,8 @@ import io.slotkeeper.cli.process.JoinSettings;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -43,7 +45,7 @@ final class MembershipOptions {
             names = "--cluster-ca-file",
             paramLabel = "FILE",
             description = "CA certificates (PEM) for mutual TLS between agents and coordinators; see `slotkeeper"
-                    + " certs`. Without it, anyone who reaches the ports can send or receive commands.")
+                    + " certs`. Required on an address other than loopback, and with a Redis password.")
     Path clusterCaFile;
 
     @Option(
@@ -62,9 +64,17 @@ final class MembershipOptions {
             names = "--cluster-plaintext-file",
             paramLabel = "FILE",
             description =
-                    "While this file contains true, the certificates are not used. The process exits when that changes,"
+                    "While this file contains true, the certificates are not used, as with --insecure. The process exits when that changes,"
                             + " so that its supervisor restarts it.")
     Path clusterPlaintextFile;
+
+    @Option(
+            names = "--insecure",
+            fallbackValue = "true",
+            description =
+                    "Starts without the required certificates and tokens, for a trusted network. Anyone who reaches the"
+                            + " ports can then read and change all data, even without the Redis password.")
+    boolean insecure;
 
     private Optional<Boolean> plaintext = Optional.empty();
 
@@ -101,6 +111,39 @@ final class MembershipOptions {
             return Optional.of(false);
         } catch (IOException unreadable) {
             return Optional.empty();
+        }
+    }
+
+    /** Returns whether the operator has allowed this process to run without certificates or tokens. */
+    boolean mayBeOpen() {
+        return insecure || isPlaintext();
+    }
+
+    /**
+     * Refuses to start a process that would grant more than the servers do.
+     *
+     * @param member the arguments of {@code slotkeeper certs} for this process, without its address
+     * @param missing the protections that the process lacks
+     * @param onLoopback why they are needed even on a loopback address; empty if they are not
+     */
+    void requireClosed(String member, List<String> missing, Optional<String> onLoopback) {
+        Optional<String> reason = isLoopback() ? onLoopback : Optional.of("--host " + host + " is open to other hosts");
+        if (!missing.isEmpty() && reason.isPresent() && !mayBeOpen()) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "Refusing to start without " + String.join(" and ", missing) + ", because " + reason.get()
+                            + ". Anyone who reaches the ports could read and change all data.\n"
+                            + "Run `slotkeeper certs " + member + "=" + host + "`, and add the flags that it prints."
+                            + " For whole hosts, use `slotkeeper setup`.\n"
+                            + "On a trusted network, add --insecure or set SLOTKEEPER_INSECURE=true.");
+        }
+    }
+
+    private boolean isLoopback() {
+        try {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException e) {
+            return false;
         }
     }
 

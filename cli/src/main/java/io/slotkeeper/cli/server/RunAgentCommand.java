@@ -199,6 +199,12 @@ public final class RunAgentCommand extends ServerCommand {
                 RenamedCommands.parse(renamed),
                 lostWrites.options());
         ListenPorts.requireDistinct(settings);
+        membership.requireClosed(
+                "--for-agent " + name,
+                settings.membership().certificates().isEmpty() ? List.of("certificates") : List.of(),
+                Optional.of("the server requires a login")
+                        .filter(reason ->
+                                settings.node().access().password().isPresent() || tls.hasClientCertificate()));
         return settings;
     }
 

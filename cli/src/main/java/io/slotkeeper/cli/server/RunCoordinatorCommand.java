@@ -18,6 +18,7 @@ import io.slotkeeper.core.options.SparePolicy;
 import io.slotkeeper.core.plan.Grouping;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -306,7 +307,25 @@ public final class RunCoordinatorCommand extends ServerCommand {
     StartingServer start(ProcessLauncher launcher) {
         CoordinatorSettings settings = settings();
         ListenPorts.requireDistinct(settings, peers.isEmpty() ? "--raft-port" : "the entry for " + id + " in --peers");
+        // Agents with a Redis password need certificates, so certificates mean that there may be a password.
+        membership.requireClosed(
+                "--for-coordinator " + id,
+                missingProtections(),
+                Optional.of("its agents or clients must authenticate")
+                        .filter(reason -> settings.membership().certificates().isPresent()
+                                || settings.topology().access().passwords().isPresent()));
         return launcher.startCoordinator(settings);
+    }
+
+    private List<String> missingProtections() {
+        List<String> missing = new ArrayList<>();
+        if (membership.joinSettings(clusterPort).certificates().isEmpty()) {
+            missing.add("certificates");
+        }
+        if (apiAccess.apiTokensFile == null) {
+            missing.add("tokens");
+        }
+        return missing;
     }
 
     @Override
@@ -326,7 +345,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
             throw usageError("--peers " + all.keySet() + " does not include this coordinator (--id " + id
                     + "). List every coordinator, including this one.");
         }
-        AccessOptions access = apiAccess.access();
+        AccessOptions access =
+                apiAccess.access(membership.mayBeOpen() && !missingProtections().isEmpty());
         return new CoordinatorSettings(
                 id,
                 membership.joinSettings(clusterPort),

@@ -52,6 +52,13 @@ final class TopologyPortOptions {
             description = "Unencrypted private key (PEM) for --topology-cert-file.")
     Path topologyKeyFile;
 
+    @Option(
+            names = "--topology-plaintext",
+            fallbackValue = "true",
+            description =
+                    "Uses --topology-cert-file only on --topology-outside-port, so that clients with and without TLS are served.")
+    boolean topologyPlaintext;
+
     /**
      * Validates the files before anything starts, and returns the topology port settings.
      *
@@ -67,8 +74,13 @@ final class TopologyPortOptions {
         passwords.ifPresent(TopologyPortOptions::check);
         return TopologyOptions.forPort(topologyPort)
                 .withOutsidePort(topologyOutsidePort)
-                .withAccess(new AccessOptions(
-                        topologyPasswords == null ? api.tokens() : Optional.empty(), identity, passwords));
+                .withAccess(
+                        new AccessOptions(
+                                topologyPasswords == null ? api.tokens() : Optional.empty(),
+                                identity,
+                                passwords,
+                                false),
+                        topologyPlaintext);
     }
 
     private static void check(Path passwords) {

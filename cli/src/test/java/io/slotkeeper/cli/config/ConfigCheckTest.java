@@ -61,8 +61,11 @@ class ConfigCheckTest {
         "0.0.0.0, 127.0.0.2, true"
     })
     void comparesTheHostWithThePeers(String host, String own, boolean valid) throws IOException {
-        CommandRun run =
-                check("coordinator", "host: " + host, "peers: [c1=" + own + ":6701, c2=127.0.0.3:6701, c3=three:6701]");
+        CommandRun run = check(
+                "coordinator",
+                "insecure: true",
+                "host: " + host,
+                "peers: [c1=" + own + ":6701, c2=127.0.0.3:6701, c3=three:6701]");
         assertThat(run.code() == 0).isEqualTo(valid);
         assertThat(run.err().contains("--host is " + host)).isEqualTo(!valid);
     }

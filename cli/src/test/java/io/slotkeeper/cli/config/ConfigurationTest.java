@@ -166,7 +166,7 @@ class ConfigurationTest {
                     promote-partitioned: 'off'        | promotePartitioned=false
                     """, quoteCharacter = '~')
     void acceptsCommonValueFormats(String content, String expected) throws IOException {
-        CommandRun run = coordinator(Map.of(), "--config", file(content));
+        CommandRun run = coordinator(Map.of(), "--insecure", "--config", file(content));
         assertThat(run.err()).contains(expected);
     }
 
@@ -233,7 +233,8 @@ class ConfigurationTest {
     @Test
     void neverShowsThePassword() throws IOException {
         Path secret = Files.writeString(directory.resolve("password"), "hunter2\n");
-        CommandRun run = CommandRun.of("agent", "--name", "a1", "--redis-password-file", secret.toString());
+        CommandRun run =
+                CommandRun.of("agent", "--name", "a1", "--insecure", "--redis-password-file", secret.toString());
         assertThat(run.err()).contains("password=***").doesNotContain("hunter2");
     }
 
@@ -267,7 +268,8 @@ class ConfigurationTest {
         for (String wrong : List.of(certificate, pem("ENCRYPTED PRIVATE KEY"))) {
             assertRefused("must contain an unencrypted private key", with(flags, "--redis-key-file", wrong));
         }
-        assertThat(agent(with(flags, "--redis-key-file", key)).err()).contains("caFile=" + certificate);
+        assertThat(agent(with(flags, "--redis-key-file", key, "--insecure")).err())
+                .contains("caFile=" + certificate);
     }
 
     private String pem(String kind) throws IOException {

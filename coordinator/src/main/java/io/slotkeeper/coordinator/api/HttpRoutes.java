@@ -6,6 +6,7 @@ import io.slotkeeper.core.overview.MapStanding;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
@@ -14,12 +15,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Collects all endpoints and builds the router for them. */
 final class HttpRoutes {
     /** The maximum size of a request body. */
     static final int MAX_BODY_BYTES = 64 * 1024;
+
+    /** IP addresses, and names without a dot such as localhost. */
+    private static final Pattern NOT_IN_PUBLIC_DNS = Pattern.compile("[0-9.]+|[^.]+");
 
     private HttpRoutes() {}
 
@@ -45,10 +50,13 @@ final class HttpRoutes {
                 .toList();
     }
 
-    static Router router(Vertx vertx, ApiServices services, List<RestOperation> endpoints) {
+    static Router router(Vertx vertx, ApiServices services, String host, List<RestOperation> endpoints) {
         Router router = Router.router(vertx);
         Dashboard dashboard = new Dashboard(services);
         router.route().handler(Responses::addSecurityHeaders).handler(HttpRoutes::checkEscapes);
+        if (!services.access().hasTokens()) {
+            router.route().handler(ctx -> refuseOtherNames(ctx, host));
+        }
         dashboard.mountHandoff(router);
         router.route().handler(HttpRoutes::refuseOtherOrigins);
         dashboard.mount(router);
@@ -127,6 +135,27 @@ final class HttpRoutes {
                     ProblemCode.CROSS_ORIGIN,
                     "cross-origin requests are not allowed; use the coordinator's own dashboard, or call the API"
                             + " without a browser");
+        }
+        ctx.next();
+    }
+
+    /**
+     * Refuses DNS rebinding: a web page points its own name at this address, and so passes the check of the origin. Tokens prevent
+     * that. Programs on other hosts may use any name.
+     */
+    private static void refuseOtherNames(RoutingContext ctx, String host) {
+        HttpServerRequest request = ctx.request();
+        String name = request.authority() == null ? host : request.authority().host();
+        boolean mayBeBrowser = request.headers().contains("Origin")
+                || String.valueOf(request.getHeader("User-Agent")).startsWith("Mozilla/")
+                || request.localAddress().hostAddress().matches("127\\..*|[0:]*:1");
+        if (mayBeBrowser
+                && !name.equalsIgnoreCase(host)
+                && !NOT_IN_PUBLIC_DNS.matcher(name).matches()) {
+            throw new ApiException(
+                    ProblemCode.CROSS_ORIGIN,
+                    "without tokens, this coordinator answers only to its --host and to IP addresses; use " + host
+                            + ", or set --api-tokens-file");
         }
         ctx.next();
     }

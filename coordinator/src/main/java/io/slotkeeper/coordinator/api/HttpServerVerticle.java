@@ -40,7 +40,8 @@ final class HttpServerVerticle extends VerticleBase {
     public Future<?> start() {
         group = services.publisher().openGroup(context);
         server = vertx.createHttpServer(serverOptions());
-        return server.requestHandler(HttpRoutes.router(vertx, services, HttpRoutes.endpoints(services, group)))
+        return server.requestHandler(
+                        HttpRoutes.router(vertx, services, options.host(), HttpRoutes.endpoints(services, group)))
                 .listen()
                 .onSuccess(s -> listening.accept(s.actualPort()))
                 .onFailure(e -> services.publisher().closeGroup(group));

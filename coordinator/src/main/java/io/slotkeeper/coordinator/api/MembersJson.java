@@ -16,17 +16,22 @@ final class MembersJson {
     private final GroupView group;
     private final SlotMapPublisher publisher;
     private final String scheme;
+    private final boolean insecure;
     private final Optional<String> clusterName;
 
     MembersJson(ApiServices services) {
         group = services.group();
         publisher = services.publisher();
         clusterName = services.clusterName();
+        insecure = services.access().isInsecure();
         scheme = services.access().isEncrypted() ? "https://" : "http://";
     }
 
     ObjectNode addTo(ObjectNode status, RoutingContext ctx) {
         clusterName.ifPresent(name -> status.put("clusterName", name));
+        if (insecure) {
+            status.put("insecure", true);
+        }
         status.put("access", HttpAccess.isAdmin(ctx) ? "admin" : "read");
         ArrayNode coordinators = status.putArray("coordinators");
         group.members().forEach(member -> coordinators

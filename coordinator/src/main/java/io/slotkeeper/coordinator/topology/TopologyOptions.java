@@ -12,11 +12,17 @@ import java.util.Optional;
  * @param optional whether the coordinator starts without the port if it is in use; true if the port was not configured
  *     explicitly
  * @param access the passwords and the TLS certificate
+ * @param plaintext whether only the outside port uses the certificate
  * @param apiAccess the access settings of the REST API, which decide who may change the cluster; if empty, the port is
  *     read-only
  */
 public record TopologyOptions(
-        int port, int outsidePort, boolean optional, AccessOptions access, Optional<AccessOptions> apiAccess) {
+        int port,
+        int outsidePort,
+        boolean optional,
+        AccessOptions access,
+        boolean plaintext,
+        Optional<AccessOptions> apiAccess) {
     /** The default port of Redis Sentinel. */
     private static final int DEFAULT_PORT = 26_379;
 
@@ -30,7 +36,7 @@ public record TopologyOptions(
 
     /** Creates the options of a read-only port. */
     public TopologyOptions(int port, int outsidePort, boolean optional, AccessOptions access) {
-        this(port, outsidePort, optional, access, Optional.empty());
+        this(port, outsidePort, optional, access, false, Optional.empty());
     }
 
     /**
@@ -44,21 +50,27 @@ public record TopologyOptions(
 
     /** Returns a copy with a different port. */
     public TopologyOptions withPort(int other) {
-        return new TopologyOptions(other, outsidePort, optional, access, apiAccess);
+        return new TopologyOptions(other, outsidePort, optional, access, plaintext, apiAccess);
     }
 
     /** Returns a copy with a different port for outside clients; 0 disables that port. */
     public TopologyOptions withOutsidePort(int other) {
-        return new TopologyOptions(port, other, optional, access, apiAccess);
+        return new TopologyOptions(port, other, optional, access, plaintext, apiAccess);
     }
 
     /** Returns a copy with different access settings. */
-    public TopologyOptions withAccess(AccessOptions other) {
-        return new TopologyOptions(port, outsidePort, optional, other, apiAccess);
+    public TopologyOptions withAccess(AccessOptions other, boolean onlyOutsideEncrypted) {
+        return new TopologyOptions(port, outsidePort, optional, other, onlyOutsideEncrypted, apiAccess);
+    }
+
+    AccessOptions accessOf(boolean outside) {
+        return plaintext && !outside
+                ? new AccessOptions(access.tokens(), Optional.empty(), access.passwords(), false)
+                : access;
     }
 
     /** Returns a copy that allows {@code SENTINEL FAILOVER} to those who may request a switchover from the REST API. */
     public TopologyOptions withApiAccess(AccessOptions api) {
-        return new TopologyOptions(port, outsidePort, optional, access, Optional.of(api));
+        return new TopologyOptions(port, outsidePort, optional, access, plaintext, Optional.of(api));
     }
 }

@@ -60,7 +60,7 @@ public final class TopologyPort {
         if (address.port() == 0) {
             return Future.succeededFuture();
         }
-        return Access.open(vertx, options.access())
+        return Access.open(vertx, options.accessOf(outside))
                 .compose(access -> AdminAccess.load(vertx, options.apiAccess(), outside)
                         .compose(admin -> vertx.deployVerticle(
                                         new TopologyVerticle(address, outside, access, admin, sources))

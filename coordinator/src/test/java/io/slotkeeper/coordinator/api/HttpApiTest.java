@@ -16,6 +16,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -216,6 +217,20 @@ class HttpApiTest {
         assertProblem(api.post(SWITCHOVER, "", "Origin", "http://evil.example"), 403, "CROSS_ORIGIN");
         assertThat(api.post(SWITCHOVER, "", "Origin", api.uri("").toString()).statusCode())
                 .isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rebound.example, 403", "localhost, 200", "127.0.0.1, 200", "[::1], 200"})
+    void aPageThatPointsItsOwnNameAtTheCoordinatorIsRefused(String name, int status) throws IOException {
+        try (Socket socket = new Socket(api.uri("").getHost(), api.uri("").getPort())) {
+            socket.getOutputStream()
+                    .write(("POST " + SWITCHOVER + " HTTP/1.1\r\nHost: " + name + "\r\nOrigin: http://" + name
+                                    + "\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
+                            .getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                    .startsWith("HTTP/1.1 " + status);
+        }
     }
 
     @Test

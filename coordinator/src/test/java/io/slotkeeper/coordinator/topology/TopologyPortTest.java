@@ -200,7 +200,7 @@ class TopologyPortTest {
         Files.writeString(secrets.resolve("also-accepted"), "old");
         Files.writeString(secrets.resolve(".hidden"), "hidden");
         start(TopologyOptions.forPort(port)
-                .withAccess(new AccessOptions(Optional.empty(), Optional.empty(), Optional.of(secrets))));
+                .withAccess(new AccessOptions(Optional.empty(), Optional.empty(), Optional.of(secrets), false), false));
         Socket socket = connect();
         send(socket, "CLUSTER SLOTS|AUTH hidden|AUTH old|PING|*3|$4|AUTH|$3|app|$6|new Ã©|");
         assertThat(readUntil(socket, "+PONG|+OK|"))
@@ -211,7 +211,8 @@ class TopologyPortTest {
     @Test
     void acceptsAnApiTokenIfNoPasswordsAreConfigured() throws IOException {
         Path tokens = Files.writeString(dir.resolve("tokens"), "read 0123456789abcdef0123\n");
-        start(TopologyOptions.forPort(port).withAccess(new AccessOptions(Optional.of(tokens), Optional.empty())));
+        start(TopologyOptions.forPort(port)
+                .withAccess(new AccessOptions(Optional.of(tokens), Optional.empty()), false));
         Socket socket = connect();
         send(socket, "PING|AUTH 0123456789abcdef0123|PING|");
         assertThat(readUntil(socket, "+PONG|")).isEqualTo("-NOAUTH Authentication required.|+OK|+PONG|");
@@ -222,7 +223,7 @@ class TopologyPortTest {
         Path tokens = Files.writeString(dir.resolve("tokens"), "read read-456789abcdef\nadmin admin-56789abcdef\n");
         Path passwords = Files.writeString(dir.resolve("passwords"), "secret");
         start(TopologyOptions.forPort(port)
-                .withAccess(new AccessOptions(Optional.empty(), Optional.empty(), Optional.of(passwords)))
+                .withAccess(new AccessOptions(Optional.empty(), Optional.empty(), Optional.of(passwords), false), false)
                 .withApiAccess(new AccessOptions(Optional.of(tokens), Optional.empty())));
         Socket socket = connect();
 

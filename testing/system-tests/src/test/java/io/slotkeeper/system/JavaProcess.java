@@ -91,6 +91,8 @@ final class JavaProcess implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
             removeSettings(builder.environment());
+            // Most tests have no certificates. Unlike a flag, the variable suits the previous release too.
+            builder.environment().put("SLOTKEEPER_INSECURE", "true");
             process = ProcessReaper.start(builder);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot run java", e);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.awaitility.Awaitility;
@@ -56,6 +57,26 @@ class QuickstartIT {
                     .contains("Stopped: no process is left and the temporary data is removed.")
                     .doesNotContain("cannot continue");
             assertNothingIsLeft(quickstart, ports, children);
+        }
+    }
+
+    @Test
+    void withAPasswordOnlyTheHolderOfItsTokenChangesAnything() throws IOException {
+        Ports ports = Ports.forNodes(2);
+        Path password = Files.writeString(directory.resolve("password"), "secret");
+        try (QuickstartProcess quickstart =
+                start(ports, "--standalone", "--replicas=1", "--redis-password-file=" + password)) {
+            String hints = quickstart.awaitReady().awaitOutput("for changes").output();
+            String token = hints.replaceFirst("(?s).*SLOTKEEPER_API_TOKEN_FILE=(\\S+).*", "$1");
+            Map<String, String> environment = Map.of("SLOTKEEPER_COORDINATOR", "http://127.0.0.1:" + ports.http());
+
+            assertThat(CommandRun.of(environment, "status").out())
+                    .contains("mymaster")
+                    .doesNotContain("insecure");
+            assertThat(CommandRun.of(environment, "pause").err()).contains("TOKEN_REQUIRED");
+            assertThat(CommandRun.of(environment, "pause", "--api-token-file=" + token)
+                            .code())
+                    .isZero();
         }
     }
 

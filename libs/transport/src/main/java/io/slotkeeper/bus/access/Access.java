@@ -124,6 +124,11 @@ public final class Access {
         return options.tokens().isPresent();
     }
 
+    /** See {@link AccessOptions#insecure}. */
+    public boolean isInsecure() {
+        return options.insecure();
+    }
+
     /** Returns whether the servers use TLS. */
     public boolean isEncrypted() {
         return options.identity().isPresent();

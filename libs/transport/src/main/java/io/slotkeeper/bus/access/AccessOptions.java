@@ -10,14 +10,16 @@ import java.util.Optional;
  * @param identity the TLS certificate and key; if empty, connections are not encrypted
  * @param passwords a file, or a directory of files, with the passwords that Redis protocol clients use instead of
  *     tokens
+ * @param insecure whether the operator has chosen to run without certificates or tokens, which the status shows
  */
-public record AccessOptions(Optional<Path> tokens, Optional<Identity> identity, Optional<Path> passwords) {
+public record AccessOptions(
+        Optional<Path> tokens, Optional<Identity> identity, Optional<Path> passwords, boolean insecure) {
     /** Options with neither tokens nor TLS. */
     public static final AccessOptions OPEN = new AccessOptions(Optional.empty(), Optional.empty());
 
     /** Creates options without passwords. */
     public AccessOptions(Optional<Path> tokens, Optional<Identity> identity) {
-        this(tokens, identity, Optional.empty());
+        this(tokens, identity, Optional.empty(), false);
     }
 
     /**

@@ -60,6 +60,7 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
                 new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
         if (server.isPresent()) {
             builder.environment().putAll(LauncherOptions.MALLOC);
+            builder.environment().put("SLOTKEEPER_INSECURE", "true");
         }
         try {
             Process process = ProcessReaper.start(builder);

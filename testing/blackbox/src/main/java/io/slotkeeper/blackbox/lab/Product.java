@@ -30,6 +30,7 @@ public record Product(Path launcher, Path cache, String server, boolean confirmi
         Map<String, String> environment = builder.environment();
         environment.keySet().removeIf(name -> name.startsWith("SLOTKEEPER_") && !name.equals("SLOTKEEPER_JAVA_OPTS"));
         environment.put("SLOTKEEPER_SKIP_BUILD", "1");
+        environment.put("SLOTKEEPER_INSECURE", "true");
         environment.put("SLOTKEEPER_CACHE_DIR", cache.toString());
         environment.put("XDG_CACHE_HOME", Sandbox.SCRATCH.toString());
         // The JIT warm-up is half of a coordinator's start, and only makes its first failover faster.
