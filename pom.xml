@@ -90,6 +90,7 @@
     <ratis.version>3.3.0</ratis.version>
     <micrometer.version>1.17.2</micrometer.version>
     <jackson.version>2.21.8</jackson.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <selenium.version>4.40.0</selenium.version>

@@ -7,11 +7,16 @@ secrets=$work/production/secrets
 dpkg-deb -x "$package" "$work/package"
 export PATH=$work/package/usr/share/slotkeeper/bin:$PATH SLOTKEEPER_CACHE_DIR=$work/cache
 
-# Prints the Nth code block of docs/production.md.
-block() { awk -v wanted="$1" '/^```/ { inside = !inside; count += inside; next } inside && count == wanted' "$repository/docs/production.md"; }
+# Prints the Nth code block of docs/production.md, or of another page.
+block() { awk -v wanted="$1" '/^```/ { inside = !inside; count += inside; next } inside && count == wanted' "$repository/docs/${2:-production}.md"; }
 
 # The hosts have no SSH server.
-ssh() { on "${1##*.}" "${@:2}"; }
+mkdir "$work/bin"
+# shellcheck disable=SC2016 # The script expands these.
+printf '#!/bin/bash\nwork=%q\n. %q\non "${1##*[.:]}" "${@:2}"\n' "$work" "$repository/testing/systemd/hosts.sh" >"$work/bin/ssh"
+chmod +x "$work/bin/ssh"
+PATH=$work/bin:$PATH
+
 # Runs standard input in the workstation's directory, and keeps the output for check_no_secret_is_logged.
 on_workstation() {
   local script
@@ -129,7 +134,7 @@ test_data() {
 check_no_secret_is_logged() {
   local home
   for home in "$work"/hosts/*; do on "${home##*/}" journalctl >>"$work/output"; done
-  if cat "$secrets"/{*-token,redis-password} - <<<c-5f2a | grep -qFf - "$work/output"; then
+  if cat "$secrets"/{*-token,*-password} - <<<c-5f2a | grep -qFf - "$work/output"; then
     echo "The output or a journal contains a secret." >&2
     return 1
   fi

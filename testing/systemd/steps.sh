@@ -251,7 +251,9 @@ step_replace_host() {
   start_load
   prepare_host 1
   set_up_host 1 NEWER
-  block 'Replace a coordinator' 1 | script_on 1
+  on 1 sh -c "echo 'replace: true' >>/etc/slotkeeper/coordinator.yaml; systemctl start slotkeeper-coordinator"
+  await 120 on 1 sh -c "journalctl -u slotkeeper-coordinator | grep 'is now a voter'"
+  on 1 sed -i '/^replace:/d' /etc/slotkeeper/coordinator.yaml
   if [ "$mode" = cluster ]; then
     await 120 has_spare
     block 'Replace a node' 1 | sed "s/\bs1\b/$lost_shard/" | script_on_workstation

@@ -59,6 +59,7 @@ import io.slotkeeper.cli.server.ConfigCheckCommand;
 import io.slotkeeper.cli.server.ConfigShowCommand;
 import io.slotkeeper.cli.setup.DoctorCommand;
 import io.slotkeeper.cli.setup.InstallCommand;
+import io.slotkeeper.cli.setup.RotateCommand;
 import io.slotkeeper.cli.setup.SetupCommand;
 import java.util.List;
 import java.util.Map;
@@ -130,6 +131,7 @@ final class AllCommands {
                 new Entry(ImportCommand.class, ImportCommand::new),
                 new Entry(SetupCommand.class, SetupCommand::new),
                 new Entry(InstallCommand.class, InstallCommand::new),
+                new Entry(RotateCommand.class, RotateCommand::new),
                 new Entry(DoctorCommand.class, DoctorCommand::new),
                 new Entry(CertsCommand.class, CertsCommand::new),
                 new Entry(ConfigCheckCommand.class, () -> new ConfigCheckCommand(environment)),

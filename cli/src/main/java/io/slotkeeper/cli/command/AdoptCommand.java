@@ -4,8 +4,10 @@ import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.sentinel.GroupOutput;
 import io.slotkeeper.cli.sentinel.Takeover;
+import io.slotkeeper.cli.setup.InventoryGroups;
 import io.slotkeeper.commandline.Terminal;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,8 +28,12 @@ public final class AdoptCommand extends ManagementModeCommand {
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
         List<NodeAddress> sentinels = options.addresses();
-        if (sentinels.isEmpty()) {
-            changeMode(client, terminal, options.group());
+        Optional<InventoryGroups> all = options.all(new GroupOutput(terminal, output.json()), dryRun);
+        all.ifPresent(InventoryGroups::awaitAgents);
+        if (all.isPresent() && !all.get().isEmpty()) {
+            all.get().adopt();
+        } else if (sentinels.isEmpty()) {
+            changeMode(all.map(cluster -> cluster.directory().client()).orElse(client), terminal, options.group());
         } else {
             Takeover takeover = new Takeover(client, options.logins(), new GroupOutput(terminal, output.json()));
             output.run(terminal, () -> takeover.run(options.group(), sentinels, dryRun));

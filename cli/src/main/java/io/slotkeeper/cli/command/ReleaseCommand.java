@@ -5,8 +5,11 @@ import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.sentinel.GroupOutput;
 import io.slotkeeper.cli.sentinel.GroupRelease;
+import io.slotkeeper.cli.setup.InventoryGroups;
 import io.slotkeeper.commandline.Terminal;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -41,8 +44,13 @@ public final class ReleaseCommand extends ManagementModeCommand {
         OptionalInt votes = quorum == null ? OptionalInt.empty() : OptionalInt.of(quorum);
         List<NodeAddress> sentinels = options.addresses();
         GroupRelease release = new GroupRelease(client, new GroupOutput(terminal, output.json()), dryRun);
-        if (!sentinels.isEmpty()) {
-            output.run(terminal, () -> release.run(options.group(), votes, sentinels, options.logins()));
+        Optional<InventoryGroups> all = options.all(new GroupOutput(terminal, output.json()), dryRun);
+        if (all.isPresent() && all.get().isEmpty()) {
+            changeMode(all.get().directory().client(), terminal, options.group());
+        } else if (all.isPresent()) {
+            all.get().release();
+        } else if (!sentinels.isEmpty()) {
+            output.run(terminal, () -> release.run(options.group(), votes, Map.of(), sentinels, options.logins()));
         } else if (StatusView.hasGroups(output.call(terminal, () -> Json.parse(client.get("/v1/status"))))) {
             output.run(terminal, () -> release.run(options.group(), votes));
         } else {

@@ -2,12 +2,12 @@ package io.slotkeeper.cli.command;
 
 import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.sentinel.Addresses;
+import io.slotkeeper.cli.sentinel.GroupOutput;
 import io.slotkeeper.cli.sentinel.SentinelLogins;
+import io.slotkeeper.cli.setup.InventoryGroups;
+import io.slotkeeper.cli.setup.inventory.SetupDirectory;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.commandline.RedisAccess;
-import io.slotkeeper.commandline.SecretFile;
-import io.slotkeeper.transfer.node.NodeAccess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +16,6 @@ import picocli.CommandLine.Option;
 
 /** The flags of {@code adopt} and {@code release} that name a group and its Sentinels. */
 final class SentinelOptions {
-    private static final String PASSWORD_VARIABLE = "SLOTKEEPER_SENTINEL_PASSWORD";
-
     @Option(
             names = "--group",
             paramLabel = "NAME",
@@ -33,22 +31,14 @@ final class SentinelOptions {
     List<String> sentinels = List.of();
 
     @Option(
-            names = "--sentinel-user",
-            paramLabel = "USER",
-            description = "ACL user on the Sentinels. Default: the default user.")
-    String sentinelUser;
-
-    @Option(
-            names = "--sentinel-password-file",
-            paramLabel = "FILE",
-            description = "File with the Sentinels' password. Default: " + PASSWORD_VARIABLE + ", if set.")
-    Path sentinelPasswordFile;
+            names = "--all",
+            paramLabel = "DIR",
+            description =
+                    "Acts on all groups, or the cluster, of this directory of `slotkeeper setup`, with its Sentinels, logins and admin token.")
+    Path setupDirectory;
 
     @Mixin
-    RedisLoginOptions login;
-
-    @Mixin
-    RedisTlsOptions tls;
+    SentinelLoginOptions login;
 
     Optional<String> group() {
         return Optional.ofNullable(group);
@@ -64,18 +54,17 @@ final class SentinelOptions {
                 .toList();
     }
 
-    /** Reads the secrets. One setting makes a Sentinel use TLS to servers and to Sentinels, so they share the files. */
     SentinelLogins logins() {
-        Optional<String> password = SecretFile.read(
-                "password", "--sentinel-password-file", sentinelPasswordFile, System.getenv(PASSWORD_VARIABLE));
-        if (sentinelUser != null && password.isEmpty()) {
+        return login.logins();
+    }
+
+    Optional<InventoryGroups> all(GroupOutput output, boolean dryRun) {
+        if (setupDirectory != null && !sentinels.isEmpty()) {
             throw new CommandFailure(
-                    ExitCode.USAGE,
-                    "--sentinel-user " + sentinelUser + " has no password. Use --sentinel-password-file, or set "
-                            + PASSWORD_VARIABLE + ".");
+                    ExitCode.USAGE, "--all takes the Sentinels from the inventory. Leave out --sentinel.");
         }
-        NodeAccess servers = tls.access(login);
-        RedisAccess sentinelLogin = new RedisAccess(Optional.ofNullable(sentinelUser), password, Optional.empty());
-        return new SentinelLogins(new NodeAccess(sentinelLogin, servers.tls(), false), servers);
+        return Optional.ofNullable(setupDirectory)
+                .map(path -> new InventoryGroups(
+                        SetupDirectory.of(path), group(), logins().servers().tls(), output, dryRun));
     }
 }

@@ -28,7 +28,7 @@ public final class Addresses {
         return port >= 1 && port <= MAX_PORT ? Optional.of(new NodeAddress(host, port)) : Optional.empty();
     }
 
-    static boolean areSame(NodeAddress one, NodeAddress other) {
+    public static boolean areSame(NodeAddress one, NodeAddress other) {
         return one.port() == other.port()
                 && (one.host().equals(other.host()) || !Collections.disjoint(resolve(one), resolve(other)));
     }

@@ -12,14 +12,19 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 
 /** A Sentinel or a server. Each command has its own connection, so a rollback never depends on an earlier one. */
-record Endpoint(NodeAddress address, NodeAccess access) {
+public record Endpoint(NodeAddress address, NodeAccess access) {
     /** Marks these connections in {@code CLIENT LIST}. */
     static final String CLIENT_NAME = "slotkeeper-cli";
 
     private static final int TIMEOUT_MILLIS = 5000;
 
     /** Returns the reply to the command, which may be an error, or the error that refused the login. */
-    ServerReply ask(String... command) throws IOException {
+    public ServerReply ask(String... command) throws IOException {
+        return ask(TIMEOUT_MILLIS, command);
+    }
+
+    /** Like {@link #ask(String...)}, for a command that may take long. */
+    public ServerReply ask(int timeoutMillis, String... command) throws IOException {
         try (Socket plain = new Socket()) {
             plain.setSoTimeout(TIMEOUT_MILLIS);
             plain.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);
@@ -44,6 +49,7 @@ record Endpoint(NodeAddress address, NodeAccess access) {
             }
             // The name is optional, so an ACL user may lack the permission.
             exchange(socket, replies, "CLIENT", "SETNAME", CLIENT_NAME);
+            plain.setSoTimeout(timeoutMillis);
             return exchange(socket, replies, command);
         }
     }
@@ -54,7 +60,7 @@ record Endpoint(NodeAddress address, NodeAccess access) {
     }
 
     /** Returns whether a reply refuses the credentials. */
-    static boolean refusesLogin(ServerReply reply) {
+    public static boolean refusesLogin(ServerReply reply) {
         return reply.errorCode().equals("NOAUTH") || reply.errorCode().equals("WRONGPASS");
     }
 

@@ -71,9 +71,15 @@ public final class GroupRelease {
      *
      * @param name the group; may be empty if only one qualifies
      * @param quorum empty for a majority of the given Sentinels
+     * @param settings further values for {@code SENTINEL SET}
      * @throws CommandFailure if the release is refused or aborted, or a Sentinel does not take the group
      */
-    public void run(Optional<String> name, OptionalInt quorum, List<NodeAddress> given, SentinelLogins logins) {
+    public void run(
+            Optional<String> name,
+            OptionalInt quorum,
+            Map<String, String> settings,
+            List<NodeAddress> given,
+            SentinelLogins logins) {
         JsonNode status = coordinators.status();
         Group before = Coordinators.select(status, name, Group::isManaged);
         List<Sentinel> sentinels = check(before, given, logins);
@@ -98,13 +104,15 @@ public final class GroupRelease {
                         ExitCode.FAILED,
                         "Without agents, the primary of group " + before.name() + " is unknown, so the Sentinels were"
                                 + " not changed. Find it with ROLE, and run SENTINEL MONITOR on each Sentinel."));
-        handBack(after, sentinels, votes, logins);
+        handBack(after, sentinels, votes, settings, logins);
         output.result(
                 subject + " now monitor group " + after.name() + " with primary " + after.primary() + " and quorum "
                         + votes + ".",
                 false,
                 details);
-        output.step("Restore other settings with SENTINEL SET; down-after-milliseconds is 30000 by default.\n"
+        output.step((settings.isEmpty()
+                        ? "Restore other settings with SENTINEL SET; down-after-milliseconds is 30000 by default.\n"
+                        : "")
                 + BOOT_GUARD_NOTE);
     }
 
@@ -162,8 +170,10 @@ public final class GroupRelease {
                         + " See `slotkeeper status`, and run this command again.");
     }
 
-    private static void handBack(Group group, List<Sentinel> sentinels, int quorum, SentinelLogins logins) {
-        Map<String, String> settings = Map.of("quorum", Integer.toString(quorum));
+    private static void handBack(
+            Group group, List<Sentinel> sentinels, int quorum, Map<String, String> further, SentinelLogins logins) {
+        Map<String, String> settings = new LinkedHashMap<>(further);
+        settings.put("quorum", Integer.toString(quorum));
         List<String> problems = new HandBack(group, logins.servers())
                 .run(sentinels.stream()
                         .map(sentinel -> new HandBack.Assignment(sentinel, quorum, settings))

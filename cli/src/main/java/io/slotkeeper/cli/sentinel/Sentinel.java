@@ -55,6 +55,12 @@ final class Sentinel {
                 .toList();
     }
 
+    List<NodeAddress> replicas(String group) {
+        return entries("SENTINEL", "REPLICAS", group).stream()
+                .map(Monitoring::address)
+                .toList();
+    }
+
     List<SentinelClient> clients() {
         return SentinelClient.parse(require("CLIENT", "LIST").text(), address().toString());
     }

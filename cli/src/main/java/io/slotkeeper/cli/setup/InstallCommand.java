@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Installs this host's bundle from `slotkeeper setup`, and starts its servers, agents and coordinator.",
-            "It shows the changes first, needs root, and can be repeated."
+            "A server that is in use keeps running. It shows the changes first, needs root, and can be repeated."
         })
 public final class InstallCommand implements Callable<Integer> {
     @Spec
@@ -37,9 +37,16 @@ public final class InstallCommand implements Callable<Integer> {
                             + " bundle's password, and rejects writes until Slotkeeper manages it.")
     boolean restartWithData;
 
+    @Option(
+            names = "--overwrite",
+            fallbackValue = "true",
+            description = "Also undoes changes that were made on this host, or by a later bundle.")
+    boolean overwrite;
+
     @Override
     public Integer call() {
-        new Installation(new LocalMachine(), Bundle.read(file), Terminal.of(spec)).run(dryRun, restartWithData);
+        new Installation(new LocalMachine(), Bundle.read(file), Terminal.of(spec))
+                .run(dryRun, restartWithData, overwrite);
         return 0;
     }
 }

@@ -19,7 +19,7 @@ record Installation(Machine machine, Bundle bundle, Terminal terminal) {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final long POLL_MILLIS = 500;
 
-    void run(boolean dryRun, boolean restartWithData) {
+    void run(boolean dryRun, boolean restartWithData, boolean overwrite) {
         InstallPlan plan = inspect();
         String host = bundle.host().name();
         if (!plan.changes().isEmpty()) {
@@ -29,10 +29,16 @@ record Installation(Machine machine, Bundle bundle, Terminal terminal) {
             terminal.line("  " + change.summary());
             change.details().forEach(line -> terminal.line("      " + line));
         }
+        if (!plan.conflicts().isEmpty() && !overwrite) {
+            throw refusal(
+                    String.join("\n", plan.conflicts())
+                            + "\nMake such changes in the inventory or its secrets, and repeat `slotkeeper setup`. To discard them, add --overwrite.");
+        }
         if (!plan.serversInUse().isEmpty() && !restartWithData) {
             throw refusal(String.join(", and ", plan.serversInUse())
                     + ". These changes need a restart, after which clients need the"
-                    + " bundle's Redis password. To allow that, add --restart-with-data.");
+                    + " bundle's Redis password. To allow that, add --restart-with-data. Without a restart, `slotkeeper rotate password` changes"
+                    + " a password, and tls-port in the inventory turns TLS on.");
         }
         if (dryRun && !plan.changes().isEmpty()) {
             terminal.line("This was a dry run. Nothing was changed.");
@@ -47,6 +53,7 @@ record Installation(Machine machine, Bundle bundle, Terminal terminal) {
                         ? host + " is up to date."
                         : host
                                 + " is installed. When all hosts are, check the result with `slotkeeper doctor --wait 2m`.");
+        plan.notes().forEach(terminal::line);
         if (!plan.serversInUse().isEmpty()) {
             terminal.line(
                     "A server that Slotkeeper did not manage before rejects writes until you run `slotkeeper adopt`.");

@@ -1,2 +1,2 @@
-/** The commands that install hosts from an inventory: {@code setup} on a workstation, and {@code install} and {@code doctor} on a host. */
+/** The commands that install hosts from an inventory: {@code setup} and {@code rotate} on a workstation, and {@code install} and {@code doctor} on a host. */
 package io.slotkeeper.cli.setup;

@@ -1,10 +1,13 @@
 package io.slotkeeper.cli.setup;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.setup.host.LocalMachine;
 import io.slotkeeper.cli.setup.host.Machine;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The host db1 in a directory, just after Debian has installed and started its server. */
 final class FakeMachine implements Machine {
@@ -26,6 +30,16 @@ final class FakeMachine implements Machine {
     /** The commands that have changed something. */
     final List<String> actions = new ArrayList<>();
 
+    /** The commands that have changed a running server. */
+    final List<String> serverCommands = new ArrayList<>();
+
+    /** The Raft addresses by ID; empty while no coordinator answers. */
+    final Map<String, String> members = new TreeMap<>();
+
+    /** The passwords of the server at the host's address; empty while it listens only on the loopback address. */
+    final Set<String> passwords = new HashSet<>();
+
+    boolean redHat;
     String info = "role:master\r\n";
     String failingAction = "";
 
@@ -93,7 +107,10 @@ final class FakeMachine implements Machine {
         return switch (name) {
             case "MainPID" -> running.contains(unit) ? "42" : "0";
             case "UnitFileState" -> enabled.contains(unit) ? "enabled" : "disabled";
-            case "LoadState" -> unit.startsWith(server) || unit.startsWith("slotkeeper") ? "loaded" : "not-found";
+            case "LoadState" ->
+                unit.startsWith(server + (redHat ? ".service" : "-server")) || unit.startsWith("slotkeeper")
+                        ? "loaded"
+                        : "not-found";
             default -> throw new AssertionError(name);
         };
     }
@@ -114,13 +131,45 @@ final class FakeMachine implements Machine {
         return "";
     }
 
+    /** Lets a server run in a unit, with a password, at the host's address. */
+    void runServer(String unit, String config, String password) throws IOException {
+        write("/proc/42/cgroup", "0::/system.slice/" + unit + "\n");
+        setOwner(path("/proc/42"), server);
+        write(config, "requirepass " + password + "\n");
+        passwords.add(password);
+        info = "process_id:42\r\nconfig_file:" + config + "\r\nrole:master\r\ndb0:keys=1,expires=0\r\n";
+    }
+
     @Override
-    public ServerReply ask(String address, int port, Optional<String> password, String... command) {
+    public ServerReply ask(Target target, String... command) throws IOException {
+        if (hasAddress(target.address().host())
+                && target.login().password().filter(passwords::contains).isEmpty()) {
+            throw new IOException("refused");
+        }
         if (command[0].equals("SAVE")) {
             actions.add("SAVE");
+        } else if (command.length > 1 && command[1].matches("SET|SETUSER|REWRITE")) {
+            serverCommands.add(String.join(" ", command));
         }
         String reply = command[0].equals("INFO") ? info : "OK";
         return ServerReply.scalar(reply.startsWith("NOAUTH") ? '-' : '$', reply.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public JsonNode request(
+            List<URI> coordinators, String authorities, String token, String method, String path, String body)
+            throws IOException {
+        if (members.isEmpty()) {
+            throw new IOException("refused");
+        }
+        if (!method.equals("GET")) {
+            actions.add(method + " " + path);
+        }
+        return Json.parse(Json.write(Map.of(
+                "coordinators",
+                members.entrySet().stream()
+                        .map(member -> Map.of("id", member.getKey(), "address", member.getValue()))
+                        .toList())));
     }
 
     /** Runs the real check, with the paths of this directory. */

@@ -2,6 +2,7 @@ package io.slotkeeper.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Inventory;
 import io.slotkeeper.cli.setup.inventory.InventoryReader;
@@ -74,6 +75,18 @@ class GoldenSetupTest {
         assertThat(Bundle.read(output.bundleOf(before.host())).secrets()).containsAllEntriesOf(before.secrets());
     }
 
+    /** That release kept no digests of its files. */
+    @Test
+    void aChangeOnAHostOfThatReleaseIsRecognized() throws IOException {
+        Bundle bundle = Bundle.read(GOLDEN.resolve("groups/bundles/db1.bundle"));
+        FakeMachine machine = install(bundle, "redis");
+        Files.delete(machine.path("/etc/slotkeeper/installed.sha256"));
+        machine.write("/etc/slotkeeper/tokens", "admin 0123456789abcdef\n");
+
+        assertThat(new InstallPlan(machine, bundle).conflicts())
+                .containsExactly("/etc/slotkeeper/tokens was changed on this host.");
+    }
+
     private static Inventory inventory(String file) throws IOException {
         return InventoryReader.read(file, Files.readString(GOLDEN.resolve(file)));
     }
@@ -81,7 +94,7 @@ class GoldenSetupTest {
     private FakeMachine install(Bundle bundle, String server) throws IOException {
         FakeMachine machine = new FakeMachine(directory, server);
         PrintWriter output = new PrintWriter(Writer.nullWriter());
-        new Installation(machine, bundle, new Terminal(output, output, Ansi.OFF)).run(false, false);
+        new Installation(machine, bundle, new Terminal(output, output, Ansi.OFF)).run(false, false, false);
         return machine;
     }
 }

@@ -5,7 +5,13 @@ import static io.slotkeeper.cli.setup.Inventories.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.certs.Credential;
+import io.slotkeeper.certs.Pem;
+import io.slotkeeper.cli.setup.host.Change;
 import io.slotkeeper.cli.setup.inventory.Bundle;
+import io.slotkeeper.cli.setup.inventory.Rotation;
+import io.slotkeeper.cli.setup.inventory.SetupDirectory;
+import io.slotkeeper.cli.setup.inventory.TextFiles;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.Terminal;
 import java.io.IOException;
@@ -13,6 +19,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -171,11 +183,217 @@ class InstallationTest {
                 .isEqualTo("valkey");
     }
 
+    @ParameterizedTest
+    @CsvSource({"redis-server.service, /etc/redis/redis.conf", "jobs.service, /srv/jobs/redis.conf"})
+    void aServerInUseStaysInPlaceBesideItsSentinel(String unit, String config) throws IOException {
+        runServer(unit, config);
+        machine.foreignPorts.add(26379);
+
+        assertThat(install(GROUP, false, false)).contains("runs on unchanged", "topology port is 26400");
+
+        assertThat(machine.actions).noneMatch(action -> action.contains(unit));
+        assertThat(machine.serverCommands).isEmpty();
+        assertThat(machine.read(config)).isEqualTo("requirepass secret\n");
+        assertThat(machine.path("/etc/systemd/system/" + unit + ".d"))
+                .isDirectoryNotContaining("glob:**/slotkeeper.conf");
+        machine.foreignPorts.clear();
+        assertThat(install(GROUP, false, false)).contains("is up to date");
+    }
+
+    @Test
+    void anExistingServerThatDoesNotAnswerIsNeverSetUp() throws IOException {
+        writeSecret("redis-password", "secret");
+
+        assertRefused(GROUP.replace("db3]}", "db3], existing: true}"), true, "does not answer");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tokens", "redis-password", "ca.crt", "coordinator.yaml", "drain.env"})
+    void aChangeOnTheHostIsUndoneOnlyOnRequest(String name) throws IOException {
+        install(GROUP, false, false);
+        String file = "/etc/slotkeeper/" + name;
+        String original = machine.read(file);
+        machine.write(file, original + "# changed\n");
+
+        assertThatThrownBy(() -> install(bundle, false, false, false)).hasMessageContaining(file + " was changed");
+        assertThat(machine.read(file)).endsWith("# changed\n");
+        install(bundle, false, false, true);
+        assertThat(machine.read(file)).isEqualTo(original);
+    }
+
+    @Test
+    void aPasswordThatWasChangedOnTheServerIsKept() throws IOException {
+        install(GROUP, false, false);
+        machine.write(CONFIG, machine.read(CONFIG) + "requirepass newer\n");
+
+        assertThatThrownBy(() -> install(bundle, false, true, false))
+                .hasMessageContaining("password of db1-6379 was changed");
+    }
+
+    @Test
+    void anOlderBundleAndOneFromAnOutdatedDirectoryAreRefused() throws IOException {
+        Bundle older = Inventories.firstBundle(directory, GROUP + "tokens: {alice: {role: admin}}");
+        String revisions = Files.readString(directory.resolve("production/secrets/revisions"));
+        install(GROUP, false, false);
+        writeSecret("revisions", revisions);
+        Bundle forked = Inventories.firstBundle(directory, GROUP + "name: other");
+
+        for (Bundle outdated : List.of(older, forked)) {
+            assertThatThrownBy(() -> install(outdated, false, false, false))
+                    .hasMessageContaining("has changes that this one lacks");
+        }
+        assertThat(machine.read("/etc/slotkeeper/tokens")).doesNotContain("alice");
+    }
+
+    @Test
+    void aNewPasswordOverlapsTheOldOneWithoutARestart() throws IOException {
+        runServer("jobs.service", CONFIG);
+        install(GROUP, false, false);
+        writeSecret("redis-password.next", "newer");
+        machine.passwords.add("newer");
+        machine.actions.clear();
+        List<String> files = new ArrayList<>();
+        Rotation rotation = new Rotation(new SetupDirectory(directory.resolve("production")).secrets(), step -> {
+            install(GROUP, false, false);
+            files.add((machine.read("/etc/slotkeeper/redis-password")
+                            + machine.read("/etc/slotkeeper/topology-passwords"))
+                    .replace('\n', ' '));
+        });
+
+        rotation.begin(List.of(Bundle.PASSWORD));
+        assertThat(machine.serverCommands).noneMatch(command -> command.contains("!"));
+        rotation.finish(List.of(Bundle.PASSWORD));
+
+        assertThat(files)
+                .containsExactly("secret secret newer ", "newer newer secret ", "newer newer secret ", "newer newer ");
+        assertThat(machine.serverCommands)
+                .anyMatch(command -> command.endsWith("!" + TextFiles.digest("secret")))
+                .endsWith("CONFIG REWRITE");
+        assertThat(machine.actions).isEmpty();
+    }
+
+    /** Each run is interrupted at another step, and then repeated. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aNewCaIsTrustedBeforeItIsUsed(int interruptedStep) throws IOException, CertificateException {
+        install(GROUP, false, false);
+        String old = bundle.secret(Bundle.CA);
+        AtomicInteger steps = new AtomicInteger();
+        Rotation rotation = new Rotation(new SetupDirectory(directory.resolve("production")).secrets(), step -> {
+            if (steps.getAndIncrement() == interruptedStep) {
+                throw new IOException("interrupted");
+            }
+            Bundle before = bundle;
+            install(GROUP, false, false);
+            assertTrusts(before, bundle);
+            assertTrusts(bundle, before);
+        });
+
+        for (Change.Action command : List.<Change.Action>of(rotation::beginAuthority, rotation::finishAuthority)) {
+            try {
+                command.run();
+            } catch (IOException interrupted) {
+                command.run();
+            }
+        }
+
+        assertThat(steps).hasValueGreaterThan(interruptedStep);
+        assertThat(Pem.certificates(machine.read("/etc/slotkeeper/ca.crt")))
+                .hasSize(1)
+                .isNotEqualTo(Pem.certificates(old));
+    }
+
+    private static void assertTrusts(Bundle verifier, Bundle presenter) {
+        try {
+            X509Certificate certificate =
+                    Pem.certificates(presenter.secret("db1-6379.crt")).get(0);
+            assertThat(Pem.certificates(verifier.secret(Bundle.CA)))
+                    .anyMatch(authority -> Credential.hasIssued(authority, certificate));
+        } catch (CertificateException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void aNewCoordinatorJoinsBeforeItsPredecessorIsRemoved() throws IOException {
+        Inventories.firstBundle(
+                directory,
+                GROUP.replace("coordinators: [db1,", "coordinators: [db4,")
+                        .replace("hosts:\n", "hosts:\n  db4: {address: 192.0.2.4}\n"));
+        machine.members.putAll(Map.of(
+                "db2", "192.0.2.2:6701", "db3", "db3.example:6701", "db4", "192.0.2.4:6701", "own", "192.0.2.8:6701"));
+
+        install(GROUP, false, false);
+
+        assertThat(machine.actions)
+                .containsSubsequence(
+                        "restart slotkeeper-coordinator.service",
+                        "POST /v1/coordinators",
+                        "DELETE /v1/coordinators/db4")
+                .doesNotContain("DELETE /v1/coordinators/own");
+    }
+
+    @Test
+    void aMemberWithoutARaftLogStartsAsAReplacementOnce() throws IOException {
+        machine.members.putAll(Map.of("db1", "192.0.2.1:6701", "db2", "192.0.2.2:6701", "db3", "db3.example:6701"));
+
+        assertThat(install(GROUP, false, false)).contains("replace coordinator db1");
+        assertThat(machine.path("/run/systemd/system/slotkeeper-coordinator.service.d"))
+                .isEmptyDirectory();
+    }
+
+    @Test
+    void redHatsUnitGetsTheBootGuard() throws IOException {
+        machine.redHat = true;
+
+        install(GROUP, false, false);
+
+        assertThat(machine.actions).contains("start redis.service");
+        assertThat(machine.path("/etc/systemd/system/redis.service.d/slotkeeper.conf"))
+                .isSymbolicLink();
+    }
+
+    @Test
+    void aGroupHasItsOwnLoginTlsAndTokens() throws IOException {
+        install(
+                GROUP.replace("db3]}", "db3], user: keeper, password-file: my-password, tls: true}")
+                                .replace("zone: a", "priority: 7")
+                        + "tokens: {ci: {role: admin, group: mymaster}}",
+                false,
+                false);
+
+        assertThat(machine.read(CONFIG))
+                .contains("user keeper on #", "masteruser keeper", "tls-port 6379", "port 0", "tls-replication yes");
+        assertThat(machine.read("/etc/slotkeeper/agent-db1-6379.env"))
+                .contains(
+                        "PRIORITY=7",
+                        "REDIS_USER=keeper",
+                        "REDIS_TLS=true",
+                        "PASSWORD_FILE=/etc/slotkeeper/my-password");
+        assertThat(machine.read("/etc/slotkeeper/tokens"))
+                .contains(bundle.secret("ci-token") + " name=ci group=mymaster");
+    }
+
+    private void runServer(String unit, String config) throws IOException {
+        writeSecret("redis-password", "secret");
+        machine.runServer(unit, config, "secret");
+    }
+
+    private void writeSecret(String name, String text) throws IOException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("production/secrets")).resolve(name), text);
+    }
+
     private String install(String inventory, boolean dryRun, boolean restartWithData) throws IOException {
         bundle = Inventories.firstBundle(directory, inventory);
+        return install(bundle, dryRun, restartWithData, false);
+    }
+
+    private String install(Bundle given, boolean dryRun, boolean restartWithData, boolean overwrite) {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output);
-        new Installation(machine, bundle, new Terminal(writer, writer, Ansi.OFF)).run(dryRun, restartWithData);
+        new Installation(machine, given, new Terminal(writer, writer, Ansi.OFF))
+                .run(dryRun, restartWithData, overwrite);
         return output.toString();
     }
 

@@ -10,8 +10,11 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.slotkeeper.cli.CommandRun;
 import io.slotkeeper.cli.setup.inventory.Bundle;
+import io.slotkeeper.cli.setup.inventory.Inventory;
+import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.cli.setup.inventory.SetupDirectory;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -93,6 +96,36 @@ class SetupCommandTest {
     }
 
     @Test
+    void aliasesLeadingZerosAndIpv6AddressesMeanWhatTheySay() throws IOException {
+        Inventory inventory = firstBundle(directory, """
+                hosts:
+                  db1: {address: "2001:DB8:0:0::1", zone: no}
+                  all: {address: 192.0.2.2}
+                coordinators: [db1]
+                groups:
+                  jobs: &jobs {hosts: &all [db1, all], port: 06370}
+                  cache: {hosts: *all}
+                  mail: {<<: *jobs, port: 6371}
+                """).inventory();
+
+        assertThat(inventory.nodes())
+                .extracting(Node::name)
+                .containsExactly("db1-6370", "all-6370", "db1-6379", "all-6379", "db1-6371", "all-6371");
+        assertThat(inventory.coordinatorUrls()).containsExactly(URI.create("https://[2001:db8::1]:8080"));
+        assertThat(inventory.hosts().get(0).zone()).isEqualTo("no");
+        assertThat(setup(directory, inventory.text()).out()).contains("New certificates: 0");
+    }
+
+    @Test
+    void aTokenThatReturnsToTheInventoryHasANewValue() throws IOException {
+        String withToken = GROUP + "tokens: {alice: {role: admin}}";
+        String first = firstBundle(directory, withToken).secret("alice-token");
+        setup(directory, GROUP);
+
+        assertThat(firstBundle(directory, withToken).secret("alice-token")).isNotEqualTo(first);
+    }
+
+    @Test
     void aDamagedBundleIsNotQuoted() throws IOException {
         Path file = Files.writeString(directory.resolve("db1.bundle"), "{\"secrets\": hunter2");
 
@@ -110,9 +143,11 @@ class SetupCommandTest {
                 arguments(
                         GROUP.replace("{hosts: [db1", "{hosts: [bd1"),
                         "groups.mymaster.hosts names the unknown host \"bd1\""),
-                arguments(GROUP.replace("  db2:", "  db1:"), ":4: invalid YAML: Duplicate field 'db1'"),
+                arguments(
+                        GROUP.replace("  db2:", "  db1:"),
+                        ":4: invalid YAML: while constructing a mapping: found duplicate key db1"),
                 arguments(GROUP.replace("  db2:", "\tdb2:"), "TAB"),
-                arguments(GROUP + "---\nname: x\n", "only one document"),
+                arguments(GROUP + "---\nname: x\n", "expected a single document"),
                 arguments(GROUP.replace("192.0.2.2", "192.0.2.256"), "hosts.db2.address is \"192.0.2.256\""),
                 arguments(GROUP.replace("192.0.2.2", "192.0.2.1"), "same address"),
                 arguments(GROUP.replace("192.0.2.2", "127.0.0.1"), "other hosts cannot reach"),
@@ -129,6 +164,16 @@ class SetupCommandTest {
                 arguments(CLUSTER.replace("shards: 3", "shards: three"), "cluster.shards is \"three\""),
                 arguments(GROUP + "coordinator-settings: {leese: 2s}\n", "Did you mean \"lease\"?"),
                 arguments(GROUP + "coordinator-settings: {write-safety: maybe}\n", "maybe"),
+                arguments(GROUP.replace("{hosts: [db1, db2, db3]}", "{hosts: *all}"), "undefined alias all"),
+                arguments(GROUP + "name: &loop [*loop]\n", "invalid YAML"),
+                arguments(GROUP + "coordinator-settings: {allow-data-loss: [mymastr]}\n", "Did you mean \"mymaster\"?"),
+                arguments(CLUSTER + "coordinator-settings: {allow-data-loss: cache}\n", "A cluster has shards"),
+                arguments(
+                        GROUP + "tokens: {ci: {role: admin, group: jobs}}\n",
+                        "tokens.ci.group names the unknown group"),
+                arguments(GROUP.replace("db3]}", "db3], password-file: ../ca.key}"), "ends with -password"),
+                arguments(GROUP.replace("db3]}", "db3], password-file: none}"), "need a password"),
+                arguments(GROUP.replace("db3]}", "db3], port: 30001}"), "agent-ports: 20000"),
                 arguments(GROUP + "agent-settings: {http-port: 1}\n", "agent-settings.http-port cannot be set here"));
     }
 

@@ -1,7 +1,6 @@
 package io.slotkeeper.cli.setup.doctor;
 
 import io.slotkeeper.agent.health.FailoverChecks;
-import io.slotkeeper.cli.setup.host.Machine;
 import io.slotkeeper.cli.setup.host.ServerConfig;
 import io.slotkeeper.cli.setup.host.ServerProbe;
 import io.slotkeeper.cli.setup.inventory.Node;
@@ -16,15 +15,16 @@ import java.util.stream.Collectors;
 record CommandCheck(ServerProbe server, boolean running) {
     private static final String TOPIC = "commands";
 
-    static List<Finding> of(Machine machine, Node node) throws IOException {
-        ServerConfig config = ServerConfig.read(machine, node);
-        CommandCheck check =
-                new CommandCheck(new ServerProbe(machine, node, config), machine.isRunning(node.serverUnit()));
+    static List<Finding> of(ServerProbe server) throws IOException {
+        Node node = server.node();
+        ServerConfig config = server.config();
+        String file = server.layout().configFile();
+        CommandCheck check = new CommandCheck(server, server.isRunning());
         boolean standalone = node.group().isPresent();
         String role = check.unusable(FailoverChecks.roleCommands(standalone));
         String repair = check.unusable(FailoverChecks.repairCommands(standalone));
         String subject = "The agent of " + node.name();
-        String remedy = " Enable or rename them in " + node.configFile() + ", and grant them to the default user.";
+        String remedy = " Enable or rename them in " + file + ", and grant them to the agent's user.";
         List<Finding> findings = new ArrayList<>();
         if (!role.isEmpty()) {
             findings.add(Finding.fail(
@@ -42,7 +42,7 @@ record CommandCheck(ServerProbe server, boolean running) {
         if (!renamed.isEmpty()) {
             findings.add(Finding.warn(
                     TOPIC,
-                    node.configFile() + " renames " + renamed + ". The agent gets the new names, which must"
+                    file + " renames " + renamed + ". The agent gets the new names, which must"
                             + " be the same on all servers. Slot migrations and backups use the original names."));
         }
         return findings.isEmpty()
@@ -63,7 +63,7 @@ record CommandCheck(ServerProbe server, boolean running) {
         if (words.get(0).isEmpty()) {
             return true;
         }
-        words.addAll(0, List.of("ACL", "DRYRUN", "default"));
+        words.addAll(0, List.of("ACL", "DRYRUN", server.node().access().user().orElse("default")));
         try {
             ServerReply dryRun = running ? server.ask(words.toArray(String[]::new)) : null;
             // A denial is a string that gives the reason. An error means that the dry run itself is not possible.

@@ -59,6 +59,7 @@ public record Doctor(Machine machine, Bundle bundle) {
         InstallPlan plan = new InstallPlan(machine, bundle);
         List<Finding> findings = new ArrayList<>();
         plan.obstacles().forEach(obstacle -> findings.add(Finding.fail("server", obstacle)));
+        plan.conflicts().forEach(conflict -> findings.add(Finding.fail("files", conflict)));
         plan.serversInUse()
                 .forEach(usage -> findings.add(
                         Finding.warn("server", usage + ", so `slotkeeper install` needs --restart-with-data.")));

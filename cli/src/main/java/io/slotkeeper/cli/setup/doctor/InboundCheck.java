@@ -62,11 +62,7 @@ record InboundCheck(Machine machine, Bundle bundle) {
                 if (fields.length > 5
                         && fields[5].equals(ESTABLISHED)
                         && ports.contains(Integer.parseInt(fields[2], 16))) {
-                    int address = Integer.parseUnsignedInt(fields[3].substring(fields[3].length() - 8), 16);
-                    connected.add(InetAddress.getByAddress(ByteBuffer.allocate(4)
-                            .order(ByteOrder.nativeOrder())
-                            .putInt(address)
-                            .array()));
+                    connected.add(address(fields[3]));
                 }
             }
         }
@@ -78,6 +74,15 @@ record InboundCheck(Machine machine, Bundle bundle) {
         return names.isEmpty()
                 ? Finding.warn(TOPIC, "No other host is connected to this one." + rest)
                 : Finding.ok(TOPIC, "This host has connections from " + names + "." + rest);
+    }
+
+    /** The kernel prints each four bytes of an address as a number in its own byte order. */
+    private static InetAddress address(String hex) throws UnknownHostException {
+        ByteBuffer bytes = ByteBuffer.allocate(hex.length() / 2).order(ByteOrder.nativeOrder());
+        for (int at = 0; at < hex.length(); at += 8) {
+            bytes.putInt(Integer.parseUnsignedInt(hex.substring(at, at + 8), 16));
+        }
+        return InetAddress.getByAddress(bytes.array());
     }
 
     private List<Host> others() {

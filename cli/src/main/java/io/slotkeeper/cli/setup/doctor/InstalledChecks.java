@@ -7,6 +7,7 @@ import io.slotkeeper.admin.Health;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.host.Machine;
+import io.slotkeeper.cli.setup.host.ServerProbe;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.cli.setup.inventory.Port;
@@ -26,19 +27,24 @@ record InstalledChecks(Machine machine, Bundle bundle) {
         for (Port port : Port.of(bundle.inventory(), bundle.host())) {
             if (!machine.isListening(bundle.host().address(), port.number())) {
                 findings.add(Finding.fail(
-                        "ports", "Nothing listens on port " + port + ". See `journalctl -u " + port.unit() + "`."));
+                        "ports",
+                        "Nothing listens on port " + port + "."
+                                + (port.unit().isEmpty() ? "" : " See `journalctl -u " + port.unit() + "`.")));
             }
         }
         for (Node node : bundle.nodes()) {
-            findings.add(bootGuard(node));
-            findings.add(rights(node));
+            ServerProbe server = ServerProbe.of(machine, bundle, node);
+            // The status reports the boot guard of a server that has stayed in place.
+            if (!server.layout().inPlace()) {
+                findings.add(bootGuard(server.layout().unit()));
+            }
+            findings.add(rights(server));
         }
         findings.add(status());
         return findings;
     }
 
-    private Finding bootGuard(Node node) throws IOException {
-        String unit = node.serverUnit();
+    private Finding bootGuard(String unit) throws IOException {
         String start = machine.property(unit, "ExecStart");
         if (!start.contains("--" + FenceValue.SETTING)
                 || !start.contains(SyncGuard.SETTING + " " + SyncGuard.UNVERIFIED.value())) {
@@ -48,23 +54,22 @@ record InstalledChecks(Machine machine, Bundle bundle) {
         return Finding.ok("boot guard", unit + " starts with it.");
     }
 
-    private Finding rights(Node node) throws IOException {
-        String user = machine.property(node.serverUnit(), "User");
+    private Finding rights(ServerProbe server) throws IOException {
+        Node node = server.node();
+        String user = server.layout().inPlace()
+                ? server.layout().user()
+                : machine.property(server.layout().unit(), "User");
         if (!machine.property(node.agentUnit(), "User").equals(user)) {
             return Finding.fail(
                     "rights",
                     "The agent of " + node.name()
                             + " does not run as the server's user, so it cannot kill a hung server.");
         }
-        try {
-            return machine.ask(node.host().address(), node.port(), Optional.empty(), "PING")
-                            .errorCode()
-                            .equals("NOAUTH")
-                    ? Finding.ok("rights", node.name() + " requires a password, and its agent runs as " + user + ".")
-                    : Finding.fail("rights", node.name() + " does not ask for a password. Check its default user.");
-        } catch (IOException e) {
-            return Finding.fail("rights", node.name() + " does not answer (" + e.getMessage() + ").");
-        }
+        return server.login().isPresent()
+                ? Finding.ok("rights", node.name() + " has the bundle's login, and its agent runs as " + user + ".")
+                : Finding.fail(
+                        "rights",
+                        node.name() + " does not answer, refuses the bundle's login, or does not ask for it.");
     }
 
     /** The status includes the results of the agents' failover checks, which also decide an adoption. */

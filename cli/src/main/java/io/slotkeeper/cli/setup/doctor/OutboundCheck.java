@@ -1,10 +1,12 @@
 package io.slotkeeper.cli.setup.doctor;
 
+import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.setup.host.Machine;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
 import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.cli.setup.inventory.Port;
+import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -101,6 +103,7 @@ final class OutboundCheck {
                 .flatMap(probe -> probe.clockOffsetMillis().stream())
                 .min(Comparator.comparingLong(Math::abs))
                 .or(() -> bundle.inventory().nodesOn(host).stream()
+                        .filter(node -> !node.access().tls())
                         .filter(node -> probes.stream()
                                 .anyMatch(probe -> probe.port().number() == node.port()
                                         && probe.failure().isEmpty()))
@@ -110,8 +113,11 @@ final class OutboundCheck {
 
     private Optional<Long> serverClockOffset(Node node) {
         try {
+            RedisAccess login = new RedisAccess(
+                    node.access().user(), bundle.passwordsOf(node).stream().findFirst(), Optional.empty());
             List<ServerReply> time = machine.ask(
-                            node.host().address(), node.port(), Optional.of(bundle.secret(Bundle.PASSWORD)), "TIME")
+                            new Machine.Target(new NodeAddress(node.host().address(), node.port()), login, Map.of()),
+                            "TIME")
                     .elements();
             return time.size() == 2
                     ? Optional.of(

@@ -3,6 +3,7 @@ package io.slotkeeper.cli.setup.doctor;
 import io.slotkeeper.certs.Pem;
 import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.host.Machine;
+import io.slotkeeper.cli.setup.host.ServerProbe;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
 import io.slotkeeper.cli.setup.inventory.Node;
@@ -16,9 +17,11 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The checks that {@code install} and {@code doctor} share. They need no other host. */
 public record Prerequisites(Machine machine, Bundle bundle) {
@@ -29,13 +32,26 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         if (unusable.isPresent()) {
             return List.of(Finding.fail("host", unusable.get()));
         }
+        List<ServerProbe> servers = new ArrayList<>();
+        for (Node node : bundle.nodes()) {
+            ServerProbe server = ServerProbe.of(machine, bundle, node);
+            if (!server.layout().inPlace() && !machine.isLoaded(server.layout().unit())) {
+                return List.of(
+                        Finding.fail(
+                                "host",
+                                server.layout().unit() + " is missing or masked. Install the package of "
+                                        + bundle.inventory().server()
+                                        + ", or correct \"server\" in the inventory. Red Hat's packages serve only port 6379."));
+            }
+            servers.add(server);
+        }
         List<Finding> findings = new ArrayList<>();
         findings.add(Finding.ok("host", "This is " + bundle.host().name() + ", and its packages are installed."));
         findings.addAll(unlistedServices());
-        findings.addAll(ports());
+        findings.addAll(ports(servers));
         findings.add(certificates(Instant.now()));
-        for (Node node : bundle.nodes()) {
-            findings.addAll(CommandCheck.of(machine, node));
+        for (ServerProbe server : servers) {
+            findings.addAll(CommandCheck.of(server));
         }
         return findings;
     }
@@ -53,18 +69,14 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         if (!Files.isDirectory(machine.path("/run/systemd/system"))) {
             return Optional.of("This host does not run systemd.");
         }
-        if (!isLoaded(Port.COORDINATOR_UNIT) || !Files.isDirectory(machine.path("/usr/share/slotkeeper/systemd"))) {
+        if (!machine.isLoaded(Port.COORDINATOR_UNIT)
+                || !Files.isDirectory(machine.path("/usr/share/slotkeeper/systemd"))) {
             return Optional.of(
                     "Slotkeeper's units are missing or masked. Install Slotkeeper's package; the archive is not enough.");
         }
-        for (Node node : bundle.nodes()) {
-            if (!isLoaded(node.serverUnit())) {
-                return Optional.of(node.serverUnit() + " is missing or masked. Install Debian's package "
-                        + node.server() + "-server, or correct \"server\" in the inventory.");
-            }
-        }
         Path ca = machine.path(InstallPlan.CA_FILE);
-        if (Files.exists(ca) && !Files.readString(ca).strip().equals(bundle.secret(Bundle.CA))) {
+        if (Files.exists(ca)
+                && Collections.disjoint(authorities(Files.readString(ca)), authorities(bundle.secret(Bundle.CA)))) {
             return Optional.of(
                     "This host trusts another CA than the bundle's, so the bundle may belong to another installation. Run"
                             + " `slotkeeper setup` with the original directory. To install it anyway, delete "
@@ -73,15 +85,22 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         return Optional.empty();
     }
 
-    private boolean isLoaded(String unit) throws IOException {
-        return machine.property(unit, "LoadState").equals("loaded");
+    private static List<String> authorities(String pem) {
+        return Stream.of(pem.split("(?<=-----END CERTIFICATE-----)"))
+                .map(String::strip)
+                .filter(block -> !block.isEmpty())
+                .toList();
     }
 
     /** Finds the services that the inventory no longer lists. */
     private List<Finding> unlistedServices() throws IOException {
-        List<String> own = Port.of(bundle.inventory(), bundle.host()).stream()
+        List<String> own = new ArrayList<>(Port.of(bundle.inventory(), bundle.host()).stream()
                 .map(Port::unit)
-                .toList();
+                .toList());
+        // The installation removes a coordinator that has left the inventory.
+        InstallPlan.installedBundle(machine)
+                .filter(Bundle::hasCoordinator)
+                .ifPresent(before -> own.add(Port.COORDINATOR_UNIT));
         List<Finding> findings = new ArrayList<>();
         Path enabled = machine.path("/etc/systemd/system/multi-user.target.wants");
         if (Files.isDirectory(enabled)) {
@@ -101,18 +120,30 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         return findings;
     }
 
-    private List<Finding> ports() throws IOException {
+    private List<Finding> ports(List<ServerProbe> servers) throws IOException {
         List<Port> ports = Port.of(bundle.inventory(), bundle.host());
-        List<Finding> findings = new ArrayList<>();
+        String address = bundle.host().address();
+        List<Port> taken = new ArrayList<>();
         for (Port port : ports) {
-            // A server also listens on the loopback address.
-            boolean server = !port.unit().startsWith("slotkeeper-");
-            if (!machine.isRunning(port.unit())
-                    && (machine.isListening(bundle.host().address(), port.number())
-                            || (server && machine.isListening("127.0.0.1", port.number())))) {
-                findings.add(Finding.fail("ports", "Another process uses port " + port + ". `ss -ltnp` shows which."));
+            if (!port.unit().isEmpty()
+                    && !machine.isRunning(port.unit())
+                    && machine.isListening(address, port.number())) {
+                taken.add(port);
             }
         }
+        for (ServerProbe server : servers) {
+            if (!server.layout().inPlace() && !server.isRunning()) {
+                // A server also listens on the loopback address.
+                Port.of(bundle.inventory(), server.node()).stream()
+                        .filter(port -> port.unit().isEmpty())
+                        .filter(port -> machine.isListening(address, port.number())
+                                || machine.isListening("127.0.0.1", port.number()))
+                        .forEach(taken::add);
+            }
+        }
+        List<Finding> findings = taken.stream()
+                .map(port -> Finding.fail("ports", "Another process uses port " + port + ". `ss -ltnp` shows which."))
+                .toList();
         String numbers =
                 ports.stream().map(Port::number).sorted().map(String::valueOf).collect(Collectors.joining(", "));
         return findings.isEmpty() ? List.of(Finding.ok("ports", "No other process uses " + numbers + ".")) : findings;

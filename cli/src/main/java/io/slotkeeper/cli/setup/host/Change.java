@@ -1,7 +1,9 @@
 package io.slotkeeper.cli.setup.host;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * One step of an installation.
@@ -10,6 +12,9 @@ import java.util.List;
  * @param details the lines that it adds and removes, without secrets
  */
 public record Change(String summary, List<String> details, Action action) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(500);
+
     /** Carries out a step. */
     public interface Action {
         void run() throws IOException;
@@ -17,6 +22,24 @@ public record Change(String summary, List<String> details, Action action) {
 
     static Change systemctl(Machine machine, String verb, String unit) {
         return new Change("systemctl " + verb + " " + unit, List.of(), () -> machine.run("systemctl", verb, unit));
+    }
+
+    /** Returns a step that is repeated while a service starts or a leader is elected. */
+    static Change repeated(String summary, Action action) {
+        return new Change(summary, List.of(), () -> {
+            long deadline = System.nanoTime() + TIMEOUT.toNanos();
+            while (true) {
+                try {
+                    action.run();
+                    return;
+                } catch (IOException e) {
+                    if (System.nanoTime() - deadline > 0) {
+                        throw e;
+                    }
+                    LockSupport.parkNanos(POLL.toNanos());
+                }
+            }
+        });
     }
 
     static Change daemonReload(Machine machine) {

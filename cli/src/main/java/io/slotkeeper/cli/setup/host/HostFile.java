@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record HostFile(String path, String content, String owner, String mode, boolean showLines) {
     private static final String SECRET_LINE =
-            "(?i)^(.*?(requirepass|masterauth|rename.command|password(?!s|.file)|token(?!s|.file))[ :=]+).*";
+            "(?i)^(.*?(requirepass|masterauth|user \\S+ on|rename.command|password(?!s|.file)|token(?!s|.file))[ :=]+).*";
 
     static HostFile secret(String path, String text, String owner) {
         return new HostFile(path, bytes(text), owner, "rw-------", false);
@@ -60,10 +60,10 @@ record HostFile(String path, String content, String owner, String mode, boolean 
         return Optional.of(new Change(
                 verb + path + " (" + owner + ", " + mode + ")",
                 showLines ? difference(current.orElse("")) : List.of(),
-                () -> write(machine, file)));
+                () -> write(machine)));
     }
 
-    private Optional<String> current(Machine machine) throws IOException {
+    Optional<String> current(Machine machine) throws IOException {
         Path file = machine.path(path);
         return Files.exists(file) ? Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1)) : Optional.empty();
     }
@@ -84,7 +84,8 @@ record HostFile(String path, String content, String owner, String mode, boolean 
                 .map(line -> sign + line);
     }
 
-    private void write(Machine machine, Path file) throws IOException {
+    void write(Machine machine) throws IOException {
+        Path file = machine.path(path);
         createDirectory(file.getParent());
         Path partial = Files.createTempFile(file.getParent(), ".", ".part");
         try {

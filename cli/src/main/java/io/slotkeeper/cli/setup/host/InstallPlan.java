@@ -8,10 +8,11 @@ import io.slotkeeper.cli.setup.inventory.Port;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The steps from a host's current state to that of its bundle. Making the plan changes nothing, and the plan of a host that is up to
@@ -21,42 +22,72 @@ public final class InstallPlan {
     /** The copy of the bundle, which shows that an installation has completed. */
     public static final String INSTALLED_BUNDLE = ETC + "host.bundle";
 
-    /** The CA certificate on an installed host. */
+    /** The CA certificates on an installed host. */
     public static final String CA_FILE = ETC + Bundle.CA;
-
-    private static final String READABLE = "rw-r--r--";
-    private static final String PRIVATE = "rw-------";
 
     private final Machine machine;
     private final Bundle bundle;
-    private final HostSettings settings;
-    private final Set<HostFile> files = new LinkedHashSet<>();
-    private final List<Service> services = new ArrayList<>();
-    private final List<Change> serverChanges = new ArrayList<>();
+    private final Optional<Bundle> installed;
     private final List<Change> changes = new ArrayList<>();
+    private final List<Change> finalChanges = new ArrayList<>();
     private final List<String> obstacles = new ArrayList<>();
+    private final List<String> conflicts = new ArrayList<>();
     private final List<String> serversInUse = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
 
     /** Inspects the host. */
     public InstallPlan(Machine machine, Bundle bundle) throws IOException {
         this.machine = machine;
         this.bundle = bundle;
-        this.settings = new HostSettings(bundle);
-        files.add(HostFile.certificate(CA_FILE, bundle.secret(Bundle.CA)));
-        if (bundle.hasCoordinator()) {
-            addCoordinator();
+        this.installed = installedBundle(machine);
+        List<ServerProbe> servers = servers(bundle);
+        HostSettings settings = new HostSettings(machine, bundle, servers);
+        InstalledFiles record = new InstalledFiles(machine, this::installedFiles);
+        List<Service> starting = new ArrayList<>();
+        for (Service service : Stream.concat(settings.coordinator.stream(), settings.agents.stream())
+                .toList()) {
+            if (service.needsStart(machine)) {
+                starting.add(service);
+            }
         }
-        for (Node node : bundle.nodes()) {
-            addNode(node);
+        CoordinatorPlan coordinator = new CoordinatorPlan(
+                machine,
+                bundle,
+                installed,
+                settings.coordinator.filter(starting::contains).isPresent());
+        obstacles.addAll(coordinator.obstacles);
+        findConflicts(settings, record);
+
+        changes.addAll(coordinator.beforeStart);
+        planFiles(settings, record, starting);
+        for (ServerProbe server : servers) {
+            planServer(server);
         }
-        planFiles();
-        changes.addAll(serverChanges);
-        for (Service service : services) {
-            changes.addAll(service.changes(machine));
+        if (settings.coordinator.isPresent()) {
+            changes.addAll(settings.coordinator.get().changes(machine));
         }
+        changes.addAll(coordinator.afterStart);
+        for (Service agent : settings.agents) {
+            changes.addAll(agent.changes(machine));
+        }
+        record.obsolete(settings.files)
+                .forEach(path -> finalChanges.add(new Change("delete " + path, List.of(), () -> record.delete(path))));
+        changes.addAll(finalChanges);
         HostFile.secret(INSTALLED_BUNDLE, bundle.toJson(), "root")
                 .change(machine)
-                .ifPresent(changes::add);
+                .ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
+                    record.record(settings.files);
+                    write.action().run();
+                })));
+        if (settings.isBesideSentinel()) {
+            notes.add("Its topology port is " + Port.TOPOLOGY_BESIDE_SENTINEL + ", because " + Port.TOPOLOGY
+                    + " was in use.");
+        }
+    }
+
+    /** Returns the bundle of the last complete installation. */
+    public static Optional<Bundle> installedBundle(Machine machine) {
+        return Optional.of(machine.path(INSTALLED_BUNDLE)).filter(Files::exists).map(Bundle::read);
     }
 
     public List<Change> changes() {
@@ -68,82 +99,93 @@ public final class InstallPlan {
         return obstacles;
     }
 
+    /** Returns a sentence for each change on the host, or of a later bundle, that the plan would undo. */
+    public List<String> conflicts() {
+        return conflicts;
+    }
+
     /** Returns a clause for each server that is in use, and that the plan would reconfigure and restart. */
     public List<String> serversInUse() {
         return serversInUse;
     }
 
-    private void addCoordinator() {
-        addCertificate(bundle.host().coordinatorCertificate(), "slotkeeper");
-        files.add(HostFile.secret(ETC + "tokens", settings.coordinatorTokens(), "slotkeeper"));
-        files.add(HostFile.secret(ETC + "topology-passwords", bundle.secret(Bundle.PASSWORD), "slotkeeper"));
-        HostFile yaml = HostFile.settings(ETC + "coordinator.yaml", settings.coordinatorYaml(), READABLE);
-        services.add(new Service(Port.COORDINATOR_UNIT, "coordinator", List.of(yaml), Map.of()));
+    /** Returns what the operator should know afterwards. */
+    public List<String> notes() {
+        return notes;
     }
 
-    private void addNode(Node node) throws IOException {
-        String user = node.server();
-        addCertificate(node.name(), user);
-        files.add(HostFile.secret(ETC + "agent-tokens", settings.agentTokens(), user));
-        files.add(HostFile.secret(ETC + Bundle.PASSWORD, bundle.secret(Bundle.PASSWORD), user));
-        if (bundle.inventory().drain()) {
-            files.add(HostFile.secret(ETC + Bundle.DRAIN_TOKEN, bundle.secret(Bundle.DRAIN_TOKEN), "root"));
-            files.add(HostFile.settings(
-                    ETC + "drain.env", HostSettings.environmentFile(settings.drainEnvironment()), PRIVATE));
+    private List<ServerProbe> servers(Bundle of) throws IOException {
+        List<ServerProbe> servers = new ArrayList<>();
+        for (Node node : of.nodes()) {
+            servers.add(ServerProbe.of(machine, of, node));
         }
-        ServerConfig config = ServerConfig.read(machine, node);
-        Map<String, String> environment = settings.agentEnvironment(node, config);
-        List<HostFile> own = new ArrayList<>(List.of(
-                HostFile.settings(ETC + "agent.yaml", settings.agentYaml(), READABLE),
-                HostFile.settings(
-                        ETC + "agent-" + node.name() + ".env", HostSettings.environmentFile(environment), PRIVATE)));
-        if (!user.equals("redis")) {
-            own.add(HostFile.settings(
-                    "/etc/systemd/system/" + node.agentUnit() + ".d/user.conf",
-                    HostSettings.HEADER + "[Service]\nUser=" + user + "\nGroup=" + user,
-                    READABLE));
+        return servers;
+    }
+
+    private Set<HostFile> installedFiles() throws IOException {
+        return installed.isEmpty()
+                ? Set.of()
+                : new HostSettings(machine, installed.get(), servers(installed.get())).files;
+    }
+
+    private void findConflicts(HostSettings settings, InstalledFiles record) throws IOException {
+        if (installed.filter(other -> !bundle.descendsFrom(other)).isPresent()) {
+            conflicts.add(
+                    "The installed bundle has changes that this one lacks: this one is older, or comes from an outdated copy"
+                            + " of the setup directory.");
         }
-        services.add(new Service(node.agentUnit(), "agent", own, environment));
-
-        ServerPlan server = ServerPlan.of(machine, node, config, bundle.secret(Bundle.PASSWORD));
-        serverChanges.addAll(server.changes());
-        obstacles.addAll(server.obstacles());
-        server.usage().ifPresent(why -> serversInUse.add(node.serverUnit() + " " + why));
-    }
-
-    private void addCertificate(String name, String user) {
-        files.add(HostFile.certificate(ETC + name + ".crt", bundle.secret(name + ".crt")));
-        files.add(HostFile.secret(ETC + name + ".key", bundle.secret(name + ".key"), user));
-    }
-
-    private void planFiles() throws IOException {
-        List<Service> starting = new ArrayList<>();
-        for (Service service : services) {
-            files.addAll(service.settings());
-            if (service.needsStart(machine)) {
-                starting.add(service);
+        for (HostFile file : settings.files) {
+            if (record.isChangedOnHost(file)) {
+                conflicts.add(file.path() + " was changed on this host.");
             }
         }
-        for (HostFile file : files) {
-            file.change(machine)
-                    .ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
-                        for (Service service : starting) {
-                            service.markOutdated(machine);
-                        }
-                        write.action().run();
-                    })));
-        }
-        if (!bundle.inventory().drain() && Files.exists(machine.path(ETC + Bundle.DRAIN_TOKEN))) {
-            for (String name : List.of(ETC + "drain.env", ETC + Bundle.DRAIN_TOKEN)) {
-                changes.add(new Change("delete " + name, List.of(), () -> Files.deleteIfExists(machine.path(name))));
-            }
+    }
+
+    private void planFiles(HostSettings settings, InstalledFiles record, List<Service> starting) throws IOException {
+        boolean units = false;
+        for (HostFile file : settings.files) {
+            Optional<Change> change = file.change(machine);
+            units |= change.isPresent() && file.path().startsWith("/etc/systemd/");
+            change.ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
+                for (Service service : starting) {
+                    service.markOutdated(machine);
+                }
+                write.action().run();
+                record.record(List.of(file));
+            })));
         }
         for (Service service : starting) {
             changes.add(
                     new Change("check the settings of " + service, List.of(), () -> service.checkSettings(machine)));
         }
-        if (!starting.isEmpty()) {
+        if (units || !starting.isEmpty()) {
             changes.add(Change.daemonReload(machine));
+        }
+    }
+
+    private void planServer(ServerProbe server) throws IOException {
+        Node node = server.node();
+        List<String> former = installed.stream()
+                .flatMap(before -> before.nodes().stream()
+                        .filter(same -> same.name().equals(node.name())
+                                && same.access().user().equals(node.access().user()))
+                        .flatMap(same -> before.passwordsOf(same).stream()))
+                .toList();
+        ServerPlan plan = ServerPlan.of(server, former);
+        LiveSettings live = new LiveSettings(server, plan.replacesLogin() ? List.of() : former);
+        changes.addAll(plan.changes());
+        changes.addAll(live.changes());
+        finalChanges.addAll(live.finalChanges());
+        obstacles.addAll(plan.obstacles());
+        plan.usage().ifPresent(why -> serversInUse.add(server.layout().unit() + " " + why));
+        if (plan.replacesLogin()
+                && !server.config().text().isEmpty()
+                && !Collections.disjoint(former, bundle.passwordsOf(node))) {
+            conflicts.add("The password of " + node.name() + " was changed on this host.");
+        }
+        if (server.layout().inPlace() && ServerLayout.saved(machine, node).isEmpty()) {
+            notes.add("Server " + node.name()
+                    + " runs on unchanged, and is only observed until you run `slotkeeper adopt`.");
         }
     }
 }

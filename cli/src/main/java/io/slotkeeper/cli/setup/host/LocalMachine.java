@@ -1,11 +1,16 @@
 package io.slotkeeper.cli.setup.host;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.ClientAccess;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.Cli;
+import io.slotkeeper.cli.command.ClientTls;
 import io.slotkeeper.cli.process.ValidatingLauncher;
-import io.slotkeeper.resp.RespReader;
-import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.cli.sentinel.Endpoint;
+import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.resp.ServerReply;
-import java.io.BufferedInputStream;
+import io.slotkeeper.transfer.node.NodeAccess;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
@@ -15,19 +20,26 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 
 /** The host on which this process runs. */
 public final class LocalMachine implements Machine {
     private static final int TIMEOUT_MILLIS = 3000;
     private static final int SAVE_TIMEOUT_MILLIS = 3_600_000;
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(45);
 
     @Override
     public Path path(String absolute) {
@@ -49,8 +61,12 @@ public final class LocalMachine implements Machine {
         UserPrincipalLookupService users = file.getFileSystem().getUserPrincipalLookupService();
         PosixFileAttributeView view =
                 Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-        view.setGroup(users.lookupPrincipalByGroupName(user));
         view.setOwner(users.lookupPrincipalByName(user));
+        try {
+            view.setGroup(users.lookupPrincipalByGroupName(user));
+        } catch (UserPrincipalNotFoundException e) {
+            // The file keeps the group root.
+        }
     }
 
     @Override
@@ -90,20 +106,41 @@ public final class LocalMachine implements Machine {
     }
 
     @Override
-    public ServerReply ask(String address, int port, Optional<String> password, String... command) throws IOException {
-        try (Socket socket = new Socket()) {
-            socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.connect(new InetSocketAddress(address, port), TIMEOUT_MILLIS);
-            RespReader replies = new RespReader(new BufferedInputStream(socket.getInputStream()), address + ":" + port);
-            if (password.isPresent()) {
-                socket.getOutputStream()
-                        .write(new RespWriter().command("AUTH", password.get()).toArray());
-                // If the login fails, the command fails too. The reply to AUTH may quote the password.
-                replies.read();
-            }
-            socket.setSoTimeout(command[0].equals("SAVE") ? SAVE_TIMEOUT_MILLIS : TIMEOUT_MILLIS);
-            socket.getOutputStream().write(new RespWriter().command(command).toArray());
-            return replies.read();
+    public ServerReply ask(Target target, String... command) throws IOException {
+        Function<String, Path> file = name -> path(target.tls().get(name));
+        try {
+            Optional<SSLContext> tls = target.tls().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ClientTls.context(
+                            target.address().toString(),
+                            file.apply(ServerTls.CA),
+                            file.apply(ServerTls.CERTIFICATE),
+                            file.apply(ServerTls.KEY)));
+            return new Endpoint(target.address(), new NodeAccess(target.login(), tls, false))
+                    .ask(command[0].equals("SAVE") ? SAVE_TIMEOUT_MILLIS : TIMEOUT_MILLIS, command);
+        } catch (CommandFailure e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public JsonNode request(
+            List<URI> coordinators, String authorities, String token, String method, String path, String body)
+            throws IOException {
+        Path caFile = Files.createTempFile("slotkeeper-", ".crt");
+        try {
+            CoordinatorClient client = new CoordinatorClient(
+                    coordinators, ClientAccess.read(null, token, Files.writeString(caFile, authorities), coordinators));
+            return Json.parse(
+                    switch (method) {
+                        case "POST" -> client.post(path, body, CHANGE_TIMEOUT);
+                        case "DELETE" -> client.delete(path, CHANGE_TIMEOUT);
+                        default -> client.get(path);
+                    });
+        } catch (CommandFailure e) {
+            throw new IOException(e.getMessage(), e);
+        } finally {
+            Files.delete(caFile);
         }
     }
 

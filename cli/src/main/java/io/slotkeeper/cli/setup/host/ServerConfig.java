@@ -1,6 +1,5 @@
 package io.slotkeeper.cli.setup.host;
 
-import io.slotkeeper.cli.setup.inventory.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -25,9 +24,13 @@ public record ServerConfig(String text, List<List<String>> directives) {
     private static final Pattern WORD = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*+)\"|'([^']*)'|(\\S+)");
     private static final int MAX_INCLUDE_DEPTH = 8;
 
-    public static ServerConfig read(Machine machine, Node node) throws IOException {
-        Path file = machine.path(node.configFile());
+    public static ServerConfig read(Machine machine, String name) throws IOException {
+        Path file = machine.path(name);
         String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        return of(machine, text);
+    }
+
+    public static ServerConfig of(Machine machine, String text) throws IOException {
         return new ServerConfig(text, parse(machine, text, 0));
     }
 

@@ -1,6 +1,7 @@
 package io.slotkeeper.cli.setup.host;
 
 import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,19 +18,25 @@ final class ServerDirectives {
     private static final String COMMENT = "# Added by `slotkeeper install`.";
     private static final String VECTOR_SETS = "vset-force-single-threaded-execution";
 
+    private final ServerProbe server;
     private final Node node;
     private final ServerConfig config;
     private final List<String> missing = new ArrayList<>();
 
-    private ServerDirectives(Node node, ServerConfig config) {
-        this.node = node;
-        this.config = config;
+    private ServerDirectives(ServerProbe server) {
+        this.server = server;
+        this.node = server.node();
+        this.config = server.config();
     }
 
-    /** @param unused whether the server has no data */
-    static List<String> missing(Machine machine, Node node, ServerConfig config, String password, boolean unused)
-            throws IOException {
-        ServerDirectives directives = new ServerDirectives(node, config);
+    /**
+     * @param unused whether the server has no data
+     * @param hasLogin whether the server has a password of this installation, which is then changed without a restart
+     */
+    static List<String> missing(ServerProbe server, boolean unused, boolean hasLogin) throws IOException {
+        ServerDirectives directives = new ServerDirectives(server);
+        Node node = server.node();
+        ServerConfig config = server.config();
         if (config.text().isEmpty()) {
             directives.addNewInstance();
         }
@@ -44,11 +51,15 @@ final class ServerDirectives {
         if (unused && !config.text().contains(COMMENT)) {
             directives.require("appendonly", "yes");
         }
-        if (knows(machine.path("/usr/bin/" + node.server() + "-server"), VECTOR_SETS)) {
+        if (knows(server.machine().path("/usr/bin/" + server.layout().user() + "-server"), VECTOR_SETS)) {
             directives.require(VECTOR_SETS, "yes");
         }
-        directives.require("requirepass", password);
-        directives.require("masterauth", password);
+        if (!hasLogin) {
+            directives.addLogin(server.bundle().passwordsOf(node).get(0));
+        }
+        if (!hasLogin || node.access().tlsPort().isEmpty() || !server.isRunning()) {
+            ServerTls.missing(node, config).forEach(directives::require);
+        }
         return directives.missing;
     }
 
@@ -60,23 +71,28 @@ final class ServerDirectives {
                 : text + (text.isEmpty() ? "" : "\n") + COMMENT + "\n" + String.join("\n", directives) + "\n";
     }
 
-    static String instanceDirectory(Node node) {
-        return "/var/lib/" + node.server() + "/" + node.name();
+    private void addNewInstance() {
+        String name = server.layout().user();
+        require("port", Integer.toString(node.port()));
+        require("dir", server.instanceDirectory());
+        require("pidfile", "/run/" + name + "-" + node.name() + "/" + name + "-server.pid");
+        require("logfile", "/var/log/" + name + "/" + name + "-server-" + node.name() + ".log");
     }
 
-    private void addNewInstance() {
-        String server = node.server();
-        require("port", Integer.toString(node.port()));
-        require("dir", instanceDirectory(node));
-        require("pidfile", "/run/" + server + "-" + node.name() + "/" + server + "-server.pid");
-        require("logfile", "/var/log/" + server + "/" + server + "-server-" + node.name() + ".log");
+    private void addLogin(String password) {
+        require("requirepass", password);
+        require("masterauth", password);
+        node.access().user().ifPresent(user -> {
+            missing.add("user " + user + " on #" + TextFiles.digest(password) + " ~* &* +@all");
+            require("masteruser", user);
+        });
     }
 
     private void addAddress() {
         String address = node.host().address();
         // Without the directive, an existing server listens on all addresses.
-        String bind = config.value("bind").orElse(config.text().isEmpty() ? "127.0.0.1" : "*");
-        Set<String> sufficient = Set.of(address, "*", "0.0.0.0");
+        String bind = config.value("bind").orElse(config.text().isEmpty() ? "127.0.0.1" : "* -::*");
+        Set<String> sufficient = address.contains(":") ? Set.of(address, "::*", "::") : Set.of(address, "*", "0.0.0.0");
         if (List.of(bind.split(" ")).stream().noneMatch(each -> sufficient.contains(each.replaceFirst("^-", "")))) {
             missing.add("bind " + address + " " + bind);
         }

@@ -7,36 +7,55 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * All that one host needs, as one JSON file: the inventory, and only the secrets of that host.
  *
- * @param secrets the contents of the files that {@link #secretNames} lists
+ * @param secrets the contents of the files that {@link #secretNames} lists, and the other value of each that is being rotated
+ * @param revisions identifies this state of the inventory and the secrets, and all that it descends from, oldest first
+ * @param formerCoordinators the IDs of the coordinators that the inventory once had
  */
-public record Bundle(Inventory inventory, Host host, Map<String, String> secrets) {
+public record Bundle(
+        Inventory inventory,
+        Host host,
+        Map<String, String> secrets,
+        List<String> revisions,
+        List<String> formerCoordinators) {
     public static final String CA = "ca.crt";
     public static final String PASSWORD = "redis-password";
     public static final String ADMIN_TOKEN = "admin-token";
     public static final String DRAIN_TOKEN = "drain-token";
     public static final String READ_TOKEN = "read-token";
 
-    private static final String FORMAT_KEY = "slotkeeperBundle";
-    private static final int FORMAT = 1;
+    /** The suffix of a password or token that is valid too during a rotation. */
+    static final String OVERLAP = ".overlap";
 
-    static List<String> secretNames(Inventory inventory, Host host) {
-        List<String> names = new ArrayList<>(List.of(CA, PASSWORD, READ_TOKEN));
+    private static final String FORMAT_KEY = "slotkeeperBundle";
+
+    /** Format 1 has no revisions and no former coordinators. */
+    private static final int FORMAT = 2;
+
+    static Set<String> secretNames(Inventory inventory, Host host) {
+        Set<String> names = new LinkedHashSet<>(List.of(CA, READ_TOKEN));
         if (inventory.drain()) {
             names.add(DRAIN_TOKEN);
         }
         if (inventory.hasCoordinator(host)) {
-            names.addAll(List.of(
-                    ADMIN_TOKEN, host.coordinatorCertificate() + ".crt", host.coordinatorCertificate() + ".key"));
+            inventory.tokens().forEach(token -> names.add(token.file()));
+            names.addAll(inventory.topologyPasswordFiles());
+            names.addAll(List.of(host.coordinatorCertificate() + ".crt", host.coordinatorCertificate() + ".key"));
         }
-        inventory.nodesOn(host).forEach(node -> names.addAll(List.of(node.name() + ".crt", node.name() + ".key")));
+        for (Node node : inventory.nodesOn(host)) {
+            node.access().passwordFile().ifPresent(names::add);
+            names.addAll(List.of(node.name() + ".crt", node.name() + ".key"));
+        }
         return names;
     }
 
@@ -53,7 +72,7 @@ public record Bundle(Inventory inventory, Host host, Map<String, String> secrets
             throw new CommandFailure(
                     ExitCode.USAGE, file + " comes from a newer release. Upgrade Slotkeeper on this host.");
         }
-        if (json.path(FORMAT_KEY).asInt() != FORMAT) {
+        if (json.path(FORMAT_KEY).asInt() < 1) {
             throw invalid(file);
         }
         Inventory inventory =
@@ -63,13 +82,18 @@ public record Bundle(Inventory inventory, Host host, Map<String, String> secrets
                 .findFirst()
                 .orElseThrow(() -> invalid(file));
         Map<String, String> secrets = new TreeMap<>();
-        secretNames(inventory, host)
-                .forEach(name ->
-                        secrets.put(name, json.path("secrets").path(name).asText()));
-        if (secrets.containsValue("")) {
+        json.path("secrets")
+                .properties()
+                .forEach(entry -> secrets.put(entry.getKey(), entry.getValue().asText()));
+        if (secrets.containsValue("") || !secrets.keySet().containsAll(secretNames(inventory, host))) {
             throw invalid(file);
         }
-        return new Bundle(inventory, host, secrets);
+        return new Bundle(
+                inventory, host, secrets, texts(json.path("revisions")), texts(json.path("formerCoordinators")));
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText).toList();
     }
 
     private static CommandFailure invalid(Path file) {
@@ -91,9 +115,29 @@ public record Bundle(Inventory inventory, Host host, Map<String, String> secrets
         return secrets.get(name);
     }
 
+    /** Returns the valid values of a password or token: the current one, and during a rotation the other one. */
+    public List<String> accepted(String name) {
+        return Stream.of(name, name + OVERLAP)
+                .map(secrets::get)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Returns the valid passwords of a server, the current one first. */
+    public List<String> passwordsOf(Node node) {
+        return node.access().passwordFile().map(this::accepted).orElse(List.of());
+    }
+
+    /** Returns whether this bundle is the other one, or was made from a later state of the same directory. */
+    public boolean descendsFrom(Bundle other) {
+        return revisions.containsAll(other.revisions);
+    }
+
     public String toJson() {
         ObjectNode json = new ObjectMapper().createObjectNode();
         json.put(FORMAT_KEY, FORMAT).put("host", host.name()).put("inventory", inventory.text());
+        revisions.forEach(json.putArray("revisions")::add);
+        formerCoordinators.forEach(json.putArray("formerCoordinators")::add);
         ObjectNode files = json.putObject("secrets");
         new TreeMap<>(secrets).forEach(files::put);
         return json.toPrettyString() + "\n";

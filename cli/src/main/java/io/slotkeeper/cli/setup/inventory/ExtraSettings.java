@@ -16,7 +16,7 @@ import picocli.CommandLine.ParameterException;
 final class ExtraSettings {
     /** The settings that follow from the inventory, or that would contradict those. */
     private static final Pattern RESERVED = Pattern.compile(
-            "id|name|host|seeds|peers|shards|replicas|group|zone(-file)?|data-dir|replace"
+            "id|name|host|seeds|peers|shards|replicas|group|zone(-file)?|data-dir|replace|insecure"
                     + "|redis(-.*)?|rename-command|cluster-.*|api-.*|topology-passwords|(http|raft|topology|peer-lease|migration)-port");
 
     private static final Pattern ONE_LINE = Pattern.compile("\\P{Cntrl}+");

@@ -9,6 +9,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -74,6 +76,20 @@ record Field(String file, String path, JsonNode value) {
             throw invalid(expected);
         }
         return number;
+    }
+
+    Optional<String> optionalText(Pattern pattern, String expected) {
+        return isSet() ? Optional.of(text(pattern, expected)) : Optional.empty();
+    }
+
+    OptionalInt optionalNumber(int min, int max) {
+        return isSet() ? OptionalInt.of(number(min, max)) : OptionalInt.empty();
+    }
+
+    boolean flag(boolean byDefault) {
+        return optionalText(Pattern.compile("(?i)true|false|yes|no|on|off"), "true or false")
+                .map(text -> text.matches("(?i)true|yes|on"))
+                .orElse(byDefault);
     }
 
     CommandFailure error(String problem) {

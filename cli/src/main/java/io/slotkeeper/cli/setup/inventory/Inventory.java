@@ -1,25 +1,63 @@
 package io.slotkeeper.cli.setup.inventory;
 
+import io.slotkeeper.cli.redis.NodeAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * A valid inventory.
  *
  * @param text the file's content, which each bundle carries
+ * @param server {@code redis} or {@code valkey}, which is also the user of a new server
  * @param drain whether the hosts switch over before a server stops, for which they hold an admin token
+ * @param tokens the API tokens, including the built-in ones
+ * @param sentinels the Sentinels that groups come from, by group
  * @param coordinatorSettings the lines of {@code coordinator.yaml} that come from the inventory, such as the size of the cluster
  * @param agentSettings further lines of {@code agent.yaml}
  */
 public record Inventory(
         String text,
+        String server,
         List<Host> hosts,
         List<Host> coordinators,
         List<Node> nodes,
         boolean drain,
+        List<Token> tokens,
+        Topology topology,
+        Map<String, Sentinels> sentinels,
         Map<String, String> coordinatorSettings,
         Map<String, String> agentSettings) {
+
+    /** An API token, whose role is {@code admin} or {@code read}. */
+    public record Token(String name, String role, Optional<String> group) {
+        public String file() {
+            return name + "-token";
+        }
+    }
+
+    /**
+     * The coordinators' ports for Sentinel and Redis Cluster clients.
+     *
+     * @param port empty if each host chooses it
+     * @param anonymous whether clients may read the topology without a password
+     */
+    public record Topology(OptionalInt port, OptionalInt tlsPort, boolean anonymous) {}
+
+    /**
+     * The Sentinels of a group.
+     *
+     * @param passwordFile the name of the secret
+     * @param settings the values for {@code SENTINEL SET} when they get the group back
+     */
+    public record Sentinels(
+            List<NodeAddress> addresses,
+            Optional<String> user,
+            Optional<String> passwordFile,
+            Map<String, String> settings) {}
 
     public boolean hasCoordinator(Host host) {
         return coordinators.contains(host);
@@ -31,7 +69,24 @@ public record Inventory(
 
     public List<URI> coordinatorUrls() {
         return coordinators.stream()
-                .map(host -> URI.create("https://" + host.address() + ":" + Port.API))
+                .map(host -> URI.create("https://" + host.endpoint(Port.API)))
+                .toList();
+    }
+
+    /** Returns the names of the servers' passwords. */
+    public List<String> passwordFiles() {
+        return nodes.stream()
+                .flatMap(node -> node.access().passwordFile().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the names of the passwords that clients send to the topology port. */
+    public List<String> topologyPasswordFiles() {
+        return Stream.concat(
+                        passwordFiles().stream(),
+                        sentinels.values().stream().flatMap(set -> set.passwordFile().stream()))
+                .distinct()
                 .toList();
     }
 }

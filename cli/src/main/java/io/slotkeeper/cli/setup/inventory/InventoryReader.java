@@ -1,5 +1,11 @@
 package io.slotkeeper.cli.setup.inventory;
 
+import io.netty.util.NetUtil;
+import io.slotkeeper.cli.sentinel.Addresses;
+import io.slotkeeper.cli.sentinel.SentinelSet;
+import io.slotkeeper.cli.setup.inventory.Inventory.Sentinels;
+import io.slotkeeper.cli.setup.inventory.Inventory.Token;
+import io.slotkeeper.cli.setup.inventory.Inventory.Topology;
 import io.slotkeeper.core.protocol.GroupReport;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,7 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads and validates an inventory. docs/setup.md describes the format. */
 public final class InventoryReader {
@@ -17,12 +25,16 @@ public final class InventoryReader {
     private static final String LABEL_END = "([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
     private static final Pattern ADDRESS = Pattern.compile(
             "(" + OCTET + "\\.){3}" + OCTET + "|([A-Za-z0-9]" + LABEL_END + "\\.){0,9}[A-Za-z]" + LABEL_END);
+    private static final Pattern SECRET = Pattern.compile("none|" + NAME + "-password");
+    private static final Pattern PATH = Pattern.compile("/[\\w./@+-]+");
+    private static final List<String> SERVER_KEYS =
+            List.of("hosts", "user", "password-file", "tls", "existing", "config");
     private static final int MAX_REPLICAS = 5;
 
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private final List<Node> nodes = new ArrayList<>();
+    private final Map<String, Sentinels> sentinels = new LinkedHashMap<>();
     private final Map<String, String> settings = new LinkedHashMap<>();
-    private String server = "redis";
 
     private InventoryReader() {}
 
@@ -45,13 +57,12 @@ public final class InventoryReader {
                 "groups",
                 "cluster",
                 "drain",
+                "tokens",
+                "topology",
                 "coordinator-settings",
                 "agent-settings");
         if (root.get("name").isSet()) {
             settings.put("cluster-name", root.get("name").text(NAME, NAME_RULE));
-        }
-        if (root.get("server").isSet()) {
-            server = root.get("server").text(Pattern.compile("redis|valkey"), "redis or valkey");
         }
         root.get("hosts")
                 .entries("a line per host, such as db1: {address: 10.0.0.1, zone: a}")
@@ -66,32 +77,40 @@ public final class InventoryReader {
         if (root.get("groups").isSet()) {
             addGroups(root.get("groups"));
         } else {
-            addCluster(root.get("cluster").withKeys("shards", "replicas", "hosts", "ports"));
+            addCluster(root.get("cluster").withKeys(serverKeys("shards", "replicas", "ports")));
         }
         settings.putAll(ExtraSettings.ofCoordinator(root.get("coordinator-settings")));
-        boolean drain = !root.get("drain").isSet()
-                || root.get("drain")
-                        .text(Pattern.compile("true|false|yes|no"), "true or false")
-                        .matches("true|yes");
+        checkCaches(root.get("coordinator-settings").get("allow-data-loss"));
+        boolean drain = root.get("drain").flag(true);
         Inventory inventory = new Inventory(
                 text,
+                root.get("server")
+                        .optionalText(Pattern.compile("redis|valkey"), "redis or valkey")
+                        .orElse("redis"),
                 List.copyOf(hosts.values()),
                 coordinators,
                 List.copyOf(nodes),
                 drain,
+                tokens(root.get("tokens"), drain),
+                topology(root.get("topology")),
+                sentinels,
                 settings,
                 ExtraSettings.ofAgent(root.get("agent-settings")));
-        hosts.values().forEach(host -> checkPorts(root.get("hosts").get(host.name()), Port.of(inventory, host)));
+        hosts.values().forEach(host -> checkPorts(root.get("hosts").get(host.name()), inventory, host));
         return inventory;
+    }
+
+    private static String[] serverKeys(String... further) {
+        return Stream.concat(Stream.of(further), SERVER_KEYS.stream()).toArray(String[]::new);
     }
 
     private void addHost(String name, Field field) {
         if (!NAME.matcher(name).matches()) {
             throw field.error("has an invalid name. Use " + NAME_RULE + ".");
         }
-        field.withKeys("address", "zone");
-        String address = field.get("address").text(ADDRESS, "an IPv4 address or a DNS name, without a port");
-        if (address.matches("(?i)localhost|127\\.[0-9.]+|0\\.0\\.0\\.0")) {
+        field.withKeys("address", "zone", "priority");
+        String address = address(field.get("address"));
+        if (address.matches("(?i)localhost|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?")) {
             throw field.get("address").error("is " + address + ", at which other hosts cannot reach this one.");
         }
         for (Host other : hosts.values()) {
@@ -104,19 +123,38 @@ public final class InventoryReader {
                 new Host(
                         name,
                         address,
-                        field.get("zone").isSet() ? field.get("zone").text(NAME, NAME_RULE) : ""));
+                        field.get("zone").optionalText(NAME, NAME_RULE).orElse(""),
+                        field.get("priority").optionalNumber(0, 999_999_999)));
+    }
+
+    private static String address(Field field) {
+        String text = field.value().asText();
+        return NetUtil.isValidIpV6Address(text)
+                ? canonical(text)
+                : field.text(ADDRESS, "an IP address or a DNS name, without a port");
+    }
+
+    /** Writes an IPv6 address as servers report it. */
+    static String canonical(String address) {
+        return NetUtil.isValidIpV6Address(address)
+                ? NetUtil.toAddressString(NetUtil.createInetAddressFromIpAddressString(address))
+                : address;
+    }
+
+    private Host host(Field field) {
+        String name = field.text(NAME, "a list of host names, such as [db1, db2, db3]");
+        if (!hosts.containsKey(name)) {
+            throw field.error("names the unknown host \"" + name + "\". " + Field.suggestion(name, hosts.keySet()));
+        }
+        return hosts.get(name);
     }
 
     private List<Host> hostsIn(Field list) {
         List<Host> found = new ArrayList<>();
         for (Field element : list.elements("host names, such as [db1, db2, db3]")) {
-            String name = element.text(NAME, "a list of host names, such as [db1, db2, db3]");
-            Host host = hosts.get(name);
-            if (host == null) {
-                throw list.error("names the unknown host \"" + name + "\". " + Field.suggestion(name, hosts.keySet()));
-            }
+            Host host = host(element);
             if (found.contains(host)) {
-                throw list.error("names " + name + " twice.");
+                throw list.error("names " + host.name() + " twice.");
             }
             found.add(host);
         }
@@ -127,14 +165,15 @@ public final class InventoryReader {
         int replicas = MAX_REPLICAS;
         for (Map.Entry<String, Field> entry : groups.entries("a line per group, such as mymaster: {hosts: [db1, db2]}")
                 .entrySet()) {
-            Field group = entry.getValue().withKeys("hosts", "port");
+            Field group = entry.getValue().withKeys(serverKeys("port", "tls-port", "sentinels"));
             if (!GroupReport.NAME.matcher(entry.getKey()).matches()) {
                 throw group.error("has an invalid name. Use up to 64 letters, digits, dots, dashes and underscores.");
             }
             int port = group.get("port").isSet() ? port(group.get("port")) : Node.DEFAULT_PORT;
-            List<Host> members = hostsIn(group.get("hosts"));
-            members.forEach(host -> nodes.add(new Node(host, port, server, Optional.of(entry.getKey()))));
-            replicas = Math.min(replicas, members.size() - 1);
+            replicas = Math.min(replicas, addNodes(group, Optional.of(entry.getKey()), List.of(port)) - 1);
+            if (group.get("sentinels").isSet()) {
+                sentinels.put(entry.getKey(), sentinels(group.get("sentinels")));
+            }
         }
         // The setting applies to all groups. A larger group forms with this many replicas, and the others join it.
         settings.put("replicas", Integer.toString(replicas));
@@ -148,9 +187,7 @@ public final class InventoryReader {
                         .map(InventoryReader::port)
                         .toList()
                 : List.of(Node.DEFAULT_PORT);
-        for (Host host : hostsIn(cluster.get("hosts"))) {
-            ports.forEach(port -> nodes.add(new Node(host, port, server, Optional.empty())));
-        }
+        addNodes(cluster, Optional.empty(), ports);
         if (nodes.size() < shards * (1 + replicas)) {
             throw cluster.error("has " + nodes.size() + " servers, but shards: " + shards + " with replicas: "
                     + replicas + " needs " + shards * (1 + replicas)
@@ -158,23 +195,143 @@ public final class InventoryReader {
         }
         settings.put("shards", Integer.toString(shards));
         settings.put("replicas", Integer.toString(replicas));
-    }
-
-    /** The limit keeps all derived ports below Linux's ephemeral range, in which an outgoing connection could take one. */
-    private static int port(Field field) {
-        return field.number(1024, 22767);
-    }
-
-    private static void checkPorts(Field host, List<Port> ports) {
-        if (ports.isEmpty()) {
-            throw host.error("runs nothing. Add it to the coordinators, a group or the cluster, or remove it.");
+        if (cluster.get("existing").flag(false)) {
+            settings.put("adopt", "true");
         }
-        Map<Integer, Port> taken = new HashMap<>();
+    }
+
+    /** Adds the servers of a group or the cluster, and returns their number. */
+    private int addNodes(Field set, Optional<String> group, List<Integer> ports) {
+        Node.Access access = new Node.Access(
+                set.get("user").optionalText(NAME, NAME_RULE).filter(user -> !user.equals("default")),
+                passwordFile(set, Bundle.PASSWORD),
+                set.get("tls").flag(false),
+                set.get("tls-port").optionalNumber(1, 65535));
+        boolean existing = set.get("existing").flag(false);
+        if (access.passwordFile().isEmpty() && (!existing || access.user().isPresent())) {
+            throw set.get("password-file").error("is none, but a new server and an ACL user need a password.");
+        }
+        int before = nodes.size();
+        for (Field member : set.get("hosts").elements("host names, such as [db1, db2, db3]")) {
+            boolean detailed = member.value().isObject();
+            Host host = host(
+                    detailed
+                            ? member.withKeys("host", "port", "config", "agent-ports")
+                                    .get("host")
+                            : member);
+            Optional<String> config =
+                    (member.get("config").isSet() ? member : set).get("config").optionalText(PATH, "an absolute path");
+            OptionalInt agentPorts = member.get("agent-ports").optionalNumber(1024, 32764);
+            for (int port : member.get("port").isSet() ? List.of(port(member.get("port"))) : ports) {
+                if (port > Node.MAX_DERIVING_PORT && agentPorts.isEmpty()) {
+                    throw member.error(
+                            "has a server on port " + port + ", from which no agent ports can be derived. Write {host: "
+                                    + host.name() + ", port: " + port + ", agent-ports: 20000}.");
+                }
+                nodes.add(new Node(host, port, group, access, existing, config, agentPorts));
+            }
+        }
+        return nodes.size() - before;
+    }
+
+    private static Optional<String> passwordFile(Field parent, String byDefault) {
+        Field field = parent.get("password-file");
+        if (field.isSet() && !SECRET.matcher(field.value().asText()).matches()) {
+            // The value is not quoted, because it may be the password itself.
+            throw field.error(
+                    "must be none, or the name of a file in the directory \"secrets\" that ends with -password.");
+        }
+        return Optional.of(field.value().asText(byDefault)).filter(name -> !name.equals("none"));
+    }
+
+    private static Sentinels sentinels(Field field) {
+        field.withKeys("addresses", "user", "password-file", "settings");
+        Map<String, String> values = new LinkedHashMap<>();
+        if (field.get("settings").isSet()) {
+            field.get("settings")
+                    .withKeys(SentinelSet.SETTINGS.toArray(String[]::new))
+                    .entries("settings")
+                    .forEach((name, value) -> values.put(name, Integer.toString(value.number(1, 999_999_999))));
+        }
+        return new Sentinels(
+                field.get("addresses").elements("HOST:PORT").stream()
+                        .map(each -> Addresses.parse(each.value().asText())
+                                .orElseThrow(() -> each.error("must be a list of HOST:PORT.")))
+                        .toList(),
+                field.get("user").optionalText(NAME, NAME_RULE),
+                passwordFile(field, "none"),
+                values);
+    }
+
+    private List<Token> tokens(Field field, boolean drain) {
+        List<Token> tokens = new ArrayList<>(List.of(new Token("admin", "admin", Optional.empty())));
+        if (drain) {
+            tokens.add(new Token("drain", "admin", Optional.empty()));
+        }
+        tokens.add(new Token("read", "read", Optional.empty()));
+        if (field.isSet()) {
+            field.entries("a line per token, such as alice: {role: admin}").forEach((name, token) -> {
+                if (!NAME.matcher(name).matches() || name.matches("admin|drain|read")) {
+                    throw token.error("has an invalid name. Use " + NAME_RULE + ", other than admin, drain and read.");
+                }
+                String role = token.withKeys("role", "group")
+                        .get("role")
+                        .text(Pattern.compile("admin|read"), "admin or read");
+                Optional<String> group = token.get("group").optionalText(GroupReport.NAME, "the name of a group");
+                group.ifPresent(each -> requireGroup(token.get("group"), each));
+                tokens.add(new Token(name, role, group));
+            });
+        }
+        return tokens;
+    }
+
+    private Topology topology(Field field) {
+        if (field.isSet()) {
+            field.withKeys("port", "tls-port", "anonymous");
+        }
+        return new Topology(
+                field.get("port").optionalNumber(1024, 65535),
+                field.get("tls-port").optionalNumber(1024, 65535),
+                field.get("anonymous")
+                        .flag(nodes.stream()
+                                .anyMatch(node -> node.access().passwordFile().isEmpty())));
+    }
+
+    private void checkCaches(Field field) {
+        boolean cluster = nodes.get(0).group().isEmpty();
+        Stream.of(settings.getOrDefault("allow-data-loss", "all").split(","))
+                .map(String::strip)
+                .filter(name -> !name.equals("all") && !(cluster && name.matches("s[0-9]+")))
+                .forEach(name -> requireGroup(field, name));
+    }
+
+    private void requireGroup(Field field, String name) {
+        List<String> groups =
+                nodes.stream().flatMap(node -> node.group().stream()).distinct().toList();
+        if (!groups.contains(name)) {
+            throw field.error("names the unknown group \"" + name + "\". "
+                    + (groups.isEmpty() ? "A cluster has shards, such as s1." : Field.suggestion(name, groups)));
+        }
+    }
+
+    private static int port(Field field) {
+        return field.number(1024, 55535);
+    }
+
+    private static void checkPorts(Field field, Inventory inventory, Host host) {
+        List<Port> ports = Port.of(inventory, host);
+        if (ports.isEmpty()) {
+            throw field.error("runs nothing. Add it to the coordinators, a group or the cluster, or remove it.");
+        }
+        Map<Integer, String> taken = new HashMap<>();
+        if (inventory.hasCoordinator(host) && inventory.topology().port().isEmpty()) {
+            taken.put(Port.TOPOLOGY, "topology port");
+        }
         for (Port port : ports) {
-            Port other = taken.put(port.number(), port);
+            String other = taken.put(port.number(), port.purpose());
             if (other != null) {
-                throw host.error("needs port " + port.number() + " twice: " + other.purpose() + ", and "
-                        + port.purpose() + ". Give each server of a host a port of its own, such as 6380.");
+                throw field.error("needs port " + port.number() + " twice: " + other + ", and " + port.purpose()
+                        + ". Give each server of a host a port of its own, such as 6380, or choose its agent-ports.");
             }
         }
     }

@@ -3,11 +3,12 @@ package io.slotkeeper.cli.setup.inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A port on which a host listens.
  *
- * @param unit the service that listens
+ * @param unit the service of Slotkeeper that listens; empty for a port of a server
  * @param neededBy selects the hosts of the inventory that must reach the port
  */
 public record Port(Host host, int number, String purpose, String unit, Predicate<Host> neededBy) {
@@ -16,35 +17,47 @@ public record Port(Host host, int number, String purpose, String unit, Predicate
     public static final int MEMBERSHIP = 5701;
     public static final int RAFT = 6701;
 
-    private static final int TOPOLOGY = 26379;
+    /** The topology port, unless the inventory names one. It is also Sentinel's port. */
+    public static final int TOPOLOGY = 26379;
+
+    public static final int TOPOLOGY_BESIDE_SENTINEL = 26400;
+
     private static final int BUS_OFFSET = 10000;
 
-    /** Returns all ports of a host. */
+    /** Returns all ports that the inventory determines for a host. */
     public static List<Port> of(Inventory inventory, Host host) {
-        Predicate<Host> all = other -> true;
-        Predicate<Host> onlyClients = other -> false;
         List<Port> ports = new ArrayList<>();
         if (inventory.hasCoordinator(host)) {
-            ports.add(new Port(host, API, "REST API", COORDINATOR_UNIT, all));
-            ports.add(new Port(host, MEMBERSHIP, "coordinator membership", COORDINATOR_UNIT, all));
-            ports.add(new Port(host, MEMBERSHIP + BUS_OFFSET, "heartbeats", COORDINATOR_UNIT, all));
+            ports.add(new Port(host, API, "REST API", COORDINATOR_UNIT, other -> true));
+            ports.add(new Port(host, MEMBERSHIP, "coordinator membership", COORDINATOR_UNIT, other -> true));
+            ports.add(new Port(host, MEMBERSHIP + BUS_OFFSET, "heartbeats", COORDINATOR_UNIT, other -> true));
             ports.add(new Port(host, RAFT, "Raft", COORDINATOR_UNIT, inventory::hasCoordinator));
-            ports.add(new Port(host, TOPOLOGY, "topology port", COORDINATOR_UNIT, onlyClients));
+            IntStream.concat(inventory.topology().port().stream(), inventory.topology().tlsPort().stream())
+                    .forEach(
+                            port -> ports.add(new Port(host, port, "topology port", COORDINATOR_UNIT, other -> false)));
         }
-        for (Node node : inventory.nodesOn(host)) {
-            Predicate<Host> peers = other -> inventory.nodesOn(other).stream()
-                    .anyMatch(peer -> peer.group().equals(node.group()));
-            String of = " of " + node.name();
-            String agent = node.agentUnit();
-            ports.add(
-                    new Port(host, node.port(), "server" + of, node.serverUnit(), peers.or(inventory::hasCoordinator)));
-            ports.add(new Port(host, node.membershipPort(), "agent membership" + of, agent, all));
-            ports.add(new Port(host, node.peerLeasePort(), "peer leases" + of, agent, peers));
-            ports.add(new Port(host, node.httpPort(), "metrics" + of, agent, onlyClients));
-            if (node.group().isEmpty()) {
-                ports.add(new Port(host, node.port() + BUS_OFFSET, "cluster bus" + of, node.serverUnit(), peers));
-                ports.add(new Port(host, node.migrationPort(), "migration" + of, agent, peers));
-            }
+        inventory.nodesOn(host).forEach(node -> ports.addAll(of(inventory, node)));
+        return ports;
+    }
+
+    /** Returns the ports of a server and its agent. */
+    public static List<Port> of(Inventory inventory, Node node) {
+        Predicate<Host> peers = other ->
+                inventory.nodesOn(other).stream().anyMatch(peer -> peer.group().equals(node.group()));
+        Host host = node.host();
+        String of = " of " + node.name();
+        String agent = node.agentUnit();
+        List<Port> ports = new ArrayList<>();
+        ports.add(new Port(host, node.activePort(), "server" + of, "", peers.or(inventory::hasCoordinator)));
+        if (!node.access().tls()) {
+            node.access().tlsPort().ifPresent(port -> ports.add(new Port(host, port, "TLS" + of, "", peers)));
+        }
+        ports.add(new Port(host, node.membershipPort(), "agent membership" + of, agent, other -> true));
+        ports.add(new Port(host, node.peerLeasePort(), "peer leases" + of, agent, peers));
+        ports.add(new Port(host, node.httpPort(), "metrics" + of, agent, other -> false));
+        if (node.group().isEmpty()) {
+            ports.add(new Port(host, node.port() + BUS_OFFSET, "cluster bus" + of, "", peers));
+            ports.add(new Port(host, node.migrationPort(), "migration" + of, agent, peers));
         }
         return ports;
     }

@@ -13,6 +13,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
 /** Reads the user's input files, and writes files that contain secrets. */
 public final class TextFiles {
@@ -37,6 +40,16 @@ public final class TextFiles {
                     ? "it does not exist"
                     : e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
             throw new CommandFailure(ExitCode.USAGE, "Cannot read the " + kind + " " + file + ": " + reason + ".", e);
+        }
+    }
+
+    /** Returns the SHA-256 digest of a text, in hexadecimal. */
+    public static String digest(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 

@@ -1,38 +1,64 @@
 package io.slotkeeper.cli.setup.inventory;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import java.util.stream.Collectors;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.representer.Representer;
+import org.yaml.snakeyaml.resolver.Resolver;
 
-/** Parses one YAML document without duplicate keys. */
+/** Reads and writes one YAML document without duplicate keys. Every value is text, because YAML would read the port 06370 as octal. */
 final class YamlText {
+    private static final int MAX_ALIASES = 1000;
+
     private YamlText() {}
 
     static Field parse(String file, String text) {
-        ObjectMapper mapper = new ObjectMapper(new YAMLFactory())
-                .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
         try {
             // Text copied from web pages may contain non-breaking spaces.
-            return new Field(file, "", mapper.readTree(text.replace('\u00A0', ' ')));
-        } catch (JsonProcessingException e) {
-            // The parser's indented lines quote the file.
-            String reason = e.getOriginalMessage()
-                    .lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith(" "))
-                    .collect(Collectors.joining(": "));
-            int line = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr());
-            throw new CommandFailure(
-                    ExitCode.USAGE,
-                    file + ":" + line + ": invalid YAML: "
-                            + (reason.startsWith("Trailing token") ? "the file must contain only one document" : reason)
-                            + ".",
-                    e);
+            Object document = yaml().load(text.replace('\u00A0', ' '));
+            ObjectMapper json = new ObjectMapper();
+            // Writing the text detects an alias that contains itself.
+            return new Field(
+                    file,
+                    "",
+                    document == null ? MissingNode.getInstance() : json.readTree(json.writeValueAsString(document)));
+        } catch (MarkedYAMLException e) {
+            String context = e.getContext() == null ? "" : e.getContext() + ": ";
+            throw invalid(file + ":" + (e.getProblemMark().getLine() + 1), context + e.getProblem(), e);
+        } catch (YAMLException | JsonProcessingException e) {
+            throw invalid(file, e.getMessage().lines().findFirst().orElse(""), e);
         }
+    }
+
+    static String format(JsonNode document) {
+        return yaml().dump(new ObjectMapper().convertValue(document, Object.class));
+    }
+
+    private static Yaml yaml() {
+        LoaderOptions reading = new LoaderOptions();
+        reading.setAllowDuplicateKeys(false);
+        reading.setMaxAliasesForCollections(MAX_ALIASES);
+        DumperOptions writing = new DumperOptions();
+        writing.setSplitLines(false);
+        return new Yaml(new SafeConstructor(reading), new Representer(writing), writing, reading, new Resolver() {
+            @Override
+            protected void addImplicitResolvers() {
+                addImplicitResolver(Tag.MERGE, MERGE, "<");
+            }
+        });
+    }
+
+    private static CommandFailure invalid(String place, String reason, Exception cause) {
+        return new CommandFailure(ExitCode.USAGE, place + ": invalid YAML: " + reason + ".", cause);
     }
 }

@@ -13,17 +13,29 @@ import io.slotkeeper.local.FreePorts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class NetworkChecksTest {
-    private final Host caller = new Host("db1", "127.0.0.1", "");
-    private final Host callee = new Host("db2", "127.0.0.1", "");
-    private final Inventory inventory =
-            new Inventory("", List.of(caller, callee), List.of(), List.of(), false, Map.of(), Map.of());
+    private final Host caller = new Host("db1", "127.0.0.1", "", OptionalInt.empty());
+    private final Host callee = new Host("db2", "127.0.0.1", "", OptionalInt.empty());
+    private final Inventory inventory = new Inventory(
+            "",
+            "redis",
+            List.of(caller, callee),
+            List.of(),
+            List.of(),
+            false,
+            List.of(),
+            new Inventory.Topology(OptionalInt.empty(), OptionalInt.empty(), false),
+            Map.of(),
+            Map.of(),
+            Map.of());
     private final List<Port> ports = List.of(new Port(callee, FreePorts.reserve(), "Raft", "unit", host -> true));
     private final OutboundCheck outbound =
-            new OutboundCheck(new LocalMachine(), new Bundle(inventory, caller, Map.of()), ports);
-    private final InboundCheck inbound = new InboundCheck(new LocalMachine(), new Bundle(inventory, callee, Map.of()));
+            new OutboundCheck(new LocalMachine(), new Bundle(inventory, caller, Map.of(), List.of(), List.of()), ports);
+    private final InboundCheck inbound =
+            new InboundCheck(new LocalMachine(), new Bundle(inventory, callee, Map.of(), List.of(), List.of()));
 
     @Test
     void aClosedPortFailsOnlyIfItShouldBeOpen() {

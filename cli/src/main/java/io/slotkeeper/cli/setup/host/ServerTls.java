@@ -1,0 +1,60 @@
+package io.slotkeeper.cli.setup.host;
+
+import io.slotkeeper.cli.setup.inventory.Node;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The TLS directives of a server. One without a certificate of its own gets that of its agent. */
+final class ServerTls {
+    static final String CA = "tls-ca-cert-file";
+    static final String CERTIFICATE = "tls-cert-file";
+    static final String KEY = "tls-key-file";
+
+    private ServerTls() {}
+
+    /** Returns the files with which a client on the server's host connects. */
+    static Map<String, String> clientFiles(Node node, ServerConfig config) {
+        if (config.value(CERTIFICATE).filter(name -> !name.isEmpty()).isEmpty()) {
+            return ownFiles(node);
+        }
+        Path directory = Path.of(config.value("dir").orElse("/"));
+        Function<String, String> file = name -> directory
+                .resolve(config.value(name.replace("tls-", "tls-client-"))
+                        .or(() -> config.value(name))
+                        .orElse(InstallPlan.CA_FILE))
+                .toString();
+        return Map.of(CA, file.apply(CA), CERTIFICATE, file.apply(CERTIFICATE), KEY, file.apply(KEY));
+    }
+
+    /** Returns the directives that the config file lacks, in an order in which a running server accepts them. */
+    static Map<String, String> missing(Node node, ServerConfig config) {
+        Map<String, String> directives = new LinkedHashMap<>();
+        if (!node.access().tls() && node.access().tlsPort().isEmpty()) {
+            return directives;
+        }
+        if (config.value(CERTIFICATE).filter(name -> !name.isEmpty()).isEmpty()) {
+            directives.putAll(new TreeMap<>(ownFiles(node)));
+            // The password protects the server. Its clients have no certificates of this CA.
+            directives.put("tls-auth-clients", "optional");
+        }
+        directives.put("tls-port", Integer.toString(node.access().tlsPort().orElse(node.port())));
+        if (node.access().tls()) {
+            directives.put("tls-replication", "yes");
+            if (node.group().isEmpty()) {
+                directives.put("tls-cluster", "yes");
+            }
+            directives.put("port", "0");
+        }
+        directives.entrySet().removeIf(entry -> config.value(entry.getKey()).equals(Optional.of(entry.getValue())));
+        return directives;
+    }
+
+    private static Map<String, String> ownFiles(Node node) {
+        String base = HostSettings.ETC + node.name();
+        return Map.of(CA, InstallPlan.CA_FILE, CERTIFICATE, base + ".crt", KEY, base + ".key");
+    }
+}
