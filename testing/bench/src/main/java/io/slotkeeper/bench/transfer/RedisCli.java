@@ -14,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -80,14 +82,19 @@ record RedisCli(Path binary, Path directory) {
     }
 
     private void run(List<HostAndPort> nodes, Function<HostAndPort, ProcessBuilder> command) {
-        List<Process> processes = new ArrayList<>();
+        Map<HostAndPort, Process> processes = new LinkedHashMap<>();
         try {
             for (ClusterView.Primary primary : ClusterView.read(nodes).primaries()) {
-                processes.add(ProcessReaper.start(command.apply(primary.address())));
+                processes.put(primary.address(), ProcessReaper.start(command.apply(primary.address())));
             }
-            for (Process process : processes) {
-                if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
-                    throw new BenchFailure("redis-cli failed.");
+            for (Map.Entry<HostAndPort, Process> each : processes.entrySet()) {
+                if (!each.getValue().waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)
+                        || each.getValue().exitValue() != 0) {
+                    List<String> output = Files.readAllLines(file(each.getKey(), ".out")).stream()
+                            .distinct()
+                            .limit(5)
+                            .toList();
+                    throw new BenchFailure("redis-cli failed on " + each.getKey() + ": " + String.join(" ", output));
                 }
             }
         } catch (IOException e) {
@@ -96,7 +103,7 @@ record RedisCli(Path binary, Path directory) {
             Thread.currentThread().interrupt();
             throw new BenchFailure("Interrupted.", e);
         } finally {
-            processes.forEach(Process::destroyForcibly);
+            processes.values().forEach(Process::destroyForcibly);
         }
     }
 }
