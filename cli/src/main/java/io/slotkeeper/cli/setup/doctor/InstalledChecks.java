@@ -5,6 +5,7 @@ import io.slotkeeper.admin.ClientAccess;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Health;
 import io.slotkeeper.admin.Json;
+import io.slotkeeper.cli.setup.host.HostSettings;
 import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.host.Machine;
 import io.slotkeeper.cli.setup.host.ServerProbe;
@@ -24,7 +25,7 @@ import java.util.Optional;
 record InstalledChecks(Machine machine, Bundle bundle) {
     List<Finding> check() throws IOException {
         List<Finding> findings = new ArrayList<>();
-        for (Port port : Port.of(bundle.inventory(), bundle.host())) {
+        for (Port port : ports()) {
             if (!machine.isListening(bundle.host().address(), port.number())) {
                 findings.add(Finding.fail(
                         "ports",
@@ -42,6 +43,15 @@ record InstalledChecks(Machine machine, Bundle bundle) {
         }
         findings.add(status());
         return findings;
+    }
+
+    private List<Port> ports() throws IOException {
+        List<Port> ports = new ArrayList<>(Port.of(bundle.inventory(), bundle.host()));
+        if (bundle.hasCoordinator() && bundle.inventory().topology().port().isEmpty()) {
+            int number = HostSettings.isBesideSentinel(machine, bundle) ? Port.TOPOLOGY_BESIDE_SENTINEL : Port.TOPOLOGY;
+            ports.add(new Port(bundle.host(), number, "topology port", Port.COORDINATOR_UNIT, other -> false));
+        }
+        return ports;
     }
 
     private Finding bootGuard(String unit) throws IOException {

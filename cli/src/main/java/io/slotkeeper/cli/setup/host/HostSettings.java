@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Renders the files and the services of a host. */
-final class HostSettings {
+public final class HostSettings {
     static final String ETC = "/etc/slotkeeper/";
 
     private static final String HEADER = "# `slotkeeper install` replaces this file. Change the inventory instead.\n";
@@ -54,10 +54,10 @@ final class HostSettings {
     }
 
     /** Returns whether a Sentinel has the default topology port, or had it at the first installation, after which clients use the other. */
-    boolean isBesideSentinel() throws IOException {
+    public static boolean isBesideSentinel(Machine machine, Bundle bundle) throws IOException {
         Path yaml = machine.path(COORDINATOR_YAML);
         return bundle.hasCoordinator()
-                && inventory.topology().port().isEmpty()
+                && bundle.inventory().topology().port().isEmpty()
                 && ((Files.exists(yaml) && Files.readAllLines(yaml).contains(BESIDE_SENTINEL))
                         || (!machine.isRunning(Port.COORDINATOR_UNIT)
                                 && machine.isListening(bundle.host().address(), Port.TOPOLOGY)));
@@ -80,7 +80,7 @@ final class HostSettings {
                         ? "none"
                         : addSecret("topology-passwords", passwords, "slotkeeper"));
         settings.putAll(addCertificate(name, "slotkeeper"));
-        (isBesideSentinel() ? OptionalInt.of(Port.TOPOLOGY_BESIDE_SENTINEL) : topology.port())
+        (isBesideSentinel(machine, bundle) ? OptionalInt.of(Port.TOPOLOGY_BESIDE_SENTINEL) : topology.port())
                 .ifPresent(port -> settings.put("topology-port", Integer.toString(port)));
         topology.tlsPort().ifPresent(port -> {
             settings.put("topology-outside-port", Integer.toString(port));

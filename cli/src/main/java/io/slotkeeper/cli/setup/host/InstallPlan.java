@@ -79,7 +79,7 @@ public final class InstallPlan {
                     record.record(settings.files);
                     write.action().run();
                 })));
-        if (settings.isBesideSentinel()) {
+        if (HostSettings.isBesideSentinel(machine, bundle)) {
             notes.add("Its topology port is " + Port.TOPOLOGY_BESIDE_SENTINEL + ", because " + Port.TOPOLOGY
                     + " was in use.");
         }

@@ -45,6 +45,9 @@ public final class InventoryDraft {
 
     private final Set<String> usedPorts = new HashSet<>();
 
+    /** The nodes that the file already has. */
+    private final List<Node> listed = new ArrayList<>();
+
     /** Starts with the groups that the file already has, so that several sets of Sentinels can share the coordinators. */
     public InventoryDraft(Path file, Secrets secrets) throws IOException {
         this.file = file;
@@ -63,6 +66,7 @@ public final class InventoryDraft {
                     ExitCode.USAGE,
                     file + " exists, and has comments or a cluster, which would be lost. Name another file.");
         }
+        listed.addAll(inventory.nodes());
         root = (ObjectNode) YamlText.parse(file.toString(), text).value();
         inventory.hosts().forEach(host -> Port.of(inventory, host)
                 .forEach(port -> usedPorts.add(host.name() + ":" + port.number())));
@@ -94,7 +98,9 @@ public final class InventoryDraft {
                     logins.getOrDefault(group.name(), access.servers().login());
             Optional<String> own = Optional.ofNullable(passwords.get(group.name() + "-password"));
             RedisAccess login = new RedisAccess(given.user(), own.or(given::password), Optional.empty());
-            if (!root.path("groups").has(group.name())) {
+            if (root.path("groups").has(group.name())) {
+                requireSameServers(group);
+            } else {
                 ObjectNode entry = root.withObjectProperty("groups").putObject(group.name());
                 addServers(
                         entry,
@@ -110,7 +116,22 @@ public final class InventoryDraft {
                 group.settings().forEach(sentinels.putObject("settings")::put);
             }
         }
-        chooseCoordinators(groups.stream().flatMap(group -> group.sentinels().stream()));
+        chooseCoordinators(groups.stream()
+                .flatMap(group -> group.sentinels().stream())
+                .filter(each -> !InventoryReader.isLocal(each.host())));
+    }
+
+    /** Clients look a group up by its name, so one set of coordinators cannot serve two groups with the same name. */
+    private void requireSameServers(Monitored group) {
+        if (listed.stream()
+                .filter(node -> node.group().equals(Optional.of(group.name())))
+                .noneMatch(node -> Addresses.areSame(
+                        group.servers().get(0), new NodeAddress(node.host().address(), node.port())))) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    file + " already has a group " + group.name()
+                            + " with other servers. Name another inventory for these.");
+        }
     }
 
     /** Adds the cluster of a node. */

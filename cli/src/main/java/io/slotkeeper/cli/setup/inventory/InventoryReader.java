@@ -110,7 +110,7 @@ public final class InventoryReader {
         }
         field.withKeys("address", "zone", "priority");
         String address = address(field.get("address"));
-        if (address.matches("(?i)localhost|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?")) {
+        if (isLocal(address)) {
             throw field.get("address").error("is " + address + ", at which other hosts cannot reach this one.");
         }
         for (Host other : hosts.values()) {
@@ -125,6 +125,10 @@ public final class InventoryReader {
                         address,
                         field.get("zone").optionalText(NAME, NAME_RULE).orElse(""),
                         field.get("priority").optionalNumber(0, 999_999_999)));
+    }
+
+    static boolean isLocal(String address) {
+        return address.matches("(?i)localhost|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
     }
 
     private static String address(Field field) {

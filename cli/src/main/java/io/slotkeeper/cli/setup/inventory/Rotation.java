@@ -35,6 +35,15 @@ public record Rotation(Secrets secrets, Installer installAll) {
     /** Makes new passwords or tokens valid, and switches Slotkeeper to them. */
     public void begin(List<String> names) throws IOException {
         for (String name : names) {
+            if (secrets.has(name + Secrets.NEXT)
+                    && secrets.has(name + Secrets.PREVIOUS)
+                    && !secrets.read(name).equals(secrets.read(name + Secrets.PREVIOUS))
+                    && !secrets.read(name).equals(secrets.read(name + Secrets.NEXT))) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "The last rotation of " + name + " is not finished. Move " + name + Secrets.NEXT
+                                + " away, and run this command with --finish.");
+            }
             if (!secrets.has(name + Secrets.NEXT) && !secrets.has(name + Secrets.PREVIOUS)) {
                 secrets.write(name + Secrets.NEXT, Tokens.random());
             }

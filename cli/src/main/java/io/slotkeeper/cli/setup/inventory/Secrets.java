@@ -107,7 +107,7 @@ public record Secrets(Path directory) {
         for (String name : names) {
             all.put(name, read(name));
             // An interrupted rotation may have both files, of which one equals the current value.
-            Stream.of(name + NEXT, name + PREVIOUS)
+            Stream.of(name + PREVIOUS, name + NEXT)
                     .filter(other -> !name.equals(Bundle.CA) && has(other))
                     .map(this::read)
                     .filter(value -> !value.equals(all.get(name)))
