@@ -92,7 +92,8 @@ class InterfacesIT {
             program.awaitOutput("\"primary\"", START);
             assertThat(program.output()).contains(successor);
             assertThat(program.awaitExit(START)).as(program.output()).isZero();
-            assertThat(program.output()).doesNotContain("Exception");
+            // Hazelcast logs this exception for an operation that reaches a member before its join has completed.
+            assertThat(program.output().replace("CallerNotMemberException", "")).doesNotContain("Exception");
         }
         assertThat(cluster.shard("s1").path("primary").path("id").asText()).isEqualTo(successor);
     }
