@@ -29,6 +29,7 @@ public final class AgentHeartbeats {
     /** The highest leader fencing token that each agent reports having accepted. */
     private final Map<String, Long> fencingTokens = new HashMap<>();
 
+    /** The highest of {@link #fencingTokens}, which every decision reads. */
     private long highestFencingToken;
 
     /** The cached result of {@link #areLocalConfigsEqual}; empty after a node condition has changed. */
@@ -186,6 +187,7 @@ public final class AgentHeartbeats {
 
     void forget(String agent) {
         fencingTokens.remove(agent);
+        highestFencingToken = fencingTokens.values().stream().reduce(0L, Math::max);
         latest.remove(agent);
         conditionsChanged();
     }
