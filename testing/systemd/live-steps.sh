@@ -188,7 +188,7 @@ test_changes() {
 }
 
 test_ipv6() {
-  local host
+  local host old user
   prepare_hosts 1 2 3
   for host in 1 2 3; do on "$host" ip address add "fd00::$host/64" dev eth0 nodad; done
   ip address add fd00::9/64 dev switch nodad
@@ -196,6 +196,10 @@ test_ipv6() {
   echo 'cluster: {shards: 1, replicas: 2, hosts: [db1, db2, db3], tls: true, user: keeper}' >>"$work/production.yaml"
   install_all 1 2 3
   doctor_on 1
+  old=$(<"$secrets/redis-password")
   on_workstation <<<'slotkeeper switchover s1 --config production/client.yaml; slotkeeper rotate password; slotkeeper rotate password --finish'
   [ "$(REDISCLI_AUTH=$(<"$secrets/redis-password") redis-cli -c -h fd00::1 --user keeper --tls --cacert "$secrets/ca.crt" SET a 1)" = OK ]
+  for user in keeper default; do
+    REDISCLI_AUTH=$old redis-cli -h fd00::1 --user "$user" --tls --cacert "$secrets/ca.crt" PING 2>&1 | grep WRONGPASS
+  done
 }

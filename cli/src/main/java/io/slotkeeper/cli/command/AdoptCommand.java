@@ -30,7 +30,7 @@ public final class AdoptCommand extends ManagementModeCommand {
         List<NodeAddress> sentinels = options.addresses();
         Optional<InventoryGroups> all = options.all(new GroupOutput(terminal, output.json()), dryRun);
         all.ifPresent(InventoryGroups::awaitAgents);
-        if (all.isPresent() && !all.get().isEmpty()) {
+        if (all.isPresent() && !all.get().isCluster()) {
             all.get().adopt();
         } else if (sentinels.isEmpty()) {
             changeMode(all.map(cluster -> cluster.directory().client()).orElse(client), terminal, options.group());

@@ -45,7 +45,7 @@ public final class ReleaseCommand extends ManagementModeCommand {
         List<NodeAddress> sentinels = options.addresses();
         GroupRelease release = new GroupRelease(client, new GroupOutput(terminal, output.json()), dryRun);
         Optional<InventoryGroups> all = options.all(new GroupOutput(terminal, output.json()), dryRun);
-        if (all.isPresent() && all.get().isEmpty()) {
+        if (all.isPresent() && all.get().isCluster()) {
             changeMode(all.get().directory().client(), terminal, options.group());
         } else if (all.isPresent()) {
             all.get().release();

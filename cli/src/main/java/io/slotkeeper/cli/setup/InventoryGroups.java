@@ -40,8 +40,8 @@ public record InventoryGroups(
 
     private static final Duration POLL = Duration.ofMillis(500);
 
-    /** Returns whether the inventory has a cluster instead. */
-    public boolean isEmpty() {
+    /** Returns whether the inventory has a cluster instead of groups. */
+    public boolean isCluster() {
         return directory.inventory().nodes().get(0).group().isEmpty();
     }
 

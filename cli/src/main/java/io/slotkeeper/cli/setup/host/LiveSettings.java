@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * @param former the passwords that the last installation gave the server
  */
 record LiveSettings(ServerProbe server, List<String> former) {
+    private static final String DEFAULT_USER = "default";
+
     /** Returns the steps that precede the restart of the agent. */
     List<Change> changes() {
         List<Change> changes = new ArrayList<>();
@@ -82,25 +84,28 @@ record LiveSettings(ServerProbe server, List<String> former) {
 
     /** Passwords that this installation has never had stay valid. */
     private void setPasswords(List<String> passwords) throws IOException {
-        String user = server.node().access().user().orElse("default");
         String current = passwords.get(0);
         List<String> retired = former.stream()
                 .filter(password -> !passwords.contains(password))
                 .toList();
-        List<String> command = new ArrayList<>(List.of("ACL", "SETUSER", user));
-        // A repeated run would fail to remove a password that is gone, so it is added first.
-        Stream.concat(passwords.stream(), retired.stream())
-                .forEach(password -> command.add("#" + TextFiles.digest(password)));
-        retired.forEach(password -> command.add("!" + TextFiles.digest(password)));
-        server.require(command.toArray(String[]::new));
-
-        String replicationPassword = setting("masterauth");
-        if ((setting("masteruser").isEmpty() ? "default" : setting("masteruser")).equals(user)
-                && (former.contains(replicationPassword) || passwords.contains(replicationPassword))) {
+        List<String> known = Stream.concat(passwords.stream(), retired.stream()).toList();
+        List<String> users = usersWith(known);
+        for (String user : users) {
+            List<String> command = new ArrayList<>(List.of("ACL", "SETUSER", user));
+            // A repeated run would fail to remove a password that is gone, so it is added first.
+            known.forEach(password -> command.add("#" + TextFiles.digest(password)));
+            retired.forEach(password -> command.add("!" + TextFiles.digest(password)));
+            server.require(command.toArray(String[]::new));
+        }
+        String replicationUser = setting("masteruser");
+        if (users.contains(replicationUser.isEmpty() ? DEFAULT_USER : replicationUser)
+                && known.contains(setting("masterauth"))) {
             server.require("CONFIG", "SET", "masterauth", current);
         }
         // This setting replaces all passwords of the default user.
-        if (user.equals("default") && retired.contains(setting("requirepass")) && countPasswords(user) == 1) {
+        if (users.contains(DEFAULT_USER)
+                && retired.contains(setting("requirepass"))
+                && digestsOfDefaultUser().size() == 1) {
             server.require("CONFIG", "SET", "requirepass", current);
         }
         if (!setting("aclfile").isEmpty()) {
@@ -109,12 +114,24 @@ record LiveSettings(ServerProbe server, List<String> former) {
         server.require("CONFIG", "REWRITE");
     }
 
-    private int countPasswords(String user) throws IOException {
-        List<ServerReply> fields = server.require("ACL", "GETUSER", user).elements();
+    /** Returns the inventory's user, and the default user if it shares a password, which would otherwise outlive its revocation. */
+    private List<String> usersWith(List<String> passwords) throws IOException {
+        String user = server.node().access().user().orElse(DEFAULT_USER);
+        return user.equals(DEFAULT_USER)
+                        || passwords.stream().map(TextFiles::digest).noneMatch(digestsOfDefaultUser()::contains)
+                ? List.of(user)
+                : List.of(user, DEFAULT_USER);
+    }
+
+    private List<String> digestsOfDefaultUser() throws IOException {
+        List<ServerReply> fields =
+                server.require("ACL", "GETUSER", DEFAULT_USER).elements();
         return IntStream.range(1, fields.size())
                 .filter(index -> index % 2 == 1 && fields.get(index - 1).text().equals("passwords"))
-                .map(index -> fields.get(index).elements().size())
-                .sum();
+                .mapToObj(fields::get)
+                .flatMap(digests -> digests.elements().stream())
+                .map(ServerReply::text)
+                .toList();
     }
 
     private String setting(String name) throws IOException {
