@@ -49,7 +49,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- The project modules that a module may depend on, besides core, resp, net, the transport and, in tests, testkit.
          Higher-level modules override this property. -->
     <layer.may-use>io.slotkeeper:slotkeeper-core</layer.may-use>
@@ -76,49 +76,49 @@
     <!-- With its default inlining limits, the optimising compiler uses two fifths of those tests' CPU time. -->
     <tests.optimising-compiler>-XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5</tests.optimising-compiler>
     <tests.stacks/>
-    <tests.common-pool/>
+    <!-- Tests block in CompletableFuture.runAsync. On two cores, all such tasks and the responses of HttpClient would
+         share one thread. -->
+    <tests.common-pool>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8</tests.common-pool>
     <tests.jvm>${tests.compiler} ${tests.stacks} ${tests.common-pool} -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Dkeystore.pkcs12.keyPbeIterationCount=1</tests.jvm>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <netty.version>4.2.22.Final</netty.version>
-    <vertx.version>5.0.12</vertx.version>
-    <vertx.hazelcast.version>5.0.10</vertx.hazelcast.version>
-    <vertx.redis.version>5.0.10</vertx.redis.version>
-    <vertx.bridge.version>5.0.8</vertx.bridge.version>
+    <vertx.version>5.2.4</vertx.version>
+    <vertx.bridge.version>5.2.3</vertx.bridge.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <ratis.version>3.3.0</ratis.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <jackson.version>2.21.8</jackson.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <ratis.version>3.3.1</ratis.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <jackson.version>2.23.1</jackson.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
-    <selenium.version>4.40.0</selenium.version>
-    <preact.version>10.24.3</preact.version>
+    <logback.version>1.6.10</logback.version>
+    <selenium.version>4.55.0</selenium.version>
+    <preact.version>10.28.0</preact.version>
     <picocli.version>4.7.7</picocli.version>
     <jna.version>5.19.1</jna.version>
-    <jline.version>4.5.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <jedis.version>8.0.2</jedis.version>
     <!-- The version that this Jedis release depends on. -->
     <commons-pool.version>2.13.1</commons-pool.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
-    <spring-data-redis.version>4.2.0</spring-data-redis.version>
+    <spring-data-redis.version>4.2.1</spring-data-redis.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
-    <aws-sdk.version>2.61.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <jmh.version>1.37</jmh.version>
-    <josdk.version>5.2.3</josdk.version>
+    <josdk.version>5.5.0</josdk.version>
     <!-- The version that this release of the Java Operator SDK depends on. -->
-    <fabric8.version>7.5.2</fabric8.version>
+    <fabric8.version>7.8.0</fabric8.version>
 
-    <junit.version>5.13.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <cel.version>0.15.0</cel.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
 
-    <errorprone.version>2.42.0</errorprone.version>
-    <palantir-format.version>2.80.0</palantir-format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <palantir-format.version>2.103.0</palantir-format.version>
   </properties>
 
   <dependencyManagement>
@@ -281,12 +281,12 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-hazelcast</artifactId>
-        <version>${vertx.hazelcast.version}</version>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-redis-client</artifactId>
-        <version>${vertx.redis.version}</version>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
@@ -492,7 +492,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <proc>none</proc>
             <parameters>true</parameters>
@@ -507,12 +507,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${tier.unit-tests}</groups>
             <forkCount>${unit.forks}</forkCount>
@@ -530,7 +530,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${tier.integration-tests}</groups>
             <forkCount>${it.forks}</forkCount>
@@ -556,17 +556,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <executions>
             <execution>
               <id>no-unused-dependency</id>
@@ -607,7 +607,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>layers</id>
@@ -617,12 +617,12 @@
               <configuration>
                 <rules>
                   <requireJavaVersion>
-                    <version>[17,)</version>
-                    <message>Slotkeeper needs JDK 17 or newer: set JAVA_HOME to one.</message>
+                    <version>[25,)</version>
+                    <message>Slotkeeper needs JDK 25 or newer: set JAVA_HOME to one.</message>
                   </requireJavaVersion>
                   <requireMavenVersion>
-                    <version>[3.9,)</version>
-                    <message>Slotkeeper needs Maven 3.9 or newer: build with ./mvnw, which brings it.</message>
+                    <version>[3.10,)</version>
+                    <message>Slotkeeper needs Maven 3.10 or newer: build with ./mvnw, which brings it.</message>
                   </requireMavenVersion>
                   <banDuplicatePomDependencyVersions/>
                   <bannedDependencies>
@@ -673,7 +673,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -720,6 +720,10 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xep:ImmutableEnumChecker:OFF</arg>
+                  <!-- It objects to returning List.of() beside an ArrayList, and wants Guava's types instead. -->
+                  <arg>-Xep:MixedMutabilityReturnType:OFF</arg>
+                  <!-- A long text block is easier to read as a named constant. -->
+                  <arg>-Xep:InlineFormatString:OFF</arg>
                   <arg>-XepDisableWarningsInGeneratedCode</arg>
                   <arg>-XepExcludedPaths:.*/target/.*</arg>
                 </compilerArgs>
@@ -728,7 +732,7 @@
                 <dependency>
                   <groupId>org.codehaus.plexus</groupId>
                   <artifactId>plexus-compiler-javac-errorprone</artifactId>
-                  <version>2.15.0</version>
+                  <version>2.16.2</version>
                 </dependency>
                 <dependency>
                   <groupId>com.google.errorprone</groupId>
@@ -767,12 +771,11 @@
         <classes.directory>unchecked-classes</classes.directory>
       </properties>
     </profile>
-    <!-- The launcher uses the same option, which halves the time of a call in the interpreter. JVMs on other
-         platforms refuse the value. -->
+    <!-- The launcher uses the same option. JVMs on other platforms refuse the value. -->
     <profile>
       <id>small-stacks</id>
       <activation>
-        <jdk>[17,26)</jdk>
+        <jdk>[25,26)</jdk>
         <os>
           <name>linux</name>
           <arch>amd64</arch>
@@ -780,17 +783,6 @@
       </activation>
       <properties>
         <tests.stacks>-XX:StackShadowPages=10</tests.stacks>
-      </properties>
-    </profile>
-    <!-- Tests block in CompletableFuture.runAsync. On two cores, earlier JDKs start a thread for each such task.
-         JDK 25 and later share one thread among all these tasks and the responses of HttpClient. -->
-    <profile>
-      <id>common-pool</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <tests.common-pool>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8</tests.common-pool>
       </properties>
     </profile>
     <!-- The full tier: every test that the quick tier leaves out. -->

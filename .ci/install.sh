@@ -33,7 +33,7 @@ install_packages() {
   for package in "${packages[@]}" "$@"; do
     dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || missing+=("$package")
   done
-  command -v javac >/dev/null || [ -x "${JAVA_HOME:-}/bin/javac" ] || missing+=(default-jdk-headless)
+  command -v javac >/dev/null || [ -x "${JAVA_HOME:-}/bin/javac" ] || missing+=(openjdk-25-jdk-headless)
   command -v npm >/dev/null || missing+=(npm) # .ci/lint runs ESLint
   if [ "${#missing[@]}" -eq 0 ]; then return; fi
   if [ -e "$policy" ]; then

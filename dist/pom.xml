@@ -238,7 +238,7 @@
               </prerequisites>
               <!-- dnf removes what it has installed for a package, even if that package refuses its own removal. -->
               <suggests>
-                <suggest><name>(jre-17-headless or jre-21-headless or jre-25-headless)</name></suggest>
+                <suggest><name>jre-25-headless</name></suggest>
                 <suggest><name>(redis or valkey)</name></suggest>
               </suggests>
               <beforeInstallation><file>${project.build.directory}/rpm/scriptlets/pre</file></beforeInstallation>
@@ -371,10 +371,10 @@
           <plugin>
             <groupId>com.google.cloud.tools</groupId>
             <artifactId>jib-maven-plugin</artifactId>
-            <version>3.5.2</version>
+            <version>3.5.4</version>
             <configuration>
               <from>
-                <image>eclipse-temurin:17-jre</image>
+                <image>eclipse-temurin:25-jre</image>
               </from>
               <extraDirectories>
                 <paths>

@@ -18,21 +18,9 @@
     <layer.shared>io.slotkeeper:slotkeeper-admin-client</layer.shared>
     <layer.transitive>io.slotkeeper:slotkeeper-client</layer.transitive>
     <!-- Only for tests: the mock API server needs Vert.x 4. This module's runtime class path has no Vert.x. -->
-    <vertx.version>4.5.24</vertx.version>
-    <netty.version>4.1.130.Final</netty.version>
+    <vertx.version>4.5.28</vertx.version>
+    <netty.version>4.1.141.Final</netty.version>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <!-- Used by the CRD generator in tests. This is the last release; Jackson's BOM names a later version that
-           does not exist. -->
-      <dependency>
-        <groupId>com.fasterxml.jackson.module</groupId>
-        <artifactId>jackson-module-jsonSchema</artifactId>
-        <version>2.20.0</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>

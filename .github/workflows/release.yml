@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: azure/setup-helm@v4
       - run: ./mvnw -B -ntp verify
       - run: .ci/build-release files
@@ -70,7 +70,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           server-id: release
           server-password: GH_TOKEN
       - uses: azure/setup-helm@v4

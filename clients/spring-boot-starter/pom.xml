@@ -23,7 +23,7 @@
     <netty.version>4.1.135.Final</netty.version>
     <micrometer.version>1.15.12</micrometer.version>
     <jackson.version>2.21.4</jackson.version>
-    <spring-boot-4.version>4.0.10</spring-boot-4.version>
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
   </properties>
 
   <dependencies>

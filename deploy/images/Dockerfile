@@ -1,7 +1,7 @@
 # Select the image with --target: agent, coordinator or operator. Build the packages first: ./mvnw -pl dist -am -DskipTests package
 #
 #   docker build -f deploy/images/Dockerfile --target agent -t ghcr.io/slotkeeper/agent:0.5.0 .
-FROM eclipse-temurin:17-jre AS unpacked
+FROM eclipse-temurin:25-jre AS unpacked
 ADD dist/target/slotkeeper-*.tar.gz /opt/
 ENV SLOTKEEPER_CACHE_DIR=/var/cache/slotkeeper
 
@@ -15,7 +15,7 @@ RUN /opt/slotkeeper-*/bin/slotkeeper build-cds coordinator
 FROM unpacked AS program
 RUN rm /opt/slotkeeper-*/lib/embedded-redis-*.jar && mkdir /program && mv /opt/slotkeeper-* /program/
 
-FROM eclipse-temurin:17-jre AS base
+FROM eclipse-temurin:25-jre AS base
 COPY --from=program /program/ /opt/
 ENV SLOTKEEPER_CACHE_DIR=/var/cache/slotkeeper
 RUN ln -s /opt/slotkeeper-*/bin/slotkeeper /usr/local/bin/slotkeeper \

@@ -13,6 +13,7 @@
   <version>1.0</version>
 
   <properties>
+    <java.version>25</java.version>
     <slotkeeper.version>0.5.0</slotkeeper.version>
   </properties>
 

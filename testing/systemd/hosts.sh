@@ -29,7 +29,7 @@ has_exited() { ! grep -qs '^State:.[^Z]' "/proc/$1/status"; }
 on() {
   local init
   init=$(init_of "$1") || return 1
-  nsenter -t "$init" -a env -i -C /root HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin "${@:2}"
+  nsenter -t "$init" -a env -i -C /root HOME=/root LANG=C.UTF-8 PATH=/usr/local/bin:/usr/sbin:/usr/bin "${@:2}"
 }
 
 # Gives the host N a new disk and the address 10.0.0.N.

@@ -9,8 +9,7 @@
   <properties>
     <slotkeeper.version>0.5.0</slotkeeper.version>
     <jedis.version>5.2.0</jedis.version>
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 

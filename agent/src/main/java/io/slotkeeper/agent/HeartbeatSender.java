@@ -159,8 +159,9 @@ final class HeartbeatSender {
     private void probeAndSend() {
         startFailure.check(
                 node.state().process(),
-                node.server().filter(known -> !known.logFile().isEmpty()).map(known -> Path.of(known.directory())
-                        .resolve(known.logFile())));
+                node.server()
+                        .filter(known -> !known.logFile().isEmpty())
+                        .map(known -> Path.of(known.directory()).resolve(known.logFile())));
         Future<Void> answered = node.tick();
         schedule.probeTimeoutMillis(System.nanoTime()).ifPresent(millis -> {
             long timer = vertx.setTimer(millis, unanswered -> report());
@@ -247,11 +248,13 @@ final class HeartbeatSender {
         }
         return node.clusterNodes()
                 .map(nodes -> new ExternalAddressReport(
-                        options.name(), options.outside().current().or(() -> Optional.of(
-                                        nodes.myself().hostname())
-                                .filter(name -> !name.isEmpty())
-                                .map(name ->
-                                        new Address(name, options.announced().port())))));
+                        options.name(),
+                        options.outside()
+                                .current()
+                                .or(() -> Optional.of(nodes.myself().hostname())
+                                        .filter(name -> !name.isEmpty())
+                                        .map(name -> new Address(
+                                                name, options.announced().port())))));
     }
 
     private Optional<ServerCapabilities> capabilities(AgentReport report) {

@@ -111,9 +111,11 @@ final class AgentHarness implements AutoCloseable {
 
     /** Waits until the agent's latest data report matches, and returns that report. */
     DataReport awaitData(int index, Predicate<DataReport> condition) {
-        Awaitility.await().atMost(TIMEOUT).until(() -> Optional.ofNullable(dataReports.get("a" + index))
-                .filter(condition)
-                .isPresent());
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .until(() -> Optional.ofNullable(dataReports.get("a" + index))
+                        .filter(condition)
+                        .isPresent());
         return dataReports.get("a" + index);
     }
 

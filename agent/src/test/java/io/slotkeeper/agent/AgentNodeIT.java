@@ -44,9 +44,11 @@ class AgentNodeIT {
                     "a1", RedisAddress.parse("127.0.0.1:" + redis.server(0).port()));
             Agent agent = new Agent(bus.vertx(), bus.transport(), options);
             AgentHarness.get(agent.start());
-            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> Optional.ofNullable(reports.poll())
-                    .filter(report -> report.process() == ProcessState.UP)
-                    .isPresent());
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(20))
+                    .until(() -> Optional.ofNullable(reports.poll())
+                            .filter(report -> report.process() == ProcessState.UP)
+                            .isPresent());
             byte[] command =
                     new GuardedCommand(1, new Guard(1, "", 0, Long.MAX_VALUE), new AgentCommand.Report()).encode();
             CommandReply reply = CommandReply.decode(AgentHarness.get(

@@ -68,9 +68,11 @@ class BootGuardIT {
             node.command("CONFIG", "REWRITE");
 
             Path file = harness.redis.server(0).options().directory().resolve("redis.conf");
-            Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(Files.readAllLines(file))
-                    .filteredOn(line -> line.startsWith("repl-diskless-sync-delay"))
-                    .containsExactly("repl-diskless-sync-delay 0", "repl-diskless-sync-delay 999999999"));
+            Awaitility.await()
+                    .atMost(SOON)
+                    .untilAsserted(() -> assertThat(Files.readAllLines(file))
+                            .filteredOn(line -> line.startsWith("repl-diskless-sync-delay"))
+                            .containsExactly("repl-diskless-sync-delay 0", "repl-diskless-sync-delay 999999999"));
         }
     }
 
@@ -99,12 +101,14 @@ class BootGuardIT {
                 RedisProbe node = new RedisProbe(harness.redis.server(0).address())) {
             harness.awaitState(0, state -> true);
 
-            assertThat(harness.received(0)).allMatch(received -> received.report()
-                    .nodeState()
-                    .filter(ReportedNodeState::isElected)
-                    .isEmpty());
-            Awaitility.await().atMost(SOON).until(() -> node.config(SyncGuard.SETTING)
-                    .equals("999999999"));
+            assertThat(harness.received(0))
+                    .allMatch(received -> received.report()
+                            .nodeState()
+                            .filter(ReportedNodeState::isElected)
+                            .isEmpty());
+            Awaitility.await()
+                    .atMost(SOON)
+                    .until(() -> node.config(SyncGuard.SETTING).equals("999999999"));
         }
     }
 

@@ -114,9 +114,10 @@ class ConfigEpochIT {
             Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> {
                 other.command("CLUSTER", "BUMPEPOCH");
                 String highest = other.clusterInfo("cluster_current_epoch");
-                Awaitility.await().until(() -> Stream.of(source, target)
-                        .allMatch(node ->
-                                node.clusterInfo("cluster_current_epoch").equals(highest)));
+                Awaitility.await()
+                        .until(() -> Stream.of(source, target)
+                                .allMatch(node -> node.clusterInfo("cluster_current_epoch")
+                                        .equals(highest)));
                 CompletableFuture<Object> promoted = CompletableFuture.supplyAsync(() -> bumpEpochSlowly(source));
                 return bumpEpochSlowly(target).equals(promoted.join());
             });

@@ -199,8 +199,9 @@ class CopySlotsIT {
         try (AgentHarness harness = TopologyAnomaliesIT.formCluster(RedisBinary.find())) {
             Path nodesConf = harness.redis.server(0).options().directory().resolve("nodes.conf");
             String importingEntry = " [100-<-" + harness.id(1).hex() + "]";
-            Awaitility.await().until(() -> Files.readString(nodesConf)
-                    .contains(harness.id(1).hex()));
+            Awaitility.await()
+                    .until(() ->
+                            Files.readString(nodesConf).contains(harness.id(1).hex()));
             harness.redis.server(0).stop();
             Files.writeString(nodesConf, Files.readString(nodesConf).replace(" 0-16383", " 0-16383" + importingEntry));
             harness.restart(0);

@@ -78,8 +78,9 @@ class DeclaredAppendOnlyIT {
     }
 
     private void awaitAof() {
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat((String) command("INFO", "persistence"))
-                .contains("aof_enabled:1", "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat((String) command("INFO", "persistence"))
+                        .contains("aof_enabled:1", "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
     }
 
     private Object command(String... words) {

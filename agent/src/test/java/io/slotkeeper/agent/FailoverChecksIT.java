@@ -25,9 +25,11 @@ class FailoverChecksIT {
 
     @Test
     void disabledCommandsAndAFailingHookAreReported() {
-        try (GroupHarness group =
-                new GroupHarness(RedisBinary.find(), 1, options -> options.withLine("rename-command REPLICAOF \"\"")
-                        .withLine("rename-command FLUSHALL \"\""))) {
+        try (GroupHarness group = new GroupHarness(
+                RedisBinary.find(),
+                1,
+                options ->
+                        options.withLine("rename-command REPLICAOF \"\"").withLine("rename-command FLUSHALL \"\""))) {
             group.harness.startAgent(
                     group.harness.options(0).withRoleHook(RoleHook.parse("false", Duration.ofSeconds(5))));
 
@@ -62,8 +64,10 @@ class FailoverChecksIT {
     @Test
     void aGroupFormsUnderTheNewNamesOfItsCommands() {
         RenamedCommands renamed = RenamedCommands.parse(List.of("replicaof=follow-x", "CONFIG = config-x"));
-        try (GroupHarness group =
-                new GroupHarness(RedisBinary.find(), 2, options -> options.withLine("rename-command REPLICAOF follow-x")
+        try (GroupHarness group = new GroupHarness(
+                RedisBinary.find(),
+                2,
+                options -> options.withLine("rename-command REPLICAOF follow-x")
                         .withLine("rename-command CONFIG config-x"))) {
             for (int i = 0; i < 2; i++) {
                 group.harness.startAgent(

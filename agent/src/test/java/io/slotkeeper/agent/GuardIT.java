@@ -42,10 +42,11 @@ class GuardIT {
             harness.grantingLeases = false;
             AgentHarness.get(harness.vertx.timer(3000));
 
-            assertThat(harness.received(0)).noneMatch(received -> received.report()
-                    .nodeState()
-                    .filter(ReportedNodeState::fenced)
-                    .isPresent());
+            assertThat(harness.received(0))
+                    .noneMatch(received -> received.report()
+                            .nodeState()
+                            .filter(ReportedNodeState::fenced)
+                            .isPresent());
         }
     }
 
@@ -92,8 +93,9 @@ class GuardIT {
 
             probe.command("CONFIG", "SET", setting, "0");
 
-            Awaitility.await().untilAsserted(() -> assertThatThrownBy(() -> probe.command("SET", "foo", "bar"))
-                    .hasMessageContaining("NOREPLICAS"));
+            Awaitility.await()
+                    .untilAsserted(() -> assertThatThrownBy(() -> probe.command("SET", "foo", "bar"))
+                            .hasMessageContaining("NOREPLICAS"));
             assertThat(probe.config("repl-diskless-sync-delay")).isEqualTo(fencedDelay);
         }
     }

@@ -177,11 +177,13 @@ class LeaseTimerIT {
     }
 
     private void awaitTimer(Predicate<TimerStatus> wanted) {
-        harness.awaitHeartbeat(1, heartbeat -> heartbeat
-                .condition()
-                .flatMap(NodeCondition::timer)
-                .filter(wanted)
-                .isPresent());
+        harness.awaitHeartbeat(
+                1,
+                heartbeat -> heartbeat
+                        .condition()
+                        .flatMap(NodeCondition::timer)
+                        .filter(wanted)
+                        .isPresent());
     }
 
     /** Its two timers are blocked beside the lease timer. {@code CLIENT LIST} would keep the agent from cancelling it. */

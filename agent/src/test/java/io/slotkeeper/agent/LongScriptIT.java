@@ -43,9 +43,10 @@ class LongScriptIT {
                 assertThat(harness.execute(0, new AgentCommand.ResumeWrites(true))
                                 .text())
                         .contains("the node is still a primary");
-                assertThat(commands).allSatisfy(command -> assertThat(
-                                harness.execute(0, command).text())
-                        .startsWith("the node is not serving commands: BUSY"));
+                assertThat(commands)
+                        .allSatisfy(command -> assertThat(
+                                        harness.execute(0, command).text())
+                                .startsWith("the node is not serving commands: BUSY"));
                 assertThat(harness.execute(0, new AgentCommand.Report()).stats())
                         .containsKey(AgentCommand.Report.OUTDATED);
             }

@@ -22,9 +22,11 @@ class MigrationTraitsIT {
     @Test
     void indexesAndRefusedCommandsAreReported() {
         RedisBinary binary = RedisBinary.find();
-        try (AgentHarness harness =
-                        AgentHarness.of(binary, 1, options -> options.withLine("rename-command TIME FT._LIST")
-                                .withLine("rename-command DUMP \"\""));
+        try (AgentHarness harness = AgentHarness.of(
+                        binary,
+                        1,
+                        options ->
+                                options.withLine("rename-command TIME FT._LIST").withLine("rename-command DUMP \"\""));
                 RedisProbe node = new RedisProbe(harness.redis.addresses().get(0))) {
             harness.awaitState(0, state -> true);
             assertThat(traits(harness).indexes()).hasSize(2);

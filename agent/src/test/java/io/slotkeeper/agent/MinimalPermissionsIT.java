@@ -66,8 +66,10 @@ class MinimalPermissionsIT {
      */
     private static void awaitEpochOf(RedisProbe owner, RedisProbe observer) {
         ListedNode newest = owner.myself();
-        Awaitility.await().until(() -> observer.clusterNodes().stream()
-                .anyMatch(known -> known.id().equals(newest.id()) && known.configEpoch() >= newest.configEpoch()));
+        Awaitility.await()
+                .until(() -> observer.clusterNodes().stream()
+                        .anyMatch(known ->
+                                known.id().equals(newest.id()) && known.configEpoch() >= newest.configEpoch()));
     }
 
     /** Migrates the slots from node 0 to node 1. */

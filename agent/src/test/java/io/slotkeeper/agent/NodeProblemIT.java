@@ -81,8 +81,9 @@ class NodeProblemIT {
         } finally {
             root.detachAppender(log);
         }
-        assertThat(List.copyOf(log.list)).isNotEmpty().noneMatch(e -> e.getFormattedMessage()
-                .contains(PASSWORD));
+        assertThat(List.copyOf(log.list))
+                .isNotEmpty()
+                .noneMatch(e -> e.getFormattedMessage().contains(PASSWORD));
     }
 
     @Test
@@ -124,8 +125,11 @@ class NodeProblemIT {
     @MethodSource("io.slotkeeper.local.RedisBinary#all")
     void aServerThatLoadsItsDataIsReportedAsLoading(RedisBinary binary) {
         assumeTrue(binary.major() >= 7, "a small data set keeps this server from answering while it loads it");
-        try (AgentHarness harness = new AgentHarness(binary, 1, options -> options.withLine("key-load-delay 200000")
-                .withLine("loading-process-events-interval-bytes 1024"))) {
+        try (AgentHarness harness = new AgentHarness(
+                binary,
+                1,
+                options -> options.withLine("key-load-delay 200000")
+                        .withLine("loading-process-events-interval-bytes 1024"))) {
             HostAndPort address = harness.redis.server(0).address();
             try (RedisProbe probe = new RedisProbe(address)) {
                 probe.command("CLUSTER", "ADDSLOTS", "" + KeySlot.of("foo"));

@@ -19,9 +19,11 @@ class PrimaryNameIT {
             Endpoint numeric = harness.endpoint(0);
             Optional<NodeId> name = Optional.of(NodeId.ofAddress("localhost", numeric.port()));
             group.client(1).command("REPLICAOF", "localhost", Integer.toString(numeric.port()));
-            harness.awaitHeartbeat(1, beat -> beat.condition()
-                    .filter(NodeCondition::needsPrimaryAddress)
-                    .isPresent());
+            harness.awaitHeartbeat(
+                    1,
+                    beat -> beat.condition()
+                            .filter(NodeCondition::needsPrimaryAddress)
+                            .isPresent());
 
             harness.expectDone(
                     1, new AgentCommand.Replicate(new Endpoint(numeric.id(), "localhost", numeric.port(), 0), ""));

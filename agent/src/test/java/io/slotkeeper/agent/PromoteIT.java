@@ -68,8 +68,9 @@ class PromoteIT {
                 RedisProbe former = new RedisProbe(harness.redis.addresses().get(0));
                 RedisProbe successor = new RedisProbe(harness.redis.addresses().get(1))) {
             harness.formPair();
-            Awaitility.await().ignoreExceptions().until(() -> former.command("SET", "key", "v")
-                    .equals("OK"));
+            Awaitility.await()
+                    .ignoreExceptions()
+                    .until(() -> former.command("SET", "key", "v").equals("OK"));
             harness.expectDone(0, new AgentCommand.Fence());
             Awaitility.await().until(() -> successor.dbSize() == 1);
             successor.command("MULTI");
@@ -110,9 +111,10 @@ class PromoteIT {
                     LeaseTiming.defaults(),
                     List.of(),
                     List.of());
-            Awaitility.await().until(() -> harness.execute(1, partialPromotion)
-                    .text()
-                    .contains("has not learned yet that slots 0-99"));
+            Awaitility.await()
+                    .until(() -> harness.execute(1, partialPromotion)
+                            .text()
+                            .contains("has not learned yet that slots 0-99"));
             assertThat(harness.state(1).role()).isEqualTo(NodeRole.REPLICA);
 
             assertThat(harness.promote(1, runId).text()).isEmpty();
@@ -176,8 +178,9 @@ class PromoteIT {
                     2, state -> state.viewDigest() == harness.state(0).viewDigest());
             harness.expectDone(2, new AgentCommand.Follow(harness.id(0)));
             try (RedisProbe replica = new RedisProbe(harness.redis.addresses().get(1))) {
-                Awaitility.await().until(() -> replica.clusterNodes().stream()
-                        .anyMatch(node -> node.id().equals(harness.id(2).hex()) && !node.primary()));
+                Awaitility.await()
+                        .until(() -> replica.clusterNodes().stream()
+                                .anyMatch(node -> node.id().equals(harness.id(2).hex()) && !node.primary()));
             }
             harness.expectDone(1, new AgentCommand.Report());
             assertThat(harness.state(1).primary()).contains(harness.id(2));

@@ -43,10 +43,12 @@ class RefusedClientsIT {
             // that this check has run.
             harness.awaitCondition(0, condition -> true);
             node.command("ACL", "SETUSER", "marker");
-            harness.awaitCondition(0, condition -> condition
-                    .users()
-                    .filter(users -> users.containsKey("marker"))
-                    .isPresent());
+            harness.awaitCondition(
+                    0,
+                    condition -> condition
+                            .users()
+                            .filter(users -> users.containsKey("marker"))
+                            .isPresent());
 
             node.command("CONFIG", "SET", "port", Integer.toString(FreePorts.reserve()));
             awaitObstacle(harness, Optional.of(WriteObstacle.NOT_LISTENING));

@@ -97,8 +97,9 @@ class ReplicaAcksIT {
         primary.command("CONFIG", "SET", "rdb-key-save-delay", "900000");
         harness.expectDone(0, new AgentCommand.AllowSync());
         harness.expectDone(1, new AgentCommand.Follow(harness.id(0)));
-        await("a full sync").atMost(TIMEOUT).until(() -> !primary.info("total_forks")
-                .equals("0"));
+        await("a full sync")
+                .atMost(TIMEOUT)
+                .until(() -> !primary.info("total_forks").equals("0"));
         server.sigstop();
         try {
             assumeFalse(Files.readString(log).contains("done reading from pipe"), "too busy to catch the child");
@@ -108,8 +109,9 @@ class ReplicaAcksIT {
                     .findAny()
                     .orElseThrow()
                     .pid();
-            await("the child's last log line").atMost(TIMEOUT).until(() -> Files.readString(log)
-                    .contains(child + ":C"));
+            await("the child's last log line")
+                    .atMost(TIMEOUT)
+                    .until(() -> Files.readString(log).contains(child + ":C"));
             Signals.send("STOP", child);
             return child;
         } finally {

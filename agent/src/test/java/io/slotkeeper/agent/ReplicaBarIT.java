@@ -27,18 +27,22 @@ class ReplicaBarIT {
                 RedisProbe primary = new RedisProbe(harness.redis.addresses().get(0))) {
             harness.formPair();
             primary.command("CONFIG", "SET", "repl-backlog-size", "50000000");
-            harness.awaitHeartbeat(0, beat -> beat.condition()
-                    .filter(facts -> facts.responsiveReplicas().equals(OptionalInt.of(1)))
-                    .isPresent());
+            harness.awaitHeartbeat(
+                    0,
+                    beat -> beat.condition()
+                            .filter(facts -> facts.responsiveReplicas().equals(OptionalInt.of(1)))
+                            .isPresent());
             assertThat(connected(harness.expectDone(0, BAR))).isOne();
             assertThat(connected(harness.expectDone(0, BAR))).isOne();
             primary.command("SET", "key", "1");
             assertThat(primary.command("WAIT", "1", "5000")).isEqualTo(1L);
 
             harness.redis.server(1).sigstop();
-            harness.awaitHeartbeat(0, beat -> beat.condition()
-                    .filter(facts -> facts.responsiveReplicas().equals(OptionalInt.of(0)))
-                    .isPresent());
+            harness.awaitHeartbeat(
+                    0,
+                    beat -> beat.condition()
+                            .filter(facts -> facts.responsiveReplicas().equals(OptionalInt.of(0)))
+                            .isPresent());
             assertThat(connected(harness.expectDone(0, BAR))).isZero();
             harness.redis.server(1).sigcont();
             harness.awaitCondition(0, facts -> facts.isSyncRequested());

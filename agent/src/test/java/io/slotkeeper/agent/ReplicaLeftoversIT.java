@@ -73,8 +73,11 @@ class ReplicaLeftoversIT {
 
     private static void purge(AgentHarness harness) {
         SlotCommand purge = new SlotCommand.PurgeSlots(SLOTS, harness.id(1), 250);
-        Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
-                        MoveStats.of(harness.expectDone(0, purge).stats()).remaining())
-                .isZero());
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(
+                                MoveStats.of(harness.expectDone(0, purge).stats())
+                                        .remaining())
+                        .isZero());
     }
 }

@@ -69,8 +69,10 @@ class RetireIT {
     @ParameterizedTest(name = "AOF: {0}")
     @ValueSource(booleans = {true, false})
     void aNodeThatRestartsFromItsOldFilesWinsNoSlots(boolean appendOnly) {
-        try (AgentHarness harness =
-                        AgentHarness.of(RedisBinary.find(), 2, options -> options.withPersistence(appendOnly)
+        try (AgentHarness harness = AgentHarness.of(
+                        RedisBinary.find(),
+                        2,
+                        options -> options.withPersistence(appendOnly)
                                 .withLine("rename-command FLUSHALL \"\"")
                                 .withLine("rename-command SAVE \"\""));
                 RedisProbe primary = new RedisProbe(harness.redis.addresses().get(0))) {
@@ -93,8 +95,9 @@ class RetireIT {
                     harness.awaitState(1, state -> !state.slots().isEmpty());
             assertThat(restarted.id()).isNotEqualTo(removed);
             assertThat(restarted.configEpoch()).isZero();
-            Awaitility.await().until(() -> String.valueOf(primary.command("CLUSTER", "NODES"))
-                    .contains("noaddr"));
+            Awaitility.await()
+                    .until(() ->
+                            String.valueOf(primary.command("CLUSTER", "NODES")).contains("noaddr"));
             assertThat(primary.dbSize()).isOne();
         }
     }

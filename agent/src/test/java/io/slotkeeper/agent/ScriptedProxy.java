@@ -113,22 +113,23 @@ final class ScriptedProxy implements AutoCloseable {
     }
 
     private static void write(OutputStream out, Object reply) throws IOException {
-        if (reply == null) {
-            writeLine(out, "$-1");
-        } else if (reply instanceof List<?> list) {
-            writeLine(out, "*" + list.size());
-            for (Object element : list) {
-                write(out, element);
+        switch (reply) {
+            case List<?> list -> {
+                writeLine(out, "*" + list.size());
+                for (Object element : list) {
+                    write(out, element);
+                }
             }
-        } else if (reply instanceof Number number) {
-            writeLine(out, ":" + number);
-        } else if (reply instanceof JedisDataException error) {
-            writeLine(out, "-" + error.getMessage());
-        } else {
-            byte[] bytes = reply instanceof byte[] raw ? raw : reply.toString().getBytes(StandardCharsets.UTF_8);
-            writeLine(out, "$" + bytes.length);
-            out.write(bytes);
-            writeLine(out, "");
+            case Number number -> writeLine(out, ":" + number);
+            case JedisDataException error -> writeLine(out, "-" + error.getMessage());
+            case null -> writeLine(out, "$-1");
+            default -> {
+                byte[] bytes =
+                        reply instanceof byte[] raw ? raw : reply.toString().getBytes(StandardCharsets.UTF_8);
+                writeLine(out, "$" + bytes.length);
+                out.write(bytes);
+                writeLine(out, "");
+            }
         }
     }
 

@@ -152,17 +152,20 @@ class StandaloneDriverIT {
             harness.awaitState(2, state -> true);
             group.configure(2);
 
-            assertThat(harness.received(2)).noneMatch(received -> received.report()
-                    .nodeState()
-                    .filter(ReportedNodeState::isUnverified)
-                    .isPresent());
+            assertThat(harness.received(2))
+                    .noneMatch(received -> received.report()
+                            .nodeState()
+                            .filter(ReportedNodeState::isUnverified)
+                            .isPresent());
         }
     }
 
     @Test
     void aLoadingProcessKeepsItsBootFence() {
-        try (GroupHarness group =
-                GroupHarness.formed(RedisBinary.find(), 2, options -> options.withLine("key-load-delay 20000")
+        try (GroupHarness group = GroupHarness.formed(
+                RedisBinary.find(),
+                2,
+                options -> options.withLine("key-load-delay 20000")
                         .withLine("loading-process-events-interval-bytes 1024")
                         .withLine("rdbcompression no"))) {
             AgentHarness harness = group.harness;
@@ -184,8 +187,10 @@ class StandaloneDriverIT {
 
     @Test
     void aServerThatRestartsWithoutTheBootGuardIsFenced() {
-        try (GroupHarness group = GroupHarness.formed(RedisBinary.find(), 2, options -> options.withSyncGuard(false)
-                .withLine("repl-diskless-sync-delay 0"))) {
+        try (GroupHarness group = GroupHarness.formed(
+                RedisBinary.find(),
+                2,
+                options -> options.withSyncGuard(false).withLine("repl-diskless-sync-delay 0"))) {
             AgentHarness harness = group.harness;
             harness.grantingLeases = false;
             String before = harness.state(1).runId();
@@ -290,9 +295,12 @@ class StandaloneDriverIT {
 
     @Test
     void aFormerPrimaryLogsInToItsSuccessorAndReleaseRestoresItsSettings() {
-        try (GroupHarness group = new GroupHarness(RedisBinary.find(), 2, options -> options.withPassword("secret")
-                .withLine("masterauth \"\"")
-                .withLine("replica-read-only no"))) {
+        try (GroupHarness group = new GroupHarness(
+                RedisBinary.find(),
+                2,
+                options -> options.withPassword("secret")
+                        .withLine("masterauth \"\"")
+                        .withLine("replica-read-only no"))) {
             AgentHarness harness = group.harness;
             for (int i = 0; i < 2; i++) {
                 harness.startAgent(
@@ -306,10 +314,12 @@ class StandaloneDriverIT {
             assertThatThrownBy(() -> client.command("SET", "a", "1")).hasMessageStartingWith("READONLY");
             harness.awaitHeartbeat(0, beat -> beat.group().orElseThrow().listened());
 
-            OwnSettings own = harness.awaitHeartbeat(0, beat -> beat.condition()
-                            .filter(condition ->
-                                    condition.ownSettings().values().containsKey("replica-read-only"))
-                            .isPresent())
+            OwnSettings own = harness.awaitHeartbeat(
+                            0,
+                            beat -> beat.condition()
+                                    .filter(condition ->
+                                            condition.ownSettings().values().containsKey("replica-read-only"))
+                                    .isPresent())
                     .condition()
                     .orElseThrow()
                     .ownSettings();
@@ -338,9 +348,12 @@ class StandaloneDriverIT {
                         harness.options(i).withCredentials(new Credentials(Optional.empty(), Secret.of("secret"))));
             }
             group.form();
-            Heartbeat heartbeat = harness.awaitHeartbeat(1, beat -> beat.condition()
-                    .filter(condition -> !condition.ownSettings().values().isEmpty())
-                    .isPresent());
+            Heartbeat heartbeat = harness.awaitHeartbeat(
+                    1,
+                    beat -> beat.condition()
+                            .filter(condition ->
+                                    !condition.ownSettings().values().isEmpty())
+                            .isPresent());
             assertThat(heartbeat.condition().orElseThrow().ownSettings().values())
                     .doesNotContainKey("masterauth");
             assertThat(group.client(1).config("masterauth")).isEqualTo("shared");

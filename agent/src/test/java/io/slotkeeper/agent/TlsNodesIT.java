@@ -120,10 +120,11 @@ class TlsNodesIT {
             Awaitility.await().ignoreExceptions().until(() -> "OK".equals(source.command("SET", "foo", "1")));
             assertThatThrownBy(() -> source.command("MIGRATE", "127.0.0.1", gate, "foo", "0", "1000"))
                     .hasMessageContaining("IOERR");
-            Awaitility.await().untilAsserted(() -> assertThatThrownBy(
-                            () -> source.command("MIGRATE", "127.0.0.1", gate, "foo", "0", "1000"))
-                    .as("the node owns no slot")
-                    .hasMessageContaining("CLUSTERDOWN"));
+            Awaitility.await()
+                    .untilAsserted(() -> assertThatThrownBy(
+                                    () -> source.command("MIGRATE", "127.0.0.1", gate, "foo", "0", "1000"))
+                            .as("the node owns no slot")
+                            .hasMessageContaining("CLUSTERDOWN"));
         }
     }
 

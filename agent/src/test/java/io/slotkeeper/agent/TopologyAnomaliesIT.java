@@ -53,12 +53,16 @@ class TopologyAnomaliesIT {
             source.command("SET", "foo", "bar");
             target.command("CLUSTER", "SETSLOT", "" + SLOT, "IMPORTING", sourceId.hex());
             source.command("CLUSTER", "SETSLOT", "" + SLOT, "MIGRATING", targetId.hex());
-            harness.awaitState(0, v -> v.anomalies()
-                    .openSlots()
-                    .equals(List.of(new OpenSlotGroup(Direction.MIGRATING, targetId, SLOTS))));
-            harness.awaitState(1, v -> v.anomalies()
-                    .openSlots()
-                    .equals(List.of(new OpenSlotGroup(Direction.IMPORTING, sourceId, SLOTS))));
+            harness.awaitState(
+                    0,
+                    v -> v.anomalies()
+                            .openSlots()
+                            .equals(List.of(new OpenSlotGroup(Direction.MIGRATING, targetId, SLOTS))));
+            harness.awaitState(
+                    1,
+                    v -> v.anomalies()
+                            .openSlots()
+                            .equals(List.of(new OpenSlotGroup(Direction.IMPORTING, sourceId, SLOTS))));
 
             source.command("MIGRATE", "127.0.0.1", "" + harness.redis.server(1).port(), "foo", "0", "2000");
             assertThat(harness.expectDone(1, new SlotCommand.CountKeys(SLOTS)).offset())

@@ -228,8 +228,9 @@ class ValkeyTakeoverIT {
 
     private void awaitPromotionSeenBySource() {
         try (RedisProbe source = probe(0)) {
-            Awaitility.await().until(() -> source.clusterNodes().stream()
-                    .anyMatch(node -> node.id().equals(harness.id(3).hex()) && node.primary()));
+            Awaitility.await()
+                    .until(() -> source.clusterNodes().stream()
+                            .anyMatch(node -> node.id().equals(harness.id(3).hex()) && node.primary()));
         }
         harness.expectDone(0, new AgentCommand.Report());
     }

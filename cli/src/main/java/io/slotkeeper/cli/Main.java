@@ -17,8 +17,7 @@ public final class Main {
     }
 
     /**
-     * Interrupts the selector threads of HTTP clients. An exiting JVM waits 0.3 s for threads in native code, and an
-     * {@code HttpClient} cannot be closed before Java 21.
+     * Interrupts the selector threads of HTTP clients. An exiting JVM waits 0.3 s for threads in native code.
      */
     private static void stopHttpClients() {
         Thread.getAllStackTraces().keySet().stream()

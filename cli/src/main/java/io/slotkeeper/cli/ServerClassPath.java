@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 public enum ServerClassPath {
     AGENT("ratis"),
-    COORDINATOR("jna|vertx-redis-client");
+    COORDINATOR("vertx-redis-client");
 
     private static final String UNUSED_BY_SERVERS = "kubernetes|embedded-redis|slotkeeper-client"
             // The AWS SDK.

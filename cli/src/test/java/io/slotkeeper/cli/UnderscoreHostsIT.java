@@ -67,8 +67,9 @@ class UnderscoreHostsIT {
             startCoordinator(i, " --peers " + String.join(",", peers));
         }
 
-        await().atMost(SOON).untilAsserted(() -> assertThat(output("c0") + output("c1") + output("c2"))
-                .contains("is the leader in term"));
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(output("c0") + output("c1") + output("c2")).contains("is the leader in term"));
     }
 
     @Test
@@ -85,9 +86,10 @@ class UnderscoreHostsIT {
                     "agent --name a --group shop --redis shop_redis_1:"
                             + redis.server(0).port() + " --host shop_redis_1 --cluster-port "
                             + ports.get(3 * COORDINATORS) + membership("a"));
-            await().atMost(SOON).untilAsserted(() -> assertThat(notified)
-                    .as(() -> output("c0") + output("agent"))
-                    .contains("/hook?a_b Basic dTpw"));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(notified)
+                            .as(() -> output("c0") + output("agent"))
+                            .contains("/hook?a_b Basic dTpw"));
 
             String client = " --api-ca-file ca.crt --coordinator https://shop_keeper_1:" + ports.get(0);
             Process watch = start("watch", "watch" + client);

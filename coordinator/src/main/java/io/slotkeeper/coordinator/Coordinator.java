@@ -108,9 +108,10 @@ public final class Coordinator {
     /** Starts a coordinator. */
     public static Start starting(CoordinatorOptions options) {
         Coordinator coordinator = new Coordinator(options);
-        Future<Coordinator> started = coordinator.startParts().map(coordinator).recover(failure -> coordinator
-                .stop()
-                .transform(stopped -> Future.failedFuture(failure)));
+        Future<Coordinator> started = coordinator
+                .startParts()
+                .map(coordinator)
+                .recover(failure -> coordinator.stop().transform(stopped -> Future.failedFuture(failure)));
         return new Start(started, coordinator.cancelled::tryComplete);
     }
 

@@ -136,9 +136,11 @@ class GroupChangeIT {
      */
     private void stop(String id) {
         running.remove(id).stop().toCompletionStage().toCompletableFuture().join();
-        Awaitility.await().atMost(TIMEOUT).until(() -> Hazelcast.getAllHazelcastInstances().stream()
-                .flatMap(other -> other.getCluster().getMembers().stream())
-                .noneMatch(member -> member.getAddress().getPort() == seeds.get(id)));
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .until(() -> Hazelcast.getAllHazelcastInstances().stream()
+                        .flatMap(other -> other.getCluster().getMembers().stream())
+                        .noneMatch(member -> member.getAddress().getPort() == seeds.get(id)));
     }
 
     private static String add(String id, String address) {
@@ -146,10 +148,13 @@ class GroupChangeIT {
     }
 
     private void awaitListed(String at, String id, boolean votes) {
-        Awaitility.await().atMost(TIMEOUT).ignoreExceptions().until(() -> new JsonObject(change(at, "GET", "", ""))
-                .getJsonArray("coordinators").stream()
-                        .map(JsonObject.class::cast)
-                        .anyMatch(one -> one.getString("id").equals(id) && one.getBoolean("votes") == votes));
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> new JsonObject(change(at, "GET", "", ""))
+                        .getJsonArray("coordinators").stream()
+                                .map(JsonObject.class::cast)
+                                .anyMatch(one -> one.getString("id").equals(id) && one.getBoolean("votes") == votes));
     }
 
     /** Sends a request, and returns the response body regardless of the status. */

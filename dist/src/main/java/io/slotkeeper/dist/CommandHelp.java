@@ -85,8 +85,9 @@ record CommandHelp(String name, String text, List<Flag> flags, List<String> para
      */
     Stream<String> completions(List<CommandHelp> all) {
         return Stream.concat(
-                all.stream().filter(other -> other.name.startsWith(name + " ")).map(other -> other.name
-                        .split(" ", 2)[1]),
+                all.stream()
+                        .filter(other -> other.name.startsWith(name + " "))
+                        .map(other -> other.name.split(" ", 2)[1]),
                 flags.stream().map(Flag::longest));
     }
 }

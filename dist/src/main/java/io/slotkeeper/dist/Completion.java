@@ -108,8 +108,9 @@ final class Completion {
     }
 
     private static java.util.stream.Stream<CommandHelp> twoWordCommandsFirst(List<CommandHelp> all) {
-        return all.stream().sorted(Comparator.comparing((CommandHelp command) -> !command.name()
-                .contains(" ")));
+        return all.stream()
+                .sorted(Comparator.comparing(
+                        (CommandHelp command) -> !command.name().contains(" ")));
     }
 
     private static String fileFlags(List<CommandHelp> all, String separator) {

@@ -17,8 +17,10 @@ final class RpmScriptlets {
 
     static FileTree from(Path debian) throws IOException {
         return new FileTree()
-                // Without a known action, prerm only stops the CDS training run.
-                .add("pre", script(debian, "prerm", "[ \"$1\" -gt 1 ] || exit 0\nset -- replace"))
+                // In an upgrade, prerm only stops the CDS training run.
+                .add(
+                        "pre",
+                        script(debian, "preinst", "[ \"$1\" -gt 1 ] || exit 0\nset -- upgrade") + body(debian, "prerm"))
                 .add(
                         "post",
                         script(
@@ -31,7 +33,10 @@ final class RpmScriptlets {
     }
 
     private static String script(Path debian, String name, String translation) throws IOException {
-        return HEADER + translation + "\n"
-                + Files.readString(debian.resolve(name)).replace(HEADER, "");
+        return HEADER + translation + "\n" + body(debian, name);
+    }
+
+    private static String body(Path debian, String name) throws IOException {
+        return Files.readString(debian.resolve(name)).replace(HEADER, "");
     }
 }

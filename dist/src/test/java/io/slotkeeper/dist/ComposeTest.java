@@ -65,8 +65,9 @@ class ComposeTest {
     private void start(String command, Map<String, Object> service) {
         Map<String, String> environment = ((Map<?, ?>) service.get("environment"))
                 .entrySet().stream()
-                        .collect(Collectors.toMap(each -> each.getKey().toString(), each -> each.getValue()
-                                .toString()));
+                        .collect(Collectors.toMap(
+                                each -> each.getKey().toString(),
+                                each -> each.getValue().toString()));
         List<String> arguments = new ArrayList<>(List.of(command));
         ((List<?>) service.get("command")).forEach(argument -> arguments.add(argument.toString()));
         new Cli(environment, new RecordingLauncher()).execute(arguments.toArray(String[]::new));

@@ -32,7 +32,7 @@ class LauncherArchiveTest {
 
     @BeforeEach
     void createJdk() throws IOException {
-        write("jdk/release", "JAVA_VERSION=\"17\"\n");
+        write("jdk/release", "JAVA_VERSION=\"25\"\n");
         write("jdk/bin/java", FAKE_JAVA);
     }
 

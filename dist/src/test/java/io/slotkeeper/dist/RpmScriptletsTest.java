@@ -57,6 +57,21 @@ class RpmScriptletsTest {
         assertThat(data).exists();
     }
 
+    @Test
+    void anUpgradeIsRefusedWhileTheServicesWouldGetAnOlderJava() throws Exception {
+        Path java = Files.createDirectories(root.resolve("jdk/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"17.0.15\" 2025-04-15' >&2\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        ProcessBuilder builder =
+                new ProcessBuilder("sh", scriptlets.resolve("pre").toString(), "2").redirectErrorStream(true);
+        builder.environment().put("JAVA_HOME", root.resolve("jdk").toString());
+
+        Process process = builder.start();
+
+        assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8).contains("needs Java 25");
+        assertThat(process.waitFor()).isOne();
+    }
+
     private Outcome run(String scriptlet, int installedAfterwards, boolean force) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(
                         "sh", scriptlets.resolve(scriptlet).toString(), Integer.toString(installedAfterwards))

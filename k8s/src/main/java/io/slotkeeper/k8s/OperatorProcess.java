@@ -99,7 +99,6 @@ public final class OperatorProcess implements AutoCloseable {
                         LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(ResourceNames.MANAGER)
                                 .withLeaseNamespace(namespace)
                                 .withIdentity(hostName() + "_" + UUID.randomUUID())
-                                .withExitOnStopLeading(false)
                                 .withLeaderCallbacks(new LeaderCallbacks(
                                         () -> elected = true, () -> leadershipLost.complete(null), leader -> {}))
                                 .build()));
@@ -187,7 +186,7 @@ public final class OperatorProcess implements AutoCloseable {
     /** Returns the message of the root cause of a failure. */
     public static String rootCauseMessage(Throwable failure) {
         Throwable root = failure;
-        while (root.getCause() != null && root.getCause() != root) {
+        while (root.getCause() != null) {
             root = root.getCause();
         }
         return root.getMessage() == null ? root.toString() : root.getMessage();

@@ -116,9 +116,10 @@ class OperatorProcessTest {
                             OperatorRights.clusterRules().stream(), OperatorRights.leaderElectionRules().stream())
                     .toList();
             calls.removeIf(call -> call.resource().equals("selfsubjectrulesreviews"));
-            assertThat(calls).allSatisfy(call -> assertThat(rules)
-                    .as(call + " must be permitted by a rule")
-                    .anyMatch(call::isAllowedBy));
+            assertThat(calls)
+                    .allSatisfy(call -> assertThat(rules)
+                            .as(call + " must be permitted by a rule")
+                            .anyMatch(call::isAllowedBy));
             assertThat(unused(rules, calls)).containsExactlyElementsOf(NOT_EXERCISED);
         }
     }

@@ -95,11 +95,12 @@ record GuardedConfig(ConfigText config, boolean standalone) {
 
     private Map<String, String> brokenAssumptions() {
         Map<String, String> broken = new TreeMap<>(ASSUMED);
-        broken.entrySet().removeIf(assumed -> config.value(assumed.getKey())
-                .filter(value -> assumed.getKey().equals(NodeSettings.MAX_LAG)
-                        ? NodeSettings.isOff(value)
-                        : !value.equals(assumed.getValue()))
-                .isEmpty());
+        broken.entrySet()
+                .removeIf(assumed -> config.value(assumed.getKey())
+                        .filter(value -> assumed.getKey().equals(NodeSettings.MAX_LAG)
+                                ? NodeSettings.isOff(value)
+                                : !value.equals(assumed.getValue()))
+                        .isEmpty());
         return broken;
     }
 

@@ -69,10 +69,11 @@ final class CommandDispatcher implements NodeDriver.Registry {
         WritePause pause = new WritePause(node, polling, nodeGuard.pauses());
         WriteFence fence = new WriteFence(driver, settings, nodeGuard);
         configure = new ConfigureHandler(node, settings, options.credentials(), driver::usesSetting);
-        on(CommandType.CONFIGURE, AgentCommand.Configure.class, (command, validity) -> dependencies
-                .bootGuard()
-                .manage()
-                .compose(guarded -> configure.handle(command, validity)));
+        on(
+                CommandType.CONFIGURE,
+                AgentCommand.Configure.class,
+                (command, validity) ->
+                        dependencies.bootGuard().manage().compose(guarded -> configure.handle(command, validity)));
         on(CommandType.DISCONNECT_CLIENTS, AgentCommand.DisconnectClients.class, new DisconnectClientsHandler(node));
         PromoteHandler promote = new PromoteHandler(vertx, node, driver.promotion(), nodeGuard);
         on(CommandType.PROMOTE, AgentCommand.Promote.class, promote);
@@ -83,10 +84,13 @@ final class CommandDispatcher implements NodeDriver.Registry {
         on(CommandType.PAUSE_WRITES, AgentCommand.PauseWrites.class, pause::pauseForSwitchover);
         on(CommandType.RESUME_WRITES, AgentCommand.ResumeWrites.class, pause::resume);
         lostWrites = dependencies.lostWrites();
-        on(CommandType.FENCE, AgentCommand.Fence.class, (command, validity) -> fence.fence(command, validity)
-                .compose(outcome -> driver.isStandalone()
-                        ? Future.succeededFuture(outcome)
-                        : lostWrites.awaitCapture().map(outcome)));
+        on(
+                CommandType.FENCE,
+                AgentCommand.Fence.class,
+                (command, validity) -> fence.fence(command, validity)
+                        .compose(outcome -> driver.isStandalone()
+                                ? Future.succeededFuture(outcome)
+                                : lostWrites.awaitCapture().map(outcome)));
         on(CommandType.UNFENCE, AgentCommand.Unfence.class, fence::unfence);
         on(CommandType.REQUIRE_REPLICAS, AgentCommand.RequireReplicas.class, fence::requireReplicas);
         on(
@@ -116,16 +120,23 @@ final class CommandDispatcher implements NodeDriver.Registry {
                             .compose(resumed -> release.handle(command, validity))
                     : release.handle(command, validity);
         });
-        on(CommandType.DECLARE, AgentCommand.Declare.class, (command, validity) -> declared.apply(
-                        command.declared(), command.trial())
-                .map(refused -> refused.isEmpty() ? Outcome.DONE : Outcome.failed(refused)));
-        on(CommandType.INHERIT, AgentCommand.Inherit.class, (command, validity) -> dependencies
-                .inherited()
-                .handle(command));
-        on(CommandType.DISCLOSE, AgentCommand.ReadLocalConfig.class, (command, validity) -> declared.queries()
-                .disclose());
-        on(CommandType.CHECK_USER, AgentCommand.CheckUser.class, (command, validity) -> declared.queries()
-                .check(command));
+        on(
+                CommandType.DECLARE,
+                AgentCommand.Declare.class,
+                (command, validity) -> declared.apply(command.declared(), command.trial())
+                        .map(refused -> refused.isEmpty() ? Outcome.DONE : Outcome.failed(refused)));
+        on(
+                CommandType.INHERIT,
+                AgentCommand.Inherit.class,
+                (command, validity) -> dependencies.inherited().handle(command));
+        on(
+                CommandType.DISCLOSE,
+                AgentCommand.ReadLocalConfig.class,
+                (command, validity) -> declared.queries().disclose());
+        on(
+                CommandType.CHECK_USER,
+                AgentCommand.CheckUser.class,
+                (command, validity) -> declared.queries().check(command));
         on(
                 CommandType.DRILL,
                 AgentCommand.Drill.class,
@@ -135,9 +146,10 @@ final class CommandDispatcher implements NodeDriver.Registry {
                 AgentCommand.SettleLostWrites.class,
                 (command, validity) ->
                         Future.succeededFuture(lostWrites.settle(command).markFresh()));
-        on(CommandType.ACCESS_LOST_WRITES, AgentCommand.AccessLostWrites.class, (command, validity) -> lostWrites
-                .records()
-                .access(command));
+        on(
+                CommandType.ACCESS_LOST_WRITES,
+                AgentCommand.AccessLostWrites.class,
+                (command, validity) -> lostWrites.records().access(command));
         on(
                 CommandType.DELAY_SYNCS,
                 AgentCommand.DelaySyncs.class,

@@ -91,10 +91,11 @@ final class PromoteHandler implements CommandHandler<AgentCommand.Promote> {
      * its run ID.
      */
     private Future<Outcome> takeOverIfStillValid(AgentCommand.Promote command, Validity validity) {
-        return (node.isViewFresh() ? Future.<Void>succeededFuture() : node.refresh()).compose(read -> validity.refusal()
-                .map(PromoteHandler::outcomeOfRefusal)
-                .map(Future::succeededFuture)
-                .orElseGet(() -> takeOver(command, validity)));
+        return (node.isViewFresh() ? Future.<Void>succeededFuture() : node.refresh())
+                .compose(read -> validity.refusal()
+                        .map(PromoteHandler::outcomeOfRefusal)
+                        .map(Future::succeededFuture)
+                        .orElseGet(() -> takeOver(command, validity)));
     }
 
     /**

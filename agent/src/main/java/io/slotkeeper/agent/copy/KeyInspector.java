@@ -213,11 +213,12 @@ final class KeyInspector {
     }
 
     private Optional<String> problemOf(long size) {
-        return rejectionReason(size).or(() -> freeOnSource
-                .filter(free -> size > free.bytes())
-                .map(free -> MoveProblem.SOURCE_OUT_OF_MEMORY.message("a key of " + size
-                        + " bytes needs that much memory again while it is sent, but the source has room for only "
-                        + free.bytes() + " bytes; beyond that " + free.consequence())));
+        return rejectionReason(size)
+                .or(() -> freeOnSource
+                        .filter(free -> size > free.bytes())
+                        .map(free -> MoveProblem.SOURCE_OUT_OF_MEMORY.message("a key of " + size
+                                + " bytes needs that much memory again while it is sent, but the source has room for only "
+                                + free.bytes() + " bytes; beyond that " + free.consequence())));
     }
 
     private static String targetProblem(long size, FreeMemory free) {

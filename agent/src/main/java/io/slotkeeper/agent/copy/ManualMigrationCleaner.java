@@ -56,8 +56,8 @@ public final class ManualMigrationCleaner {
                             .map(group -> requirePeerEmpty(
                                     nodes.node(group.peer()), group.slots().intersect(slots)))
                             .toList())
-                    .compose(
-                            empty -> node.run(OpenSlotGroup.all(open).union(ownedButImporting).intersect(slots).stream()
+                    .compose(empty ->
+                            node.run(OpenSlotGroup.all(open).union(ownedButImporting).intersect(slots).stream()
                                     .mapToObj(slot ->
                                             NodeRequests.of("CLUSTER", "SETSLOT", Integer.toString(slot), "STABLE"))
                                     .toList()))
@@ -75,9 +75,10 @@ public final class ManualMigrationCleaner {
         return TimeLimit.within(
                         vertx,
                         REPLY_TIMEOUT_MILLIS,
-                        sockets.connect(address).compose(socket -> RawCommands.logInToTarget(
-                                        socket, options.credentials(), CONNECTION_NAME)
-                                .compose(in -> keys(socket, slots))))
+                        sockets.connect(address)
+                                .compose(socket -> RawCommands.logInToTarget(
+                                                socket, options.credentials(), CONNECTION_NAME)
+                                        .compose(in -> keys(socket, slots))))
                 .eventually(sockets::close)
                 .map(keys -> keys == 0 ? "" : "which already holds keys in these slots")
                 .otherwise(silent -> "which does not respond")
@@ -90,8 +91,9 @@ public final class ManualMigrationCleaner {
     private static Future<Long> keys(NetSocket socket, SlotSet slots) {
         RespWriter out = new RespWriter();
         slots.stream().forEach(slot -> out.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)));
-        return RawCommands.sendAndReadLines(socket, out, slots.size()).map(replies -> replies.lines()
-                .mapToLong(line -> Long.parseLong(line.substring(1)))
-                .sum());
+        return RawCommands.sendAndReadLines(socket, out, slots.size())
+                .map(replies -> replies.lines()
+                        .mapToLong(line -> Long.parseLong(line.substring(1)))
+                        .sum());
     }
 }

@@ -53,10 +53,11 @@ public final class MigrationTarget {
 
     /** Returns those of the keys that exist on the target. */
     public Future<List<Buffer>> existing(List<Buffer> keys) {
-        return sendForEachKey("PTTL", keys).map(replies -> IntStream.range(0, keys.size())
-                .filter(i -> !replies.get(2 * i + 1).equals(NO_SUCH_KEY))
-                .mapToObj(keys::get)
-                .toList());
+        return sendForEachKey("PTTL", keys)
+                .map(replies -> IntStream.range(0, keys.size())
+                        .filter(i -> !replies.get(2 * i + 1).equals(NO_SUCH_KEY))
+                        .mapToObj(keys::get)
+                        .toList());
     }
 
     /** Runs {@code WATCH} on the keys, so that the next {@link #deleteIfUnchanged} aborts if one of them changes. */

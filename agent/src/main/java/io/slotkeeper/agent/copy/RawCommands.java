@@ -47,9 +47,10 @@ final class RawCommands {
         RespWriter out = new RespWriter();
         credentials.ifPresent(login -> appendAuth(out, login));
         out.command(words);
-        return sendAndReadLines(socket, out, credentials.isPresent() ? 2 : 1).compose(replies -> firstError(replies)
-                .<Future<Void>>map(errorText -> Future.failedFuture(describeError.apply(errorText)))
-                .orElse(Future.succeededFuture()));
+        return sendAndReadLines(socket, out, credentials.isPresent() ? 2 : 1)
+                .compose(replies -> firstError(replies)
+                        .<Future<Void>>map(errorText -> Future.failedFuture(describeError.apply(errorText)))
+                        .orElse(Future.succeededFuture()));
     }
 
     /** Returns the first error among single-line replies, without its leading {@code -}. */

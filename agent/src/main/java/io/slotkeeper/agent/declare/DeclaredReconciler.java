@@ -135,14 +135,15 @@ public final class DeclaredReconciler {
 
     /** Applies the values and returns the errors by name. */
     private Future<Map<String, String>> applyAndVerify(Declared wanted, boolean newlyEnablesAof) {
-        return readSnapshot(wanted).compose(present -> change(wanted, present, newlyEnablesAof)
-                .compose(errors -> readSnapshot(wanted).compose(snapshot -> {
-                    if (!snapshot.runId().equals(present.runId())) {
-                        return Future.failedFuture("the node restarted during the change");
-                    }
-                    recordBaseline(wanted, snapshot, errors.keySet());
-                    return Future.succeededFuture(errors);
-                })));
+        return readSnapshot(wanted)
+                .compose(present -> change(wanted, present, newlyEnablesAof)
+                        .compose(errors -> readSnapshot(wanted).compose(snapshot -> {
+                            if (!snapshot.runId().equals(present.runId())) {
+                                return Future.failedFuture("the node restarted during the change");
+                            }
+                            recordBaseline(wanted, snapshot, errors.keySet());
+                            return Future.succeededFuture(errors);
+                        })));
     }
 
     /**

@@ -120,8 +120,9 @@ public final class InheritedSettings {
         return read().map(inheritance::onRead)
                 .compose(changes -> changes.isEmpty()
                         ? Future.succeededFuture("")
-                        : set(changes).compose(changed -> read().map(inheritance::onRead)
-                                .map(changed)))
+                        : set(changes)
+                                .compose(changed ->
+                                        read().map(inheritance::onRead).map(changed)))
                 .onSuccess(changed -> publish());
     }
 

@@ -152,8 +152,11 @@ public final class DetectingDriver implements NodeDriver, ServerMode {
         standalone.addHandlers(ofStandalone, pause, unfenced);
         for (CommandType type : CommandType.values()) {
             if (ofCluster.has(type) || ofStandalone.has(type)) {
-                registry.on(type, AgentCommand.class, (command, validity) -> (isStandalone ? ofStandalone : ofCluster)
-                        .handle(command, validity, () -> unsupported(type)));
+                registry.on(
+                        type,
+                        AgentCommand.class,
+                        (command, validity) -> (isStandalone ? ofStandalone : ofCluster)
+                                .handle(command, validity, () -> unsupported(type)));
             }
         }
     }

@@ -54,7 +54,7 @@ public final class PeerConnections {
         SideConnection connection = new SideConnection(vertx, options, address);
         vertx.setTimer(TTL_MILLIS, old -> {
             connections.remove(address);
-            vertx.setTimer(TIMEOUT_MILLIS, unused -> connection.close());
+            vertx.setTimer(TIMEOUT_MILLIS, _ -> connection.close());
         });
         return connection;
     }

@@ -166,8 +166,8 @@ public final class LostWritesSaver {
             readValues(current);
         } else if (!current.rechecked && System.nanoTime() - current.beganNanos > CATCH_UP_NANOS) {
             current.rechecked = true;
-            current.tail.onSuccess(
-                    tail -> node.run(NodeRequests.INFO_REPLICATION).onSuccess(reply -> {
+            current.tail.onSuccess(tail -> node.run(NodeRequests.INFO_REPLICATION)
+                    .onSuccess(reply -> {
                         if (InfoReply.parse(reply.text())
                                         .lowestAcknowledgedOffset()
                                         .orElse(0)
@@ -239,22 +239,26 @@ public final class LostWritesSaver {
     private Optional<Future<Outcome>> beginSettlement(String stream, AgentCommand.SettleLostWrites command) {
         if (capture.isEmpty()) {
             // A partial resync, as after a switchover, proves that the successor has everything.
-            return node.state().nodeState().filter(ReportedNodeState::linkUp).map(view -> node.run(
-                            NodeRequests.INFO_REPLICATION)
-                    .map(reply -> InfoReply.parse(reply.text())
-                            .resumed()
-                            .replicationId()
-                            .equals(stream))
-                    .otherwise(false)
-                    .map(continued -> continued
-                            ? Outcome.DONE
-                            : Settlement.unknown("the server synced before its agent could read it")));
+            return node.state()
+                    .nodeState()
+                    .filter(ReportedNodeState::linkUp)
+                    .map(view -> node.run(NodeRequests.INFO_REPLICATION)
+                            .map(reply -> InfoReply.parse(reply.text())
+                                    .resumed()
+                                    .replicationId()
+                                    .equals(stream))
+                            .otherwise(false)
+                            .map(continued -> continued
+                                    ? Outcome.DONE
+                                    : Settlement.unknown("the server synced before its agent could read it")));
         }
-        return capture.filter(Capture::isComplete).map(done -> records.work(store -> new Settlement(
-                                store, done.tail.result(), stream, command)
-                        .settle(options.name(), done.entries.orElseThrow().result()))
-                .compose(outcome -> records.refresh().map(outcome))
-                .otherwise(failure -> Settlement.unknown(Records.describe(failure))));
+        return capture.filter(Capture::isComplete)
+                .map(done -> records.work(store -> new Settlement(store, done.tail.result(), stream, command)
+                                .settle(
+                                        options.name(),
+                                        done.entries.orElseThrow().result()))
+                        .compose(outcome -> records.refresh().map(outcome))
+                        .otherwise(failure -> Settlement.unknown(Records.describe(failure))));
     }
 
     private void reset(Optional<String> stream) {

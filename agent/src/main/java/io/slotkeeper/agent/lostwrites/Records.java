@@ -43,9 +43,10 @@ public final class Records {
     Future<Optional<String>> open(ServerProcess server) {
         Path own = Path.of(server.directory());
         return vertx.executeBlocking(
-                        () -> options.lostWrites().directory().or(() -> Optional.of(
-                                        own.resolve("slotkeeper-lost-writes"))
-                                .filter(folder -> own.isAbsolute() && Files.isWritable(own))),
+                        () -> options.lostWrites()
+                                .directory()
+                                .or(() -> Optional.of(own.resolve("slotkeeper-lost-writes"))
+                                        .filter(folder -> own.isAbsolute() && Files.isWritable(own))),
                         false)
                 .compose(folder -> {
                     store = folder.map(path -> new Store(path.resolve(options.name()), options.lostWrites()));

@@ -158,7 +158,7 @@ final class Store {
     private List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.toList();
-        } catch (NoSuchFileException unused) {
+        } catch (NoSuchFileException _) {
             return List.of();
         }
     }

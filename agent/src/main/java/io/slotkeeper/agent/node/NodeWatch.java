@@ -238,8 +238,10 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         answered = false;
         identify();
         // This follows the login, which identify() sends. If the connection breaks, onDisconnected() handles that.
-        connection.pipeline().ifPresent(open -> open.run(ServerPort.CLIENT_INFO)
-                .onSuccess(reply -> port.onConnected(open.localAddress(), open.remoteAddress(), reply)));
+        connection
+                .pipeline()
+                .ifPresent(open -> open.run(ServerPort.CLIENT_INFO)
+                        .onSuccess(reply -> port.onConnected(open.localAddress(), open.remoteAddress(), reply)));
     }
 
     private void identify() {

@@ -151,9 +151,10 @@ public final class StallGuard {
         }
 
         Future<?> arm() {
-            return connect().compose(guard -> guard.run(sockets.afterLogin(TimerRequests.CLIENT_ID))
-                    .compose(id -> armDefuser(TimerSockets.fromEnd(id, 1)))
-                    .compose(defusing -> armGuard(guard)));
+            return connect()
+                    .compose(guard -> guard.run(sockets.afterLogin(TimerRequests.CLIENT_ID))
+                            .compose(id -> armDefuser(TimerSockets.fromEnd(id, 1)))
+                            .compose(defusing -> armGuard(guard)));
         }
 
         private Future<Pipeline> connect() {
@@ -166,19 +167,21 @@ public final class StallGuard {
                     TimerRequests.delay(key, millis / 2),
                     TimerRequests.delay(key, 1),
                     TimerRequests.cancel(guardId.text()));
-            return connect().compose(defuser -> defuser.runBoth(first, timer, ended -> {})
-                    .compose(replies -> {
-                        singleThreaded = "1"
-                                .equals(TimerSockets.fromEnd(replies, 2)
-                                        .fields()
-                                        .get("io-threads"));
-                        // A proxy would not pass a reset on.
-                        return TimerSockets.fromEnd(replies, 1)
-                                        .text()
-                                        .contains(":" + defuser.localAddress().port() + " laddr=")
-                                ? Future.succeededFuture()
-                                : Future.failedFuture("the server does not confirm a direct connection");
-                    }));
+            return connect()
+                    .compose(defuser -> defuser.runBoth(first, timer, ended -> {})
+                            .compose(replies -> {
+                                singleThreaded = "1"
+                                        .equals(TimerSockets.fromEnd(replies, 2)
+                                                .fields()
+                                                .get("io-threads"));
+                                // A proxy would not pass a reset on.
+                                return TimerSockets.fromEnd(replies, 1)
+                                                .text()
+                                                .contains(":"
+                                                        + defuser.localAddress().port() + " laddr=")
+                                        ? Future.succeededFuture()
+                                        : Future.failedFuture("the server does not confirm a direct connection");
+                            }));
         }
 
         /**

@@ -37,7 +37,7 @@ final class TimerSockets {
     Future<Pipeline> connect(RedisAddress address) {
         if (isEncrypted() && System.nanoTime() - createdNanos > CERTIFICATE_MILLIS * 1_000_000) {
             NodeSockets former = sockets;
-            vertx.setTimer(CERTIFICATE_MILLIS, unused -> former.close());
+            vertx.setTimer(CERTIFICATE_MILLIS, _ -> former.close());
             create();
         }
         return sockets.connect(address).map(socket -> new Pipeline(socket, address, options.renamed()));

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.process;
 
-import com.sun.jna.LastErrorException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 final class ThreadExits implements AutoCloseable {
     private static final Pattern RELEASE = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})");
     private static final Set<String> ARCHITECTURES = Set.of("amd64", "aarch64");
-    private static final int NO_TIMEOUT = -1;
 
     private final int cancelDescriptor;
     private boolean closed;
@@ -30,11 +29,7 @@ final class ThreadExits implements AutoCloseable {
         if (!isSupported()) {
             throw new IOException("watching thread exits requires Linux 6.9 or later on x86_64 or aarch64");
         }
-        try {
-            return new ThreadExits(Libc.eventfd(0, Libc.EFD_CLOEXEC));
-        } catch (LastErrorException | LinkageError e) {
-            throw new IOException("JNA does not work on this system: " + e, e);
-        }
+        return new ThreadExits(Libc.openEvent());
     }
 
     static boolean isSupported() {
@@ -57,14 +52,14 @@ final class ThreadExits implements AutoCloseable {
         List<Integer> descriptors = new ArrayList<>();
         try {
             for (long thread : threads) {
-                descriptors.add((int) Libc.syscall(Libc.SYS_PIDFD_OPEN, thread, Libc.PIDFD_THREAD));
+                descriptors.add(Libc.openThread(thread));
             }
             poll(IntStream.concat(
                             IntStream.of(cancelDescriptor), descriptors.stream().mapToInt(Integer::intValue))
                     .flatMap(descriptor -> IntStream.of(descriptor, Libc.POLLIN))
                     .toArray());
-        } catch (LastErrorException e) {
-            if (e.getErrorCode() != Libc.ESRCH) {
+        } catch (Libc.ErrnoException e) {
+            if (e.errno() != Libc.ESRCH) {
                 throw new IOException("the process's threads cannot be watched: " + e.getMessage(), e);
             }
         } finally {
@@ -74,13 +69,13 @@ final class ThreadExits implements AutoCloseable {
         }
     }
 
-    private static void poll(int[] entries) {
+    private static void poll(int[] entries) throws Libc.ErrnoException {
         while (true) {
             try {
-                Libc.poll(entries, entries.length / 2, NO_TIMEOUT);
+                Libc.poll(entries);
                 return;
-            } catch (LastErrorException e) {
-                if (e.getErrorCode() != Libc.EINTR) {
+            } catch (Libc.ErrnoException e) {
+                if (e.errno() != Libc.EINTR) {
                     throw e;
                 }
             }
@@ -90,7 +85,11 @@ final class ThreadExits implements AutoCloseable {
     /** Cancels the current wait and all later waits. */
     synchronized void cancel() {
         if (!closed) {
-            Libc.write(cancelDescriptor, new long[] {1}, Long.BYTES);
+            try {
+                Libc.signal(cancelDescriptor);
+            } catch (Libc.ErrnoException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

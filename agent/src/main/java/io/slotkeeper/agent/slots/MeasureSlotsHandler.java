@@ -106,12 +106,11 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
         }
 
         private void nextStep() {
-            Future<Void> step =
-                    switch (command.method()) {
-                        case SLOT_STATS -> readStats();
-                        case SCAN -> scan();
-                        case SAMPLE -> sample();
-                    };
+            Future<Void> step = switch (command.method()) {
+                case SLOT_STATS -> readStats();
+                case SCAN -> scan();
+                case SAMPLE -> sample();
+            };
             step.onFailure(result::fail).onSuccess(done -> {
                 if (cursor != 0 && (System.nanoTime() - startNanos) / 1_000_000 < command.maxMillis()) {
                     nextStep();

@@ -57,8 +57,8 @@ public final class OpenSlotsHandler {
     public Future<Outcome> count(SlotCommand.CountKeys command, Validity validity) {
         return new ServingNode(node)
                 .run(List.of(INFO_MEMORY, NodeRequests.INFO_REPLICATION))
-                .compose(
-                        nodeInfo -> count(command.slots()).compose(counts -> OtherDatabases.count(node, command.slots())
+                .compose(nodeInfo -> count(command.slots())
+                        .compose(counts -> OtherDatabases.count(node, command.slots())
                                 .map(others -> counted(counts, others, nodeInfo))))
                 .compose(counted -> command.slots().isEmpty() ? withTraits(counted) : Future.succeededFuture(counted));
     }
@@ -132,14 +132,16 @@ public final class OpenSlotsHandler {
             requests.add(SlotRequests.setStable(slot.slot()));
             requests.add(SlotRequests.count(slot.slot()));
         }
-        return slowConnection.run(requests).compose(replies -> OtherDatabases.count(node, slots(open))
-                .map(OtherDatabases::slots)
-                // If the count fails, assume that the slots have keys, so that they stay open.
-                .otherwise(slots(open))
-                .map(elsewhere -> stranded(open, replies, elsewhere))
-                .compose(stranded -> stranded.isEmpty()
-                        ? node.refresh().map(read -> verifyClosed(open, replies))
-                        : reopen(stranded)));
+        return slowConnection
+                .run(requests)
+                .compose(replies -> OtherDatabases.count(node, slots(open))
+                        .map(OtherDatabases::slots)
+                        // If the count fails, assume that the slots have keys, so that they stay open.
+                        .otherwise(slots(open))
+                        .map(elsewhere -> stranded(open, replies, elsewhere))
+                        .compose(stranded -> stranded.isEmpty()
+                                ? node.refresh().map(read -> verifyClosed(open, replies))
+                                : reopen(stranded)));
     }
 
     private static List<OpenSlot> stranded(List<OpenSlot> open, List<NodeReply> replies, SlotSet inOtherDatabases) {

@@ -50,12 +50,13 @@ record OtherDatabases(SlotSet slots, long keys) {
     }
 
     private static Future<NodeReply> lastReply(WatchedNode node, List<Request> requests) {
-        return node.run(requests).compose(replies -> replies.stream()
-                .filter(NodeReply::isError)
-                .findFirst()
-                .map(refusal -> Future.<NodeReply>failedFuture(
-                        "the keys in databases other than 0 cannot be counted: " + refusal.error()))
-                .orElseGet(() -> Future.succeededFuture(replies.get(replies.size() - 1))));
+        return node.run(requests)
+                .compose(replies -> replies.stream()
+                        .filter(NodeReply::isError)
+                        .findFirst()
+                        .map(refusal -> Future.<NodeReply>failedFuture(
+                                "the keys in databases other than 0 cannot be counted: " + refusal.error()))
+                        .orElseGet(() -> Future.succeededFuture(replies.get(replies.size() - 1))));
     }
 
     private OtherDatabases plus(SlotSet countedSlots, NodeReply exec) {

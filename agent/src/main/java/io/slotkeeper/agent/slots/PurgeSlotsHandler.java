@@ -87,10 +87,13 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
      * count is valid only if the slots could be set to IMPORTING.
      */
     private Future<Outcome> countAndPurge(SlotCommand.PurgeSlots command, Validity validity, long deadlineNanos) {
-        return HiddenKeys.areHiddenBy(node).compose(hides -> revealKeys(command, hides)
-                .compose(refused -> refused.map(Future::succeededFuture).orElseGet(() -> count(command.slots(), hides)
-                        .compose(
-                                nonEmpty -> purge(command, validity, nonEmpty, deadlineNanos), Outcome::fromFailure))));
+        return HiddenKeys.areHiddenBy(node)
+                .compose(hides -> revealKeys(command, hides)
+                        .compose(refused -> refused.map(Future::succeededFuture)
+                                .orElseGet(() -> count(command.slots(), hides)
+                                        .compose(
+                                                nonEmpty -> purge(command, validity, nonEmpty, deadlineNanos),
+                                                Outcome::fromFailure))));
     }
 
     /** Makes hidden keys visible. Returns empty on success, or else the failure. */
@@ -151,8 +154,11 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
                     .compose(waited -> validity.requireValid())
                     .compose(permitted -> purge(command, validity, nonEmpty, deadlineNanos), Outcome::fromFailure);
         }
-        return whileImporting(command, nonEmpty, () -> KeyDeletion.run(node, nonEmpty, deadlineNanos)
-                .compose(inTime -> inTime ? countAndPurge(command, validity, deadlineNanos) : unfinished()));
+        return whileImporting(
+                command,
+                nonEmpty,
+                () -> KeyDeletion.run(node, nonEmpty, deadlineNanos)
+                        .compose(inTime -> inTime ? countAndPurge(command, validity, deadlineNanos) : unfinished()));
     }
 
     /**
@@ -174,16 +180,20 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
      */
     private Future<Outcome> purgeReplica(SlotCommand.PurgeSlots command, ReplicaLeftovers.Found found) {
         long deadlineNanos = System.nanoTime() + command.maxMillis() * 1_000_000;
-        return whileImporting(command, found.slots(), () -> replicas.delete(found, deadlineNanos)
-                .compose(possible -> possible ? unfinished() : close(command)));
+        return whileImporting(
+                command,
+                found.slots(),
+                () -> replicas.delete(found, deadlineNanos)
+                        .compose(possible -> possible ? unfinished() : close(command)));
     }
 
     private Future<Outcome> whileImporting(
             SlotCommand.PurgeSlots command, List<SlotKeyCount> nonEmpty, Supplier<Future<Outcome>> delete) {
         List<Integer> slots = nonEmpty.stream().map(SlotKeyCount::slot).toList();
-        return setImporting(command, slots).compose(marked -> firstFailure(marked.stream())
-                .map(Future::succeededFuture)
-                .orElseGet(delete));
+        return setImporting(command, slots)
+                .compose(marked -> firstFailure(marked.stream())
+                        .map(Future::succeededFuture)
+                        .orElseGet(delete));
     }
 
     /**

@@ -86,9 +86,10 @@ final class ReplicaLeftovers {
                     .map(match -> count(
                             RedisAddress.tcp(match.group(1), Integer.parseInt(match.group(2))), slots, primaryInfo))
                     .toList();
-            return Future.all(counts).map(all -> counts.stream()
-                    .flatMap(count -> count.result().stream())
-                    .findFirst());
+            return Future.all(counts)
+                    .map(all -> counts.stream()
+                            .flatMap(count -> count.result().stream())
+                            .findFirst());
         });
     }
 
@@ -148,10 +149,11 @@ final class ReplicaLeftovers {
         });
         // Wait for the replicas; otherwise the next listing would return the same keys.
         requests.add(NodeRequests.of("WAIT", Long.toString(onlineReplicas), "100"));
-        return node.run(requests).compose(replies -> replies.stream()
-                .filter(NodeReply::isError)
-                .findFirst()
-                .map(refused -> Future.failedFuture(refused.error()))
-                .orElse(Future.succeededFuture()));
+        return node.run(requests)
+                .compose(replies -> replies.stream()
+                        .filter(NodeReply::isError)
+                        .findFirst()
+                        .map(refused -> Future.failedFuture(refused.error()))
+                        .orElse(Future.succeededFuture()));
     }
 }

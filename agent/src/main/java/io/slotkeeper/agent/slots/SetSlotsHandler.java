@@ -102,10 +102,12 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
      */
     private Future<List<NodeReply>> raiseEpoch() {
         List<Request> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "BUMPEPOCH")));
-        node.clusterNodes().ifPresent(nodes -> nodes.lines().stream()
-                .filter(line -> line.primary().equals(Optional.of(nodes.myself().id()))
-                        && !line.host().isEmpty())
-                .forEach(line -> requests.add(SlotRequests.meet(line))));
+        node.clusterNodes()
+                .ifPresent(nodes -> nodes.lines().stream()
+                        .filter(line ->
+                                line.primary().equals(Optional.of(nodes.myself().id()))
+                                        && !line.host().isEmpty())
+                        .forEach(line -> requests.add(SlotRequests.meet(line))));
         return node.run(requests);
     }
 
@@ -167,17 +169,16 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
                 .flatMap(nodes -> nodes.node(stateChange.node()))
                 .map(ClusterNodeLine::slots)
                 .orElse(SlotSet.empty());
-        SlotSet upToDate =
-                switch (stateChange.kind()) {
-                    case NODE -> owned.minus(open);
-                    case STABLE -> SlotSet.all().minus(open);
-                    case IMPORTING ->
-                        owned.intersect(OpenSlotGroup.all(marked.stream()
-                                .filter(group -> group.direction() == OpenSlotGroup.Direction.IMPORTING
-                                        && group.peer().equals(stateChange.node()))
-                                .toList()));
-                    case MIGRATING -> SlotSet.empty();
-                };
+        SlotSet upToDate = switch (stateChange.kind()) {
+            case NODE -> owned.minus(open);
+            case STABLE -> SlotSet.all().minus(open);
+            case IMPORTING ->
+                owned.intersect(OpenSlotGroup.all(marked.stream()
+                        .filter(group -> group.direction() == OpenSlotGroup.Direction.IMPORTING
+                                && group.peer().equals(stateChange.node()))
+                        .toList()));
+            case MIGRATING -> SlotSet.empty();
+        };
         boolean importing = stateChange.kind() == SlotStateChange.Kind.IMPORTING;
         return stateChange.slots().minus(upToDate).stream()
                 .boxed()

@@ -89,8 +89,9 @@ class RestoreScannerTest {
         }
         List<RestoreCommand> found = new ArrayList<>();
         new RestoreScanner(found::add).scan(stream);
-        assertThat(found).singleElement().satisfies(command -> assertThat(command.fingerprint())
-                .isEqualTo(Fingerprint.of(PAYLOAD)));
+        assertThat(found)
+                .singleElement()
+                .satisfies(command -> assertThat(command.fingerprint()).isEqualTo(Fingerprint.of(PAYLOAD)));
     }
 
     @Test

@@ -50,11 +50,14 @@ public final class BackupListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Terminal terminal = Terminal.of(spec);
-        List<Row> rows = location.read(environment, terminal, catalogs -> catalogs.stream()
-                .flatMap(catalog -> catalog.entries().stream().map(entry -> row(catalog, entry)))
-                .filter(row -> dataSet.name().isEmpty()
-                        || dataSet.name().equals(row.manifest().flatMap(Manifest::groupName)))
-                .toList());
+        List<Row> rows = location.read(
+                environment,
+                terminal,
+                catalogs -> catalogs.stream()
+                        .flatMap(catalog -> catalog.entries().stream().map(entry -> row(catalog, entry)))
+                        .filter(row -> dataSet.name().isEmpty()
+                                || dataSet.name().equals(row.manifest().flatMap(Manifest::groupName)))
+                        .toList());
         if (rows.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.FAILED, location.location + " holds no backup of group " + dataSet.group + ".");

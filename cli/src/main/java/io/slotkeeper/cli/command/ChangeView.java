@@ -38,10 +38,11 @@ public final class ChangeView {
                         terminal.paint(
                                 cause.equals("snapshot") ? Style.FAINT : Style.WARNING, pad(cause, CAUSE_WIDTH)));
         StringBuilder out = new StringBuilder();
-        Json.elements(frame.path("shards")).forEach(shard -> out.append(head)
-                .append("  ")
-                .append(shard(terminal, shard))
-                .append('\n'));
+        Json.elements(frame.path("shards"))
+                .forEach(shard -> out.append(head)
+                        .append("  ")
+                        .append(shard(terminal, shard))
+                        .append('\n'));
         Json.elements(frame.path("removedShards"))
                 .forEach(id ->
                         out.append(head).append("  ").append(Json.text(id)).append(" removed\n"));

@@ -92,9 +92,11 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
                 .anyMatch(shard -> Json.text(shard.path("mode")).equals("standalone"));
         DataSet target = DataSet.select(client, Optional.of(record.shard()).filter(name -> group));
         ApplyPlan.Request request = new ApplyPlan.Request(
-                match.keys(), matching(overwrite), Optional.ofNullable(prefix).map(text -> DatabaseKey.of(
-                                0, text.getBytes(StandardCharsets.UTF_8))
-                        .name()));
+                match.keys(),
+                matching(overwrite),
+                Optional.ofNullable(prefix)
+                        .map(text -> DatabaseKey.of(0, text.getBytes(StandardCharsets.UTF_8))
+                                .name()));
         try (Reapplier reapplier = new Reapplier(record, request, target.map(), tls.access(login))) {
             ApplyPlan plan = reapplier.plan();
             if (!dryRun && !yes && !plan.steps(Action.OVERWRITE, Action.COPY).isEmpty()) {

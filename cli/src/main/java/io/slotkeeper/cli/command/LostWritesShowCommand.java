@@ -36,9 +36,10 @@ public final class LostWritesShowCommand extends LostWritesCommand {
         Map<DatabaseKey, Set<String>> commands = new LinkedHashMap<>();
         Set<DatabaseKey> certain = new HashSet<>();
         for (SavedEntry.Write write : record.writes()) {
-            write.keys().stream().filter(selected).forEach(key -> commands.computeIfAbsent(
-                            key, any -> new LinkedHashSet<>())
-                    .add(write.command().name()));
+            write.keys().stream()
+                    .filter(selected)
+                    .forEach(key -> commands.computeIfAbsent(key, any -> new LinkedHashSet<>())
+                            .add(write.command().name()));
             if (record.isCertainlyLost(write)) {
                 certain.addAll(write.keys());
             }

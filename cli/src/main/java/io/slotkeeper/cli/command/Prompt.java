@@ -2,10 +2,11 @@ package io.slotkeeper.cli.command;
 
 import io.slotkeeper.commandline.Terminal;
 import java.io.BufferedReader;
+import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
-import org.jline.terminal.TerminalBuilder;
+import java.util.Optional;
 
 /** Asks the user for a confirmation. */
 final class Prompt {
@@ -17,17 +18,9 @@ final class Prompt {
         return readConfirmation().strip().equals("yes");
     }
 
-    /**
-     * Returns whether a terminal is attached. {@code System.console()} cannot be used, because it is never null since
-     * JDK 22.
-     */
+    /** Returns whether a terminal is attached. */
     static boolean isInteractive() {
-        try (org.jline.terminal.Terminal screen =
-                TerminalBuilder.builder().system(true).dumb(true).build()) {
-            return !screen.getType().startsWith(org.jline.terminal.Terminal.TYPE_DUMB);
-        } catch (IOException e) {
-            return false;
-        }
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
 
     private static String readConfirmation() {

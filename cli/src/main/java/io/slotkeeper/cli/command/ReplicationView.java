@@ -44,9 +44,12 @@ final class ReplicationView {
 
     private static Table priorities(JsonNode answer) {
         Table table = new Table("AGENT", "ADDRESS", "PRIORITY>");
-        Json.elements(answer.path("nodes")).forEach(node -> priority(node)
-                .ifPresent(priority -> table.row(
-                        Cell.of(Json.text(node.path("agent"))), Cell.of(Json.address(node)), Cell.of(priority))));
+        Json.elements(answer.path("nodes"))
+                .forEach(node -> priority(node)
+                        .ifPresent(priority -> table.row(
+                                Cell.of(Json.text(node.path("agent"))),
+                                Cell.of(Json.address(node)),
+                                Cell.of(priority))));
         return table;
     }
 

@@ -29,8 +29,9 @@ public final class WatchCommand extends ClientCommand {
                     "--since is " + since + "; it must be a version (0 or higher), or -1 for a snapshot.");
         }
         SlotMapFollower stream = new SlotMapFollower(client, since, terminal::message);
-        stream.follow((frame, text) -> print(terminal, frame, text), () -> terminal.out()
-                .checkError());
+        stream.follow(
+                (frame, text) -> print(terminal, frame, text),
+                () -> terminal.out().checkError());
     }
 
     private void print(Terminal terminal, JsonNode frame, String text) {

@@ -41,8 +41,9 @@ final class CdsWorkload {
         // Switch over and back, so that each agent of the shard both promotes and demotes its node.
         switchOver();
         switchOver();
-        await("The cluster did not become healthy", () -> Health.firstProblem(get("/v1/status"))
-                .isEmpty());
+        await(
+                "The cluster did not become healthy",
+                () -> Health.firstProblem(get("/v1/status")).isEmpty());
         // Crash one node of the agent that may run in its own JVM, and one node of an agent in this JVM.
         crash(0);
         crash(1);

@@ -262,7 +262,7 @@ public final class QuickstartCluster implements AutoCloseable {
                     ServerLifecycle.awaitStart(server.getValue().server(), server.getKey(), START_TIMEOUT);
             console.log(server.getKey() + " up");
             // Printing cannot fail, so the future is ignored.
-            CompletableFuture<Void> unused = running.ended().thenAccept(console::log);
+            CompletableFuture<Void> _ = running.ended().thenAccept(console::log);
         }
     }
 }

@@ -67,7 +67,7 @@ final class RedisNodes implements AutoCloseable {
     void start() {
         servers.forEach(this::run);
         // The task ends when the scheduler shuts down.
-        ScheduledFuture<?> unused =
+        ScheduledFuture<?> _ =
                 scheduler.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -116,7 +116,7 @@ final class RedisNodes implements AutoCloseable {
 
     private void scheduleRestart(LocalServer server) {
         // restart() handles its own failures.
-        ScheduledFuture<?> unused =
+        ScheduledFuture<?> _ =
                 scheduler.schedule(() -> restart(server), restartDelay.toMillis(), TimeUnit.MILLISECONDS);
     }
 

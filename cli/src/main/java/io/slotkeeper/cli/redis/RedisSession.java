@@ -84,9 +84,10 @@ public final class RedisSession implements AutoCloseable {
         List<Future<Response>> replies = commands.stream()
                 .map(command -> connection.send(request(command)))
                 .toList();
-        return Future.join(replies).map(all -> replies.stream()
-                .map(reply -> Objects.toString(reply.result(), ""))
-                .toList());
+        return Future.join(replies)
+                .map(all -> replies.stream()
+                        .map(reply -> Objects.toString(reply.result(), ""))
+                        .toList());
     }
 
     private static Request request(List<String> command) {

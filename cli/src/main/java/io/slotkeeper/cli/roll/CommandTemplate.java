@@ -49,8 +49,10 @@ final class CommandTemplate {
     List<Placeholder> used() {
         return Arrays.stream(Placeholder.values())
                 .filter(placeholder -> text.contains(placeholder.variable())
-                        || WORD_IN_BRACES.matcher(text).results().anyMatch(match -> match.group()
-                                .equals(placeholder.text())))
+                        || WORD_IN_BRACES
+                                .matcher(text)
+                                .results()
+                                .anyMatch(match -> match.group().equals(placeholder.text())))
                 .toList();
     }
 

@@ -97,8 +97,9 @@ public final class Roll {
             String name = "command of the previous run (process " + process.pid() + ")";
             terminal.message("Waiting for the " + name + ".");
             roll.poller()
-                    .await(settings.timeouts().node(), () -> Optional.of(name)
-                            .filter(unused -> ShellCommand.isRunning(process)))
+                    .await(
+                            settings.timeouts().node(),
+                            () -> Optional.of(name).filter(_ -> ShellCommand.isRunning(process)))
                     .ifPresent(running -> {
                         throw new CommandFailure(
                                 ExitCode.FAILED, "The " + running + " is still running. Wait for it, or stop it.");

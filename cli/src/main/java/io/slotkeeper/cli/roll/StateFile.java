@@ -20,9 +20,10 @@ import java.util.function.Supplier;
 /** The file that holds the {@link Progress} of a cluster's latest roll. Only its owner can read it. */
 record StateFile(Path path, String clusterId) {
     static StateFile of(RollSettings settings, String clusterId) {
-        Path path = settings.stateFile().orElseGet(() -> stateHome(settings.environment())
-                .resolve("slotkeeper")
-                .resolve("roll-" + clusterId.replaceAll("[^\\w-]", "_") + ".json"));
+        Path path = settings.stateFile()
+                .orElseGet(() -> stateHome(settings.environment())
+                        .resolve("slotkeeper")
+                        .resolve("roll-" + clusterId.replaceAll("[^\\w-]", "_") + ".json"));
         return new StateFile(path.toAbsolutePath(), clusterId);
     }
 

@@ -62,7 +62,7 @@ final class StepDrains {
         status.managementProblem(node)
                 .or(() -> Optional.of(
                                 "it is an undrained " + node.role() + " of " + status.nameOf(node.shard()) + " now")
-                        .filter(unused -> needsDrain && (node.isPrimary() || !node.isDrained())))
+                        .filter(_ -> needsDrain && (node.isPrimary() || !node.isDrained())))
                 .ifPresent(problem -> {
                     throw notDrained(ExitCode.FAILED, node, problem);
                 });

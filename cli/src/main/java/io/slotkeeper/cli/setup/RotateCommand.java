@@ -120,13 +120,12 @@ public final class RotateCommand implements Callable<Integer> {
     }
 
     private List<String> names(Inventory inventory) {
-        List<String> all =
-                switch (kind) {
-                    case PASSWORD -> inventory.passwordFiles();
-                    case TOKENS ->
-                        inventory.tokens().stream().map(Inventory.Token::file).toList();
-                    case CERTIFICATES, CA -> List.of(Bundle.CA);
-                };
+        List<String> all = switch (kind) {
+            case PASSWORD -> inventory.passwordFiles();
+            case TOKENS ->
+                inventory.tokens().stream().map(Inventory.Token::file).toList();
+            case CERTIFICATES, CA -> List.of(Bundle.CA);
+        };
         if (all.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "The servers of this inventory have no password.");
         }

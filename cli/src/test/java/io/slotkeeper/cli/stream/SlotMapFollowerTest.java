@@ -94,8 +94,9 @@ class SlotMapFollowerTest {
     void failsImmediatelyIfTheFirstConnectionFails() {
         SlotMapFollower stream = new SlotMapFollower(client(FreePorts.reserve()), -1, notices::add);
         assertThatThrownBy(() -> stream.follow((frame, text) -> {}, () -> stopped))
-                .isInstanceOfSatisfying(CommandFailure.class, failure -> assertThat(failure.exitCode())
-                        .isEqualTo(ExitCode.UNREACHABLE));
+                .isInstanceOfSatisfying(
+                        CommandFailure.class,
+                        failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.UNREACHABLE));
     }
 
     private void follow(long since, int... ports) {
@@ -110,8 +111,11 @@ class SlotMapFollowerTest {
     }
 
     private void awaitVersions(long... expected) {
-        Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(versions)
-                .containsExactlyElementsOf(Arrays.stream(expected).boxed().toList()));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(20))
+                .untilAsserted(() -> assertThat(versions)
+                        .containsExactlyElementsOf(
+                                Arrays.stream(expected).boxed().toList()));
     }
 
     private static CoordinatorClient client(int... ports) {

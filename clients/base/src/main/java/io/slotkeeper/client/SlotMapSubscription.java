@@ -57,7 +57,7 @@ public final class SlotMapSubscription implements AutoCloseable {
             CompletableFuture<SlotMap> waiter = new CompletableFuture<>();
             Consumer<SlotMap> wake = waiter::complete;
             waiters.add(wake);
-            CompletableFuture<Boolean> unused = waiter.handle((found, failure) -> waiters.remove(wake));
+            CompletableFuture<Boolean> _ = waiter.handle((found, failure) -> waiters.remove(wake));
             if (next.isDone()) {
                 waiter.complete(next.join());
             }

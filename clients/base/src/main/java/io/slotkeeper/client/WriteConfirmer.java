@@ -153,10 +153,11 @@ public final class WriteConfirmer {
         Primaries known = primaries;
         if (known.map() != map) {
             Map<String, Shard> shards = new HashMap<>();
-            map.shards().forEach(shard -> shard.primary().ifPresent(primary -> {
-                shards.putIfAbsent(primary.inside(), shard);
-                shards.put(primary.address(), shard);
-            }));
+            map.shards()
+                    .forEach(shard -> shard.primary().ifPresent(primary -> {
+                        shards.putIfAbsent(primary.inside(), shard);
+                        shards.put(primary.address(), shard);
+                    }));
             known = new Primaries(map, shards);
             primaries = known;
         }

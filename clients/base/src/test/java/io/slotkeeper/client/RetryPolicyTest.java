@@ -34,8 +34,10 @@ class RetryPolicyTest {
     void classifiesCommandsThatMayRunTwice(String command, Resend first) {
         List<String> words = List.of(command.split(" ", -1));
         for (Resend resend : Resend.values()) {
-            boolean allowed = resend.allows(words.get(0), READS.contains(words.get(0)), option -> words.stream()
-                    .anyMatch(option::equalsIgnoreCase));
+            boolean allowed = resend.allows(
+                    words.get(0),
+                    READS.contains(words.get(0)),
+                    option -> words.stream().anyMatch(option::equalsIgnoreCase));
             assertThat(allowed).as("%s with %s", command, resend).isEqualTo(resend.compareTo(first) >= 0);
         }
     }

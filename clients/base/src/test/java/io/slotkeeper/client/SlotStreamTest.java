@@ -217,15 +217,18 @@ class SlotStreamTest implements SlotStream.Listener {
     }
 
     private void awaitVersions(long... versions) {
-        Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
-                        frames.stream().mapToLong(SlotFrame::version).toArray())
-                .as("versions; problems: %s", problems)
-                .containsExactly(versions));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(20))
+                .untilAsserted(() -> assertThat(
+                                frames.stream().mapToLong(SlotFrame::version).toArray())
+                        .as("versions; problems: %s", problems)
+                        .containsExactly(versions));
     }
 
     private void awaitTrouble(Trouble.Kind kind) {
-        Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(problems)
-                .extracting(Trouble::kind)
-                .contains(kind));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(20))
+                .untilAsserted(
+                        () -> assertThat(problems).extracting(Trouble::kind).contains(kind));
     }
 }

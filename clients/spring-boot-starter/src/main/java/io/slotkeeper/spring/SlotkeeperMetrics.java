@@ -65,9 +65,10 @@ final class SlotkeeperMetrics implements MeterBinder, AutoCloseable {
 
     private void bindClientCounter(
             MeterRegistry registry, String name, String description, ToDoubleFunction<FollowingClient> count) {
-        replacer.ifPresent(source -> FunctionCounter.builder(name, source, current -> current.client()
-                        .map(count::applyAsDouble)
-                        .orElse(0.0))
+        replacer.ifPresent(source -> FunctionCounter.builder(
+                        name,
+                        source,
+                        current -> current.client().map(count::applyAsDouble).orElse(0.0))
                 .description(description)
                 .register(registry));
     }

@@ -174,10 +174,11 @@ public final class ApiJson {
                 .put("phase", overview.phase())
                 .put("text", overview.text());
         ArrayNode pauses = json.putArray("pauses");
-        overview.pauses().forEach(pause -> pauses.addObject()
-                .put("shard", scope(pause.shard()))
-                .put("leftMillis", pause.remainingMillis())
-                .put("reason", pause.reason()));
+        overview.pauses()
+                .forEach(pause -> pauses.addObject()
+                        .put("shard", scope(pause.shard()))
+                        .put("leftMillis", pause.remainingMillis())
+                        .put("reason", pause.reason()));
         json.set("warnings", warnings(overview));
         return json;
     }

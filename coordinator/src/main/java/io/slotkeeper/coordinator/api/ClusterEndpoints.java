@@ -68,8 +68,10 @@ final class ClusterEndpoints {
     }
 
     private void nodes(RoutingContext ctx) {
-        Responses.json(ctx, operations.overview(), overview -> ApiJson.object()
-                .set("nodes", ApiJson.nodes(overview.nodes(), operations, memberStates)));
+        Responses.json(
+                ctx,
+                operations.overview(),
+                overview -> ApiJson.object().set("nodes", ApiJson.nodes(overview.nodes(), operations, memberStates)));
     }
 
     private void node(RoutingContext ctx) {

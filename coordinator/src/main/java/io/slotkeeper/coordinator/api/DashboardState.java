@@ -141,16 +141,20 @@ final class DashboardState {
 
     private ObjectNode metrics(List<NodeStatus> nodes) {
         ObjectNode json = ApiJson.object();
-        column(json, "keys", nodes, node -> node.reportedState()
-                .map(ReportedNodeState::keys)
-                .orElse(-1L));
+        column(
+                json,
+                "keys",
+                nodes,
+                node -> node.reportedState().map(ReportedNodeState::keys).orElse(-1L));
         column(json, "lagBytes", nodes, NodeStatus::lagBytes);
         List<Optional<NodeLoad>> loads =
                 nodes.stream().map(node -> operations.load().of(node.agent())).toList();
         for (String name : LOAD_METRICS) {
-            column(json, name, loads, load -> load.map(
-                            nodeLoad -> nodeLoad.stats().get(name))
-                    .orElse(-1L));
+            column(
+                    json,
+                    name,
+                    loads,
+                    load -> load.map(nodeLoad -> nodeLoad.stats().get(name)).orElse(-1L));
         }
         return json;
     }

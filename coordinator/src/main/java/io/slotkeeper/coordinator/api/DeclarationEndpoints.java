@@ -53,14 +53,15 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
         group.ifPresent(name -> json.put("group", name)
                 .put("hasOwnEntries", !all.afterRemovalOf(name).equals(all)));
         ArrayNode users = json.putArray("users");
-        declared.of(Declared.USER).forEach((name, rules) -> users.addObject()
-                .put("name", name)
-                .put(
-                        "rules",
-                        words(rules, false)
-                                .filter(word -> !word.startsWith("!"))
-                                .collect(Collectors.joining(" ")))
-                .put("passwords", words(rules, true).count()));
+        declared.of(Declared.USER)
+                .forEach((name, rules) -> users.addObject()
+                        .put("name", name)
+                        .put(
+                                "rules",
+                                words(rules, false)
+                                        .filter(word -> !word.startsWith("!"))
+                                        .collect(Collectors.joining(" ")))
+                        .put("passwords", words(rules, true).count()));
         ArrayNode settings = json.putArray("settings");
         declared.of(Declared.SETTING)
                 .forEach((name, value) -> settings.addObject().put("name", name).put("value", value));

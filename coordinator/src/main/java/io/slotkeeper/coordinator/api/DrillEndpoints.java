@@ -30,12 +30,11 @@ record DrillEndpoints(CoordinatorOperations operations) {
         DrillFault fault = fault(json);
         Optional<String> node = JsonBody.text(json, "node");
         Optional<String> shard = JsonBody.text(json, "shard");
-        boolean superfluous =
-                switch (fault.target()) {
-                    case NODE -> shard.isPresent();
-                    case SHARD -> node.isPresent();
-                    case LEADER -> node.isPresent() || shard.isPresent();
-                };
+        boolean superfluous = switch (fault.target()) {
+            case NODE -> shard.isPresent();
+            case SHARD -> node.isPresent();
+            case LEADER -> node.isPresent() || shard.isPresent();
+        };
         if (superfluous) {
             throw new ApiException(
                     ProblemCode.INVALID_REQUEST,

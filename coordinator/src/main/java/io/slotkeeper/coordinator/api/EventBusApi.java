@@ -119,11 +119,13 @@ public final class EventBusApi {
 
     /** Registers a request handler. Any failure while parsing, executing or encoding becomes a reply failure. */
     private void answer(String address, BiFunction<Caller, byte[], Future<JsonNode>> answer) {
-        consume(address, message -> Future.succeededFuture()
-                .compose(start -> answer.apply(Caller.ofHeaders(message.headers()), bytes(message.body())))
-                .map(json -> new JsonObject(Responses.bytes(json)))
-                .onSuccess(message::reply)
-                .onFailure(e -> fail(message, e)));
+        consume(
+                address,
+                message -> Future.succeededFuture()
+                        .compose(start -> answer.apply(Caller.ofHeaders(message.headers()), bytes(message.body())))
+                        .map(json -> new JsonObject(Responses.bytes(json)))
+                        .onSuccess(message::reply)
+                        .onFailure(e -> fail(message, e)));
     }
 
     private Future<JsonNode> switchOver(Caller caller, byte[] body) {

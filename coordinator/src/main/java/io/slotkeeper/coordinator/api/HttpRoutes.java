@@ -70,10 +70,11 @@ final class HttpRoutes {
             }
             route.handler(endpoint.handler());
         }
-        methods(endpoints).forEach((path, methods) -> router.route(path).handler(ctx -> {
-            ctx.response().putHeader(HttpHeaders.ALLOW, methods);
-            ctx.fail(405);
-        }));
+        methods(endpoints)
+                .forEach((path, methods) -> router.route(path).handler(ctx -> {
+                    ctx.response().putHeader(HttpHeaders.ALLOW, methods);
+                    ctx.fail(405);
+                }));
         router.route().failureHandler(Responses::failed);
         Stream.of(400, 404, 405, 413, 500).forEach(status -> router.errorHandler(status, Responses::failed));
         return router;

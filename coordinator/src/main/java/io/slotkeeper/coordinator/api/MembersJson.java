@@ -34,11 +34,12 @@ final class MembersJson {
         }
         status.put("access", HttpAccess.isAdmin(ctx) ? "admin" : "read");
         ArrayNode coordinators = status.putArray("coordinators");
-        group.members().forEach(member -> coordinators
-                .addObject()
-                .put("id", member.id())
-                .put("present", member.present())
-                .put("url", member.http().map(http -> scheme + http).orElse(null)));
+        group.members()
+                .forEach(member -> coordinators
+                        .addObject()
+                        .put("id", member.id())
+                        .put("present", member.present())
+                        .put("url", member.http().map(http -> scheme + http).orElse(null)));
         group.missingCoordinators().ifPresent(missing -> addMissing(missing, status));
         if (!ServiceEndpoints.isServed(publisher.standing(), ctx)) {
             status.put("ready", false)

@@ -40,10 +40,12 @@ record OperationEndpoints(CoordinatorOperations operations) {
         OperationRequest request = OperationBody.start(JsonBody.bytesOf(ctx));
         Responses.json(
                 ctx,
-                operations.overview().compose(before -> HttpAccess.caller(ctx)
-                        .submit(operations, request)
-                        .map(result -> ApiJson.withWarnings(
-                                OperationJson.reply(operations.state().operations(), result), before))),
+                operations
+                        .overview()
+                        .compose(before -> HttpAccess.caller(ctx)
+                                .submit(operations, request)
+                                .map(result -> ApiJson.withWarnings(
+                                        OperationJson.reply(operations.state().operations(), result), before))),
                 answer -> answer);
     }
 

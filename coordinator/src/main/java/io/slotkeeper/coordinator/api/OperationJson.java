@@ -144,14 +144,16 @@ final class OperationJson {
         }
         json.set("moves", moves);
         ArrayNode problems = json.putArray("problems");
-        planned.memoryWarnings().forEach((shard, text) -> problems.addObject()
-                .put("code", MoveProblem.TARGET_OUT_OF_MEMORY.name())
-                .put("shard", shard)
-                .put("text", text));
-        planned.obstacles().forEach(obstacle -> problems.addObject()
-                .put("code", obstacle.code())
-                .put("shard", obstacle.shard())
-                .put("text", obstacle.text()));
+        planned.memoryWarnings()
+                .forEach((shard, text) -> problems.addObject()
+                        .put("code", MoveProblem.TARGET_OUT_OF_MEMORY.name())
+                        .put("shard", shard)
+                        .put("text", text));
+        planned.obstacles()
+                .forEach(obstacle -> problems.addObject()
+                        .put("code", obstacle.code())
+                        .put("shard", obstacle.shard())
+                        .put("text", obstacle.text()));
         return json;
     }
 

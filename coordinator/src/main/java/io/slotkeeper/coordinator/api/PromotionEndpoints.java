@@ -39,13 +39,15 @@ record PromotionEndpoints(CoordinatorOperations operations) {
         });
         Responses.json(
                 ctx,
-                operations.overview().compose(before -> HttpAccess.caller(ctx)
-                        .submit(operations, request)
-                        .map(result -> ApiJson.withWarnings(
-                                result instanceof Planned planned
-                                        ? ApiJson.planned(planned).put("epoch", epoch.orElse(0L))
-                                        : reply(result),
-                                before))),
+                operations
+                        .overview()
+                        .compose(before -> HttpAccess.caller(ctx)
+                                .submit(operations, request)
+                                .map(result -> ApiJson.withWarnings(
+                                        result instanceof Planned planned
+                                                ? ApiJson.planned(planned).put("epoch", epoch.orElse(0L))
+                                                : reply(result),
+                                        before))),
                 answer -> answer);
     }
 

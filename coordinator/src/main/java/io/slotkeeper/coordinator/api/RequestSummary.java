@@ -86,33 +86,29 @@ record RequestSummary(Optional<String> shard, String text, Effect effect) {
     }
 
     private static RequestSummary ofMaintenance(MaintenanceRequest request, ClusterState state) {
-        if (request instanceof MaintenanceRequest.Pause pause) {
-            return ofShard(pause.shard(), "a maintenance pause", false);
-        } else if (request instanceof MaintenanceRequest.Resume resume) {
-            return ofShard(resume.shard(), "the end of a maintenance pause", false);
-        } else if (request instanceof MaintenanceRequest.Drain drain) {
-            return ofShard(shardOf(drain.node(), state).orElse(""), "a drain of " + drain.node(), drain.dryRun());
-        } else if (request instanceof MaintenanceRequest.ExclusiveDrain exclusive) {
-            return ofMaintenance(exclusive.drain(), state);
-        } else if (request instanceof MaintenanceRequest.Undrain undrain) {
-            return ofShard(
-                    shardOf(undrain.node(), state).orElse(""), "the end of the drain of " + undrain.node(), false);
-        } else if (request instanceof MaintenanceRequest.Reassign reassign) {
-            return ofShard(reassign.shard(), "the reassignment of the slots", reassign.dryRun());
-        } else if (request instanceof MaintenanceRequest.Declare declare) {
-            return ofShard(
-                    Declared.groupOf(declare.name()).orElse(""),
-                    "a change of the " + Declared.label(Declared.withoutGroup(declare.name())),
-                    declare.dryRun());
-        } else if (request instanceof MaintenanceRequest.ReportBackup report) {
-            return ofShard(report.group(), "to record a backup", true);
-        } else if (request instanceof MaintenanceRequest.AccessLostWrites access) {
-            return new RequestSummary(
-                    shardOf(RECORD_TIME.matcher(access.id()).replaceFirst(""), state),
-                    "to " + access.action().name().toLowerCase(Locale.ROOT) + " the lost writes " + access.id(),
-                    access.action() == LostWritesAction.READ ? Effect.NONE : Effect.ALWAYS);
-        }
-        throw new IllegalArgumentException("no caller sends " + request);
+        return switch (request) {
+            case MaintenanceRequest.Pause pause -> ofShard(pause.shard(), "a maintenance pause", false);
+            case MaintenanceRequest.Resume resume -> ofShard(resume.shard(), "the end of a maintenance pause", false);
+            case MaintenanceRequest.Drain drain ->
+                ofShard(shardOf(drain.node(), state).orElse(""), "a drain of " + drain.node(), drain.dryRun());
+            case MaintenanceRequest.ExclusiveDrain exclusive -> ofMaintenance(exclusive.drain(), state);
+            case MaintenanceRequest.Undrain undrain ->
+                ofShard(shardOf(undrain.node(), state).orElse(""), "the end of the drain of " + undrain.node(), false);
+            case MaintenanceRequest.Reassign reassign ->
+                ofShard(reassign.shard(), "the reassignment of the slots", reassign.dryRun());
+            case MaintenanceRequest.Declare declare ->
+                ofShard(
+                        Declared.groupOf(declare.name()).orElse(""),
+                        "a change of the " + Declared.label(Declared.withoutGroup(declare.name())),
+                        declare.dryRun());
+            case MaintenanceRequest.ReportBackup report -> ofShard(report.group(), "to record a backup", true);
+            case MaintenanceRequest.AccessLostWrites access ->
+                new RequestSummary(
+                        shardOf(RECORD_TIME.matcher(access.id()).replaceFirst(""), state),
+                        "to " + access.action().name().toLowerCase(Locale.ROOT) + " the lost writes " + access.id(),
+                        access.action() == LostWritesAction.READ ? Effect.NONE : Effect.ALWAYS);
+            default -> throw new IllegalArgumentException("no caller sends " + request);
+        };
     }
 
     private static RequestSummary ofShard(String shard, String text, boolean changesNothing) {

@@ -151,7 +151,7 @@ final class LeaderWatch implements AutoCloseable {
 
     private void schedulePoll(long millis) {
         // The task never throws, and ends when the executor shuts down.
-        var unused = thread.schedule(
+        var _ = thread.schedule(
                 () -> {
                     poll();
                     schedulePoll(pollMillis);

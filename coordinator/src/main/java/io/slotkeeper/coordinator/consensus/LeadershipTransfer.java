@@ -92,7 +92,7 @@ final class LeadershipTransfer {
         LeadershipTransfer self = new LeadershipTransfer(server, group);
         try {
             // Ratis reports the completion through notifyNotLeader.
-            var unused = server.transferLeadershipAsync(self.request(null));
+            var _ = server.transferLeadershipAsync(self.request(null));
         } catch (IOException e) {
             LOG.warn("{} could not step down as leader.", server.getId(), e);
         }

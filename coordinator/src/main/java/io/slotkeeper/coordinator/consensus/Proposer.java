@@ -35,7 +35,7 @@ final class Proposer {
         Proposal proposal = proposals.begin();
         try {
             // The outcome is delivered through the proposal, so the returned future is not needed.
-            var unused = requestTarget()
+            var _ = requestTarget()
                     .submitClientRequestAsync(requestFor(proposal, record))
                     .whenComplete((reply, error) -> onReply(proposal, reply, error));
         } catch (IOException e) {

@@ -68,8 +68,7 @@ final class VoterConnections implements AutoCloseable {
 
     void start() {
         // The task never throws, and ends when the executor shuts down.
-        var unused =
-                thread.scheduleWithFixedDelay(this::pingAll, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::pingAll, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**

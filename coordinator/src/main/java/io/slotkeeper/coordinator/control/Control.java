@@ -184,9 +184,10 @@ public final class Control implements CoordinatorOperations {
 
     @Override
     public Future<ClusterOverview> status() {
-        return overview().compose(own -> leader().filter(leader -> !leader.equals(id))
-                .map(leader -> diagnoses.ask(leader, own).otherwise(own))
-                .orElseGet(() -> Future.succeededFuture(own)));
+        return overview()
+                .compose(own -> leader().filter(leader -> !leader.equals(id))
+                        .map(leader -> diagnoses.ask(leader, own).otherwise(own))
+                        .orElseGet(() -> Future.succeededFuture(own)));
     }
 
     @Override

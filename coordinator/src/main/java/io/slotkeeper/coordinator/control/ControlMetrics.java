@@ -186,8 +186,9 @@ final class ControlMetrics {
     }
 
     private static List<Tags> findings(ClusterOverview overview) {
-        Stream<Tags> shardFindings = overview.shards().stream().flatMap(status -> status.findings().stream()
-                .map(finding -> Tags.of("shard", status.shard().id(), "code", finding.code())));
+        Stream<Tags> shardFindings = overview.shards().stream()
+                .flatMap(status -> status.findings().stream()
+                        .map(finding -> Tags.of("shard", status.shard().id(), "code", finding.code())));
         Stream<Tags> clusterWarnings =
                 overview.warnings().stream().map(finding -> Tags.of("shard", "", "code", finding.code()));
         return Stream.concat(shardFindings, clusterWarnings).toList();

@@ -33,14 +33,16 @@ final class GroupMetrics {
                 .toList();
         Map<String, Set<String>> watchers = new HashMap<>();
         for (NodeStatus node : overview.nodes()) {
-            node.group().ifPresent(group -> watchers.computeIfAbsent(group, name -> new HashSet<>())
-                    .addAll(node.sentinels()));
+            node.group()
+                    .ifPresent(group -> watchers.computeIfAbsent(group, name -> new HashSet<>())
+                            .addAll(node.sentinels()));
         }
         ready.set(groups, GroupMetrics::labels, group -> group.refusal().isEmpty() ? 1 : 0);
         managed.set(groups, GroupMetrics::labels, group -> group.shard().state().isManaged() ? 1 : 0);
-        sentinels.set(groups, GroupMetrics::labels, group -> watchers.getOrDefault(
-                        group.shard().id(), Set.of())
-                .size());
+        sentinels.set(
+                groups,
+                GroupMetrics::labels,
+                group -> watchers.getOrDefault(group.shard().id(), Set.of()).size());
     }
 
     private static Tags labels(ShardStatus group) {

@@ -31,9 +31,11 @@ record LeaderForwarder(MessageTransport transport, AppliedPosition progress) {
     void serve(String self, Function<Request<?>, Future<? extends Result>> answer) {
         for (RequestCodec codec : RequestCodec.values()) {
             for (String name : codec.addresses()) {
-                transport.handleRequests(address(self, name), bytes -> answer.apply(
-                                codec.readRequest(JsonMessage.decode(bytes)))
-                        .map(result -> JsonMessage.encode(codec.write(result).put(PROGRESS, progress.now()))));
+                transport.handleRequests(
+                        address(self, name),
+                        bytes -> answer.apply(codec.readRequest(JsonMessage.decode(bytes)))
+                                .map(result ->
+                                        JsonMessage.encode(codec.write(result).put(PROGRESS, progress.now()))));
             }
         }
     }

@@ -22,9 +22,11 @@ record LiveProgressCalls(MessageTransport transport) {
 
     /** Starts answering progress requests from other coordinators. */
     void serve(String self, Supplier<Future<Optional<LiveProgress>>> answer) {
-        transport.handleRequests(address(self), question -> answer.get()
-                .map(live -> live.map(LiveProgressCalls::write).orElseGet(JsonObject::new))
-                .map(JsonMessage::encode));
+        transport.handleRequests(
+                address(self),
+                question -> answer.get()
+                        .map(live -> live.map(LiveProgressCalls::write).orElseGet(JsonObject::new))
+                        .map(JsonMessage::encode));
     }
 
     /**

@@ -24,7 +24,7 @@ import java.util.Locale;
  */
 enum RequestCodec {
     PROMOTION("promote", List.of(PromotionRequest.class)) {
-        /** Release 0.4.0 takes only this prefix of the kind for a dry run, and would otherwise promote the replica. */
+        // Release 0.4.0 takes only this prefix of the kind for a dry run, and would otherwise promote the replica.
         private static final String DRY_RUN = "DRY_RUN_OF_";
 
         @Override
@@ -62,7 +62,7 @@ enum RequestCodec {
                     MaintenanceRequest.ListLostWrites.class,
                     MaintenanceRequest.AccessLostWrites.class,
                     MaintenanceRequest.SentinelLookup.class)) {
-        /** The label under which release 0.4.0 sends the dry run of a declaration. */
+        // The label under which release 0.4.0 sends the dry run of a declaration.
         private static final String CHECK = "checkDeclaration";
 
         @Override
@@ -121,10 +121,10 @@ enum RequestCodec {
         }
     },
     MANAGEMENT("custody", List.of(ManagementRequest.class)) {
-        /** The prefix with which release 0.4.0 sends an action on a group. */
+        // The prefix with which release 0.4.0 sends an action on a group.
         private static final String ON_GROUP = "ON_GROUP_";
 
-        /** The name under which all releases send the action. */
+        // The name under which all releases send the action.
         private static final String ACTION = "wish";
 
         @Override

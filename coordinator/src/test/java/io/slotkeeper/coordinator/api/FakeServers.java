@@ -79,12 +79,11 @@ public final class FakeServers {
         boolean primary = group.filter(each -> each.primary().equals(node)).isPresent();
         boolean observed =
                 group.filter(each -> each.state() == ShardState.OBSERVED).isPresent();
-        ProcessState process =
-                switch (condition) {
-                    case CRASHED -> ProcessState.GONE;
-                    case LOADING -> ProcessState.LOADING;
-                    default -> ProcessState.UP;
-                };
+        ProcessState process = switch (condition) {
+            case CRASHED -> ProcessState.GONE;
+            case LOADING -> ProcessState.LOADING;
+            default -> ProcessState.UP;
+        };
         return new NodeStatus(
                 node.agent(),
                 Optional.of(node),

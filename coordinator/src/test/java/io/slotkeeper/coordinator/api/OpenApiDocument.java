@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
@@ -16,7 +17,7 @@ import java.util.Set;
 /** The published OpenAPI document, with assertions that compare responses and values with its schemas. */
 final class OpenApiDocument {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+    private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
 
     private final JsonNode document = read();
 
@@ -57,8 +58,10 @@ final class OpenApiDocument {
     void assertMatchesSchema(String description, JsonNode schema, JsonNode value) {
         ObjectNode whole = schema.deepCopy();
         whole.set("components", document.path("components"));
-        assertThat(SCHEMAS.getSchema(whole).validate(value)).as(description).isEmpty();
-        assertThat(SCHEMAS.getSchema(closed(whole)).validate(value))
+        assertThat(SCHEMAS.getSchema(whole.toString()).validate(value.toString(), InputFormat.JSON))
+                .as(description)
+                .isEmpty();
+        assertThat(SCHEMAS.getSchema(closed(whole).toString()).validate(value.toString(), InputFormat.JSON))
                 .as("undocumented fields in " + description)
                 .isEmpty();
     }

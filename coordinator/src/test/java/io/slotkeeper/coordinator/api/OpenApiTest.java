@@ -36,9 +36,11 @@ class OpenApiTest {
     @Test
     void documentsExactlyTheRoutedOperations() {
         Set<String> documented = new TreeSet<>();
-        document.path("paths").properties().forEach(path -> path.getValue()
+        document.path("paths")
                 .properties()
-                .forEach(operation -> documented.add(operation.getKey() + " " + path.getKey())));
+                .forEach(path -> path.getValue()
+                        .properties()
+                        .forEach(operation -> documented.add(operation.getKey() + " " + path.getKey())));
         var services = new ApiServices(
                 api.operations, api.publisher, api.registry, api.access, api.group, new FakeGroup(), api.memberStates);
         Set<String> routed = HttpRoutes.endpoints(services, null).stream()
@@ -50,10 +52,11 @@ class OpenApiTest {
 
     @Test
     void allReferencesResolve() {
-        assertThat(document.findValuesAsText("$ref")).isNotEmpty().allSatisfy(ref -> assertThat(
-                        document.at(ref.substring(1)).isMissingNode())
-                .as(ref)
-                .isFalse());
+        assertThat(document.findValuesAsText("$ref"))
+                .isNotEmpty()
+                .allSatisfy(ref -> assertThat(document.at(ref.substring(1)).isMissingNode())
+                        .as(ref)
+                        .isFalse());
     }
 
     /** A client that validates responses against this document must keep working when a later release adds a field. */

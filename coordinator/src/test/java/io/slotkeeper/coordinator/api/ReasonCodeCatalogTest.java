@@ -99,8 +99,9 @@ class ReasonCodeCatalogTest {
         codes.removeAll(ReasonCodes.all());
         var rows = ROW.matcher(Files.readString(GUIDE)).results().toList();
 
-        assertThat(rows).allSatisfy(row -> assertThat(row.group(1))
-                .isEqualTo(row.group(2).toLowerCase(Locale.ROOT)));
+        assertThat(rows)
+                .allSatisfy(
+                        row -> assertThat(row.group(1)).isEqualTo(row.group(2).toLowerCase(Locale.ROOT)));
         List<String> documented = rows.stream().map(row -> row.group(2)).toList();
         assertThat(documented).doesNotHaveDuplicates();
         assertSameCodes("the tables of " + GUIDE, Set.copyOf(documented), codes);

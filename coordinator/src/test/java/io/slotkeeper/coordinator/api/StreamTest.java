@@ -250,8 +250,9 @@ class StreamTest {
         List<Object> bodies = new CopyOnWriteArrayList<>();
         api.vertx.eventBus().consumer("slotkeeper.slots", message -> bodies.add(message.body()));
         api.publisher.onLeadershipGained();
-        await().untilAsserted(() -> assertThat(bodies).singleElement().satisfies(body -> assertThat(body.toString())
-                .contains("snapshot", "\"version\":4")));
+        await().untilAsserted(() -> assertThat(bodies)
+                .singleElement()
+                .satisfies(body -> assertThat(body.toString()).contains("snapshot", "\"version\":4")));
     }
 
     @Test

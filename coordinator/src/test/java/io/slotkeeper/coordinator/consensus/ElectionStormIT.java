@@ -57,7 +57,7 @@ class ElectionStormIT {
         Awaitility.await().pollInterval(Duration.ofMillis(20)).atMost(TIMEOUT).until(() -> {
             group.running.values().stream().filter(ConsensusLog::isLeader).forEach(leader -> {
                 int number = proposed.incrementAndGet();
-                CompletionStage<Void> unused = leader.propose(LogGroup.sampleRecord(number))
+                CompletionStage<Void> _ = leader.propose(LogGroup.sampleRecord(number))
                         .thenRun(() ->
                                 acknowledged.add(LogGroup.sampleRecord(number).text()));
                 if (number % 10 == 1) {

@@ -46,8 +46,9 @@ class LogBackupIT {
             log.removeVoter(lost);
             RatisConsensusLog replacement = three.startReplacement(lost, name);
             log.addVoter(replacement.self());
-            Awaitility.await().atMost(30, TimeUnit.SECONDS).untilAsserted(() -> assertThat(replacement.state())
-                    .isEqualTo(log.state()));
+            Awaitility.await()
+                    .atMost(30, TimeUnit.SECONDS)
+                    .untilAsserted(() -> assertThat(replacement.state()).isEqualTo(log.state()));
         }
     }
 

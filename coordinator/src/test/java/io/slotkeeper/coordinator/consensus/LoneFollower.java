@@ -71,7 +71,7 @@ final class LoneFollower implements AutoCloseable {
                 .setServerId(RaftPeerId.valueOf("c3"))
                 .setGroup(RaftGroup.valueOf(group, voters(3)))
                 .setStateMachine(new BaseStateMachine() {
-                    /** The log's own flush waits for this future. */
+                    // The log's own flush waits for this future.
                     @Override
                     public CompletableFuture<Void> flush(long index) {
                         return disk;

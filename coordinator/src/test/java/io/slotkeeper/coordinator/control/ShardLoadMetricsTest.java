@@ -32,8 +32,9 @@ class ShardLoadMetricsTest {
                         250_000L));
 
         ShardLoadMetrics metrics = new ShardLoadMetrics(registry);
-        metrics.observe(List.of(shard(1), shard(2)), agent -> Optional.of(load)
-                .filter(each -> each.agent().equals(agent)));
+        metrics.observe(
+                List.of(shard(1), shard(2)),
+                agent -> Optional.of(load).filter(each -> each.agent().equals(agent)));
 
         assertThat(registry.scrape().lines().filter(line -> !line.startsWith("#")))
                 .containsExactlyInAnyOrder(

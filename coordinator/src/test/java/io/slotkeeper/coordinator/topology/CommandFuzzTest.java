@@ -119,9 +119,9 @@ class CommandFuzzTest {
     @Test
     void damagedInputHasTheSameOutcomeHoweverItIsSplit() {
         Property.check(2000, input -> {
-            StringBuilder stream = new StringBuilder(
-                    encode(command(input.draw("name", NAMES), input.draw("arguments", lists(ARGUMENTS, 0, 3))))
-                            + "ping\r\n");
+            StringBuilder stream = new StringBuilder(encode(
+                            command(input.draw("name", NAMES), input.draw("arguments", lists(ARGUMENTS, 0, 3))))
+                    + "ping\r\n");
             for (int left = input.draw("changes", ints(1, 3)); left > 0; left--) {
                 int at = input.draw("position", ints(0, stream.length()));
                 String noise = new String(input.draw("noise", byteArrays(0, 2)), ISO_8859_1);

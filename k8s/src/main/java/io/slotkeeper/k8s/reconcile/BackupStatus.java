@@ -47,10 +47,11 @@ final class BackupStatus {
     Optional<Problem> problem() {
         List<JobDiagnosis> jobs =
                 newestFirst.stream().map(job -> new JobDiagnosis(job, pods)).toList();
-        return jobs.stream().findFirst().flatMap(BackupStatus::obstacle).or(() -> jobs.stream()
-                .filter(JobDiagnosis::hasEnded)
+        return jobs.stream()
                 .findFirst()
-                .flatMap(BackupStatus::failure));
+                .flatMap(BackupStatus::obstacle)
+                .or(() ->
+                        jobs.stream().filter(JobDiagnosis::hasEnded).findFirst().flatMap(BackupStatus::failure));
     }
 
     private static Optional<Problem> obstacle(JobDiagnosis backup) {

@@ -27,13 +27,12 @@ record ClusterEvent(boolean warning, String reason, String text) {
     private static Stream<ClusterEvent> of(Optional<Condition> before, Condition now) {
         boolean isTrue = isTrue(now);
         boolean wasTrue = before.filter(ClusterEvent::isTrue).isPresent();
-        boolean isNew =
-                switch (ConditionType.valueOf(now.getType())) {
-                    case Progressing, Bootstrapped -> false;
-                    case Ready -> isTrue != wasTrue;
-                    case Degraded, ScalingBlocked, UpdateBlocked, BackupFailed, PodsColocated ->
-                        isTrue && !(wasTrue && before.get().getReason().equals(now.getReason()));
-                };
+        boolean isNew = switch (ConditionType.valueOf(now.getType())) {
+            case Progressing, Bootstrapped -> false;
+            case Ready -> isTrue != wasTrue;
+            case Degraded, ScalingBlocked, UpdateBlocked, BackupFailed, PodsColocated ->
+                isTrue && !(wasTrue && before.get().getReason().equals(now.getReason()));
+        };
         boolean becameReady = now.getType().equals(ConditionType.Ready.name()) && isTrue;
         return isNew ? Stream.of(new ClusterEvent(!becameReady, now.getReason(), now.getMessage())) : Stream.empty();
     }

@@ -42,9 +42,12 @@ public final class GroupReconciler implements Reconciler<RedisGroup>, PrimaryRou
         Optional<PrimaryService> service = context.getSecondaryResourcesAsStream(Service.class)
                 .flatMap(each -> PrimaryService.of(each).stream())
                 .findFirst();
-        return clusters.reconcileThen(group, context, finished -> service.map(
-                        readWrite -> new GroupServices(finished, context.getClient(), disconnector).update(readWrite))
-                .orElse(false));
+        return clusters.reconcileThen(
+                group,
+                context,
+                finished -> service.map(readWrite ->
+                                new GroupServices(finished, context.getClient(), disconnector).update(readWrite))
+                        .orElse(false));
     }
 
     @Override

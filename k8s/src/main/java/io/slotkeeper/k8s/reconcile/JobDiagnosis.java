@@ -29,12 +29,15 @@ record JobDiagnosis(Job job, List<Pod> candidates) {
 
     /** Returns the last output of a Job that has failed. */
     Optional<String> failure() {
-        return condition("Failed").map(failed -> pods().flatMap(pod -> PodDiagnosis.mainContainer(pod).stream())
-                .flatMap(container -> Stream.ofNullable(container.getState().getTerminated()))
-                .flatMap(terminated -> Stream.ofNullable(terminated.getMessage()))
-                .flatMap(text -> text.lines().filter(line -> !line.isBlank()).reduce((first, last) -> last).stream())
-                .findFirst()
-                .orElseGet(() -> failed.getReason() + ", " + failed.getMessage()));
+        return condition("Failed")
+                .map(failed -> pods().flatMap(pod -> PodDiagnosis.mainContainer(pod).stream())
+                        .flatMap(container ->
+                                Stream.ofNullable(container.getState().getTerminated()))
+                        .flatMap(terminated -> Stream.ofNullable(terminated.getMessage()))
+                        .flatMap(text ->
+                                text.lines().filter(line -> !line.isBlank()).reduce((first, last) -> last).stream())
+                        .findFirst()
+                        .orElseGet(() -> failed.getReason() + ", " + failed.getMessage()));
     }
 
     /** Returns why the pod of a Job that has not ended cannot start. */

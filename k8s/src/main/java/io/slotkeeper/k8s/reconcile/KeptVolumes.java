@@ -115,12 +115,13 @@ record KeptVolumes(RedisResource cluster, List<PersistentVolumeClaim> coordinato
                     + " create the resource again with spec.storage" + discard);
         }
         Map<String, String> desired = Directives.desired(cluster.clusterSpec());
-        return directives().flatMap(applied -> FILE_DIRECTIVES.keySet().stream()
-                .filter(name -> !value(applied, name).equals(value(desired, name)))
-                .findFirst()
-                .map(name -> kept + " were written with '" + name + " " + value(applied, name)
-                        + "', and servers with another value would not load them: set that value in redis.config, and"
-                        + " change it once the cluster is ready" + discard));
+        return directives()
+                .flatMap(applied -> FILE_DIRECTIVES.keySet().stream()
+                        .filter(name -> !value(applied, name).equals(value(desired, name)))
+                        .findFirst()
+                        .map(name -> kept + " were written with '" + name + " " + value(applied, name)
+                                + "', and servers with another value would not load them: set that value in redis.config, and"
+                                + " change it once the cluster is ready" + discard));
     }
 
     private static String value(Map<String, String> directives, String name) {

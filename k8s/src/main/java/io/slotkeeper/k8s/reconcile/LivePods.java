@@ -61,7 +61,7 @@ final class LivePods {
                         podsOf(set, pods, true).stream()
                                 .map(pod -> new RedisStatefulSet.Pod(
                                         pod.name(), ordinal(pod.name()), pod.ready() && !pod.terminating()))
-                                .sorted(Comparator.comparing(RedisStatefulSet.Pod::ordinal))
+                                .sorted(Comparator.comparingInt(RedisStatefulSet.Pod::ordinal))
                                 .toList()))
                 .toList();
     }

@@ -58,10 +58,12 @@ record PodOverview(
         Optional<Pod> pod = pods.stream()
                 .filter(each -> each.getMetadata().getName().equals(name))
                 .findFirst();
-        return pod.map(this::isRestarting).orElseGet(() -> sets.stream()
-                .filter(set -> IntStream.range(0, set.getSpec().getReplicas())
-                        .anyMatch(ordinal -> name.equals(set.getMetadata().getName() + "-" + ordinal)))
-                .anyMatch(set -> podCreationFailure.apply(set).isEmpty()));
+        return pod.map(this::isRestarting)
+                .orElseGet(() -> sets.stream()
+                        .filter(set -> IntStream.range(0, set.getSpec().getReplicas())
+                                .anyMatch(
+                                        ordinal -> name.equals(set.getMetadata().getName() + "-" + ordinal)))
+                        .anyMatch(set -> podCreationFailure.apply(set).isEmpty()));
     }
 
     private boolean isRestarting(Pod pod) {

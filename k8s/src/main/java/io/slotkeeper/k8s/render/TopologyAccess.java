@@ -77,7 +77,7 @@ final class TopologyAccess {
         if (outsidePort) {
             ports.add(Ports.TOPOLOGY_OUTSIDE);
         }
-        ports.remove(spec.coordinators().bridgePort());
+        ports.remove(/* element */ spec.coordinators().bridgePort());
         return ports;
     }
 }

@@ -237,8 +237,9 @@ public final class RollPlanner {
 
     /** Returns whether the pod of a step will be recreated. It will not if the cluster has been scaled down since. */
     private static boolean isStillNeeded(UpdateStep step, List<ShardPods> sets) {
-        return sets.stream().anyMatch(set -> IntStream.range(0, set.replicas())
-                .anyMatch(ordinal -> step.pod().equals(set.name() + "-" + ordinal)));
+        return sets.stream()
+                .anyMatch(set -> IntStream.range(0, set.replicas())
+                        .anyMatch(ordinal -> step.pod().equals(set.name() + "-" + ordinal)));
     }
 
     /**

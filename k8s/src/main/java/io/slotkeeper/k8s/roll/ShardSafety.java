@@ -37,10 +37,12 @@ record ShardSafety(CoordinatorsView view) {
      * lack.
      */
     Optional<String> reasonToKeep(Pod pod) {
-        return view.node(pod.name()).flatMap(node -> keysInNoShard(node).or(() -> shardOf(node)
-                .filter(shard -> !view.hasHealthyPrimary(shard.id()))
-                .findFirst()
-                .map(shard -> onlyCopyMessage(shard, pod))));
+        return view.node(pod.name())
+                .flatMap(node -> keysInNoShard(node)
+                        .or(() -> shardOf(node)
+                                .filter(shard -> !view.hasHealthyPrimary(shard.id()))
+                                .findFirst()
+                                .map(shard -> onlyCopyMessage(shard, pod))));
     }
 
     private static String onlyCopyMessage(Shard shard, Pod pod) {

@@ -30,8 +30,9 @@ class RuntimeDirectivesIT {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> redisCli("PING")
-                    .equals("PONG"));
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(20))
+                    .until(() -> redisCli("PING").equals("PONG"));
             List<String> wrong = new ArrayList<>();
             int known = 0;
             for (String name : RuntimeDirectives.all()) {

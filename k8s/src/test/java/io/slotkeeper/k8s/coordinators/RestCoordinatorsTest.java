@@ -159,7 +159,8 @@ class RestCoordinatorsTest {
     void unreachableCoordinatorsHaveTheirOwnCode() {
         server.close();
         assertThatThrownBy(coordinators::view)
-                .isInstanceOfSatisfying(CoordinatorsException.class, e -> assertThat(e.code())
-                        .isEqualTo(CoordinatorsException.UNREACHABLE));
+                .isInstanceOfSatisfying(
+                        CoordinatorsException.class,
+                        e -> assertThat(e.code()).isEqualTo(CoordinatorsException.UNREACHABLE));
     }
 }

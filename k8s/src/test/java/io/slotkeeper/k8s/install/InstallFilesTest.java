@@ -182,8 +182,10 @@ class InstallFilesTest {
                 clusters.add(document);
             }
         }
-        assertThat(clusters).isNotEmpty().allSatisfy(resource -> assertThat(problems(Optional.empty(), resource))
-                .isEmpty());
+        assertThat(clusters)
+                .isNotEmpty()
+                .allSatisfy(resource ->
+                        assertThat(problems(Optional.empty(), resource)).isEmpty());
     }
 
     static List<String> sampleFiles() {
@@ -193,8 +195,9 @@ class InstallFilesTest {
     @ParameterizedTest
     @MethodSource("badSpecs")
     void theSchemaRefuses(String spec, String where) throws IOException {
-        assertThat(problems(Optional.empty(), cluster(spec))).singleElement().satisfies(problem -> assertThat(problem)
-                .startsWith(where + ": "));
+        assertThat(problems(Optional.empty(), cluster(spec)))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem).startsWith(where + ": "));
     }
 
     static Stream<org.junit.jupiter.params.provider.Arguments> badSpecs() {
@@ -267,9 +270,13 @@ class InstallFilesTest {
         ((ObjectNode) cluster.at(pointer.substring(0, slash))).set(pointer.substring(slash + 1), value);
         if (API.problems(Optional.empty(), cluster).isEmpty()) {
             RedisCluster read = Serialization.unmarshal(cluster.toString(), RedisCluster.class);
-            read.getSpec().redis().resources().getLimits().values().forEach(quantity -> assertThat(
-                            quantity.getNumericalAmount())
-                    .isNotNull());
+            read.getSpec()
+                    .redis()
+                    .resources()
+                    .getLimits()
+                    .values()
+                    .forEach(quantity ->
+                            assertThat(quantity.getNumericalAmount()).isNotNull());
         }
     }
 
@@ -319,8 +326,9 @@ class InstallFilesTest {
         if (where == null) {
             assertThat(problems).isEmpty();
         } else {
-            assertThat(problems).singleElement().satisfies(problem -> assertThat(problem)
-                    .startsWith(where + ": "));
+            assertThat(problems)
+                    .singleElement()
+                    .satisfies(problem -> assertThat(problem).startsWith(where + ": "));
         }
     }
 

@@ -121,13 +121,15 @@ public final class ApiServer implements AutoCloseable {
             @Override
             public <T extends HasMetadata> Stream<T> all(Class<T> type) {
                 return read
-                        .computeIfAbsent(type, any -> client.resources(type)
-                                .inNamespace(cluster.getMetadata().getNamespace())
-                                .withLabel(
-                                        ResourceNames.of(cluster).ownerLabel(),
-                                        cluster.getMetadata().getName())
-                                .list()
-                                .getItems())
+                        .computeIfAbsent(
+                                type,
+                                any -> client.resources(type)
+                                        .inNamespace(cluster.getMetadata().getNamespace())
+                                        .withLabel(
+                                                ResourceNames.of(cluster).ownerLabel(),
+                                                cluster.getMetadata().getName())
+                                        .list()
+                                        .getItems())
                         .stream()
                         .map(type::cast);
             }

@@ -43,9 +43,10 @@ final class CelRules {
             .build();
     private final CelRuntime runtime = CelRuntimeFactory.plannerRuntimeBuilder()
             .addFunctionBindings(
-                    CelFunctionBinding.from("quantity_text", String.class, text -> new Quantity(text)
-                            .getNumericalAmount()
-                            .doubleValue()),
+                    CelFunctionBinding.from(
+                            "quantity_text",
+                            String.class,
+                            text -> new Quantity(text).getNumericalAmount().doubleValue()),
                     CelFunctionBinding.from("quantity_compare", Double.class, Double.class, (one, other) ->
                             (long) one.compareTo(other)))
             .build();

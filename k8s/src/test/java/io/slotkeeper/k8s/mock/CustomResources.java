@@ -3,9 +3,10 @@ package io.slotkeeper.k8s.mock;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.slotkeeper.k8s.api.CrdManifest;
 import io.slotkeeper.k8s.api.RedisResource;
@@ -20,7 +21,7 @@ import java.util.Optional;
  */
 public final class CustomResources {
     private final JsonNode schema;
-    private final JsonSchema checks;
+    private final Schema checks;
     private final CelRules rules = new CelRules();
 
     /** Loads the CRD of a kind. */
@@ -30,7 +31,8 @@ public final class CustomResources {
         JsonNode closed = crd.deepCopy();
         closeObjects(closed.path("properties").path("spec"));
         closeObjects(closed.path("properties").path("status"));
-        checks = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(closed);
+        checks = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(closed.toString());
     }
 
     private static JsonNode json(Class<? extends RedisResource> kind) {
@@ -86,7 +88,9 @@ public final class CustomResources {
      */
     public List<String> problems(Optional<JsonNode> before, JsonNode resource) {
         List<String> problems = new ArrayList<>();
-        checks.validate(resource).forEach(message -> problems.add(message.getMessage()));
+        checks.validate(resource.toString(), InputFormat.JSON)
+                .forEach(error -> problems.add(
+                        "$" + error.getInstanceLocation().toString().replace('/', '.') + ": " + error.getMessage()));
         if (problems.isEmpty()) {
             rules.check("$", schema, before, resource, problems);
         }

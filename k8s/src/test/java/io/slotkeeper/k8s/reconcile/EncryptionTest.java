@@ -81,9 +81,10 @@ class EncryptionTest extends ReconcilerFixture {
     void onlyAnExplicitFieldKeepsAResourceUnencrypted() {
         applySpec("encryption: {enabled: false}");
         settle();
-        assertThat(redisPods()).allSatisfy(pod -> assertThat(
-                        pod.getSpec().getInitContainers().get(0).getEnv())
-                .anyMatch(variable -> variable.getName().equals("SLOTKEEPER_INSECURE")));
+        assertThat(redisPods())
+                .allSatisfy(pod -> assertThat(
+                                pod.getSpec().getInitContainers().get(0).getEnv())
+                        .anyMatch(variable -> variable.getName().equals("SLOTKEEPER_INSECURE")));
 
         applySpec("{}");
         settle();

@@ -72,9 +72,10 @@ class GroupReconcilerTest extends ReconcilerFixture {
 
         assertThat(degraded()).startsWith("AsExpected");
         assertThat(endpoints("demo-rw")).containsExactly(group().getStatus().primary());
-        assertThat(redisPods()).hasSize(3).allSatisfy(pod -> assertThat(
-                        pod.getSpec().getInitContainers())
-                .anyMatch(container -> container.getImage().equals(IMAGES.agent())));
+        assertThat(redisPods())
+                .hasSize(3)
+                .allSatisfy(pod -> assertThat(pod.getSpec().getInitContainers())
+                        .anyMatch(container -> container.getImage().equals(IMAGES.agent())));
         golden.assertKept();
     }
 
@@ -158,8 +159,9 @@ class GroupReconcilerTest extends ReconcilerFixture {
         settleGroup(2);
         LiveResources live = api.live(group());
         api.client().resource(group()).delete();
-        live.types().forEach(type -> live.all(type)
-                .forEach(each -> api.client().resource(each).delete()));
+        live.types()
+                .forEach(type -> live.all(type)
+                        .forEach(each -> api.client().resource(each).delete()));
 
         applyGroup("masterName: other");
         settleGroup(1);

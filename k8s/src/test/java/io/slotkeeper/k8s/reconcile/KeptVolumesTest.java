@@ -110,9 +110,10 @@ class KeptVolumesTest extends ReconcilerFixture {
         applySpec(spec);
         settle();
         LiveResources live = api.live(cluster());
-        live.types().stream().flatMap(live::all).toList().forEach(resource -> api.client()
-                .resource(resource)
-                .delete());
+        live.types().stream()
+                .flatMap(live::all)
+                .toList()
+                .forEach(resource -> api.client().resource(resource).delete());
         api.client().resource(cluster()).delete();
     }
 }

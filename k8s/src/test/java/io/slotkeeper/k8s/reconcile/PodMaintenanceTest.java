@@ -30,8 +30,9 @@ class PodMaintenanceTest extends ReconcilerFixture {
         Map<String, String> before = uids();
         reconcileOnce();
         assertThat(coordinators.drained()).isEmpty();
-        assertThat(redisPods()).allSatisfy(pod -> assertThat(pod.getMetadata().getAnnotations())
-                .containsEntry(ResourceNames.ZONE, "zone-b"));
+        assertThat(redisPods())
+                .allSatisfy(pod ->
+                        assertThat(pod.getMetadata().getAnnotations()).containsEntry(ResourceNames.ZONE, "zone-b"));
 
         coordinators.drained().addAll(before.keySet());
         reconcileOnce();

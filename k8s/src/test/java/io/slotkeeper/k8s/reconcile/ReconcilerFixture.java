@@ -167,9 +167,12 @@ abstract class ReconcilerFixture {
     Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();
         LiveResources live = api.live(cluster());
-        live.types().forEach(type -> live.all(type)
-                .forEach(resource -> versions.put(
-                        resource.getKind() + "/" + resource.getMetadata().getName(), text(resource))));
+        live.types()
+                .forEach(type -> live.all(type)
+                        .forEach(resource -> versions.put(
+                                resource.getKind() + "/"
+                                        + resource.getMetadata().getName(),
+                                text(resource))));
         return versions;
     }
 

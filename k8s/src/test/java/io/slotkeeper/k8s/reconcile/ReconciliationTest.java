@@ -41,9 +41,10 @@ class ReconciliationTest extends ReconcilerFixture {
     void podsAreAnnotatedWithTheZoneOfTheirKubernetesNode() {
         applySpec("{}");
         settle();
-        assertThat(redisPods()).hasSize(6).allSatisfy(pod -> assertThat(
-                        pod.getMetadata().getAnnotations())
-                .containsEntry(ResourceNames.ZONE, "zone-b"));
+        assertThat(redisPods())
+                .hasSize(6)
+                .allSatisfy(pod ->
+                        assertThat(pod.getMetadata().getAnnotations()).containsEntry(ResourceNames.ZONE, "zone-b"));
     }
 
     @Test

@@ -61,9 +61,10 @@ class RollingUpdateTest extends ReconcilerFixture {
 
         assertThat(status("Progressing")).isEqualTo("False AsExpected");
         assertThat(status("Degraded")).startsWith("False");
-        assertThat(redisPods()).hasSize(6).allSatisfy(pod -> assertThat(
-                        pod.getSpec().getInitContainers())
-                .anyMatch(container -> container.getImage().equals(IMAGES.agent())));
+        assertThat(redisPods())
+                .hasSize(6)
+                .allSatisfy(pod -> assertThat(pod.getSpec().getInitContainers())
+                        .anyMatch(container -> container.getImage().equals(IMAGES.agent())));
         golden.assertKept();
     }
 

@@ -17,8 +17,9 @@ class ServiceMonitorTest extends ReconcilerFixture {
         settle();
         assertThat(status("Degraded")).isEqualTo("True TypeNotInstalled");
         assertThat(status("Ready")).isEqualTo("True AllShardsServe");
-        assertThat(redisPods()).allSatisfy(pod -> assertThat(pod.getMetadata().getAnnotations())
-                .containsKey(ResourceNames.ZONE));
+        assertThat(redisPods())
+                .allSatisfy(
+                        pod -> assertThat(pod.getMetadata().getAnnotations()).containsKey(ResourceNames.ZONE));
     }
 
     @Test
@@ -56,9 +57,10 @@ class ServiceMonitorTest extends ReconcilerFixture {
                 .allMatch(call -> call.verb().equals("list") || call.verb().equals("get"));
         applySpec("monitoring: {serviceMonitor: true, serviceMonitorLabels: {release: prometheus}}");
         reconcileOnce();
-        assertThat(serviceMonitors()).singleElement().satisfies(monitor -> assertThat(
-                        monitor.getMetadata().getLabels())
-                .containsEntry("release", "prometheus"));
+        assertThat(serviceMonitors())
+                .singleElement()
+                .satisfies(monitor ->
+                        assertThat(monitor.getMetadata().getLabels()).containsEntry("release", "prometheus"));
     }
 
     @Test

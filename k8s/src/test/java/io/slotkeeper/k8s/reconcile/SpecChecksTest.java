@@ -26,9 +26,10 @@ class SpecChecksTest {
                 "Maxclients: 100                       | lower case"
             })
     void unsafeDirectivesAreRefusedWithTheReason(String line, String reason) {
-        assertThat(problem(line)).hasValueSatisfying(text -> assertThat(text)
-                .startsWith("redis.config: '" + line.substring(0, line.indexOf(':')) + "'")
-                .contains(reason));
+        assertThat(problem(line))
+                .hasValueSatisfying(text -> assertThat(text)
+                        .startsWith("redis.config: '" + line.substring(0, line.indexOf(':')) + "'")
+                        .contains(reason));
     }
 
     @ParameterizedTest

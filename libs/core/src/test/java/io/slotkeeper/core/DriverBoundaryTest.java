@@ -72,10 +72,12 @@ class DriverBoundaryTest {
         JavaClasses core = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .importPackages("io.slotkeeper.core");
-        assertThat(DRIVER_COMMANDS).allMatch(pattern -> core.stream()
-                .anyMatch(type -> type.getName().matches(".*\\." + pattern)));
-        assertThat(CLUSTER_STATE).allMatch(name -> core.stream()
-                .flatMap(type -> type.getMethods().stream())
-                .anyMatch(method -> method.getName().equals(name)));
+        assertThat(DRIVER_COMMANDS)
+                .allMatch(
+                        pattern -> core.stream().anyMatch(type -> type.getName().matches(".*\\." + pattern)));
+        assertThat(CLUSTER_STATE)
+                .allMatch(name -> core.stream()
+                        .flatMap(type -> type.getMethods().stream())
+                        .anyMatch(method -> method.getName().equals(name)));
     }
 }

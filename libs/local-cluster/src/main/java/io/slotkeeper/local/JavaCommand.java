@@ -10,24 +10,11 @@ import java.util.List;
  * options that do not suit its platform.
  */
 public final class JavaCommand {
-    private static final int NATIVE_ACCESS_SINCE = 22;
-    private static final int UNSAFE_WARNING_SINCE = 23;
-
     private JavaCommand() {}
 
-    /**
-     * Returns the options that suppress this Java version's warnings about the servers' libraries, as the launcher
-     * does. Older versions reject these options.
-     */
+    /** Returns the options that suppress the JVM's warnings about the servers' libraries, as the launcher does. */
     public static List<String> withoutWarnings() {
-        List<String> options = new ArrayList<>();
-        if (Runtime.version().feature() >= NATIVE_ACCESS_SINCE) {
-            options.add("--enable-native-access=ALL-UNNAMED");
-        }
-        if (Runtime.version().feature() >= UNSAFE_WARNING_SINCE) {
-            options.add("--sun-misc-unsafe-memory-access=allow");
-        }
-        return options;
+        return List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
     }
 
     /**

@@ -19,16 +19,15 @@ public final class ValuePreview {
      * @param type the reply to {@code TYPE}
      */
     public static List<byte[]> command(String type, byte[] key) {
-        String[] words =
-                switch (type) {
-                    case "string" -> new String[] {"GETRANGE", "0", Integer.toString(MAX_PART_BYTES - 1)};
-                    case "list" -> new String[] {"LRANGE", "-10", "-1"};
-                    case "set" -> new String[] {"SRANDMEMBER", "10"};
-                    case "hash" -> new String[] {"HRANDFIELD", "5", "WITHVALUES"};
-                    case "zset" -> new String[] {"ZRANGE", "-5", "-1", "WITHSCORES"};
-                    case "stream" -> new String[] {"XREVRANGE", "+", "-", "COUNT", "2"};
-                    default -> new String[] {"TYPE"};
-                };
+        String[] words = switch (type) {
+            case "string" -> new String[] {"GETRANGE", "0", Integer.toString(MAX_PART_BYTES - 1)};
+            case "list" -> new String[] {"LRANGE", "-10", "-1"};
+            case "set" -> new String[] {"SRANDMEMBER", "10"};
+            case "hash" -> new String[] {"HRANDFIELD", "5", "WITHVALUES"};
+            case "zset" -> new String[] {"ZRANGE", "-5", "-1", "WITHSCORES"};
+            case "stream" -> new String[] {"XREVRANGE", "+", "-", "COUNT", "2"};
+            default -> new String[] {"TYPE"};
+        };
         List<byte[]> command =
                 new ArrayList<>(Stream.of(words).map(RespWriter::bytes).toList());
         command.add(1, key);

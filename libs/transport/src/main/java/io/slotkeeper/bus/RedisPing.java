@@ -58,7 +58,7 @@ public final class RedisPing {
 
     /**
      * Returns what responds at the address of a server without cluster mode. Such a server has no ID, so the best result
-     * is {@link Presence#SOMEBODY}. The future fails if nothing responds in time.
+     * is {@link Presence#UNIDENTIFIED}. The future fails if nothing responds in time.
      */
     public Future<Presence> probeStandalone(String host, int port) {
         return probeWith(host, port, RedisPing::standaloneResult);

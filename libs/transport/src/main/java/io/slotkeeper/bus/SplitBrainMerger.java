@@ -51,9 +51,11 @@ final class SplitBrainMerger {
     static SplitBrainMerger start(ConnectionManager connections, HazelcastInstance member) {
         SplitBrainMerger merger = new SplitBrainMerger(connections, member);
         connections.vertx().runOnContext(v -> {
-            connections.transport().subscribe(AddressNames.MEMBERSHIP_SUMMARY, message -> MembershipSummary.decode(
-                            message)
-                    .ifPresent(merger::onSummary));
+            connections
+                    .transport()
+                    .subscribe(
+                            AddressNames.MEMBERSHIP_SUMMARY,
+                            message -> MembershipSummary.decode(message).ifPresent(merger::onSummary));
             merger.broadcastTimer = Optional.of(
                     PeriodicTimer.startAligned(connections.vertx(), BROADCAST_INTERVAL_MILLIS, merger::broadcast));
         });

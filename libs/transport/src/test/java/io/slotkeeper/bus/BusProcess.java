@@ -54,9 +54,11 @@ public final class BusProcess {
                 AddressNames.HEARTBEATS,
                 message -> printOnce("RECEIVED " + new String(message, StandardCharsets.UTF_8)));
         for (String agent : List.of("a1", "a2")) {
-            vertx.setPeriodic(PERIOD_MILLIS, id -> transport
-                    .request(AddressNames.agent(agent, "i"), new byte[] {1}, 500)
-                    .onSuccess(reply -> printOnce("ANSWERED " + agent)));
+            vertx.setPeriodic(
+                    PERIOD_MILLIS,
+                    id -> transport
+                            .request(AddressNames.agent(agent, "i"), new byte[] {1}, 500)
+                            .onSuccess(reply -> printOnce("ANSWERED " + agent)));
         }
     }
 

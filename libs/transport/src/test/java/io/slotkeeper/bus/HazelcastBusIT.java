@@ -79,9 +79,10 @@ class HazelcastBusIT {
             List<RunnableScheduledFuture<?>> tasks =
                     scheduler.submit(() -> periodicTasks(scheduler)).get();
             HazelcastInternals.cancelIdleTasks(member);
-            Awaitility.await().untilAsserted(() -> assertThat(tasks)
-                    .filteredOn(RunnableScheduledFuture::isCancelled)
-                    .hasSize(1));
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(tasks)
+                            .filteredOn(RunnableScheduledFuture::isCancelled)
+                            .hasSize(1));
             ScheduledThreadPoolExecutor metrics =
                     HazelcastInternals.metricsScheduler(member).orElseThrow();
             Awaitility.await().untilAsserted(() -> {
@@ -190,9 +191,10 @@ class HazelcastBusIT {
     }
 
     private static void awaitMembers(ClusterBus bus, String... names) {
-        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(bus.members())
-                .extracting(BusMember::name)
-                .containsExactlyInAnyOrder(names));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .untilAsserted(() ->
+                        assertThat(bus.members()).extracting(BusMember::name).containsExactlyInAnyOrder(names));
     }
 
     /** As in Kubernetes, the seeds are host names that resolve to an address other than the member's own. */

@@ -32,8 +32,10 @@ public final class Main {
         Results results = new Results(given.get("results").map(Path::of));
         Options options = given.has("seed")
                 ? given
-                : given.with("seed", results.seed().orElseGet(() -> ThreadLocalRandom.current()
-                        .nextLong(1_000_000_000)));
+                : given.with(
+                        "seed",
+                        results.seed()
+                                .orElseGet(() -> ThreadLocalRandom.current().nextLong(1_000_000_000)));
         if (options.has("help")) {
             out.print(Options.USAGE);
             return true;

@@ -78,8 +78,9 @@ final class Quickstart implements AutoCloseable {
 
     /** Waits until the shard's primary has an online replica. */
     void awaitReplica(String shardId) {
-        await("a replica of " + shardId).atMost(Program.TIMEOUT).until(() -> info(primaryPort(shardId), "slave0")
-                .contains("state=online"));
+        await("a replica of " + shardId)
+                .atMost(Program.TIMEOUT)
+                .until(() -> info(primaryPort(shardId), "slave0").contains("state=online"));
     }
 
     void killPrimary(String shardId) throws IOException {

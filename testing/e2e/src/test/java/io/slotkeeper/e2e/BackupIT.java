@@ -60,8 +60,9 @@ class BackupIT extends KubernetesTest {
 
         cluster.apply(common + ", " + backup + "'* * * * *'}");
         cluster.awaitSettled();
-        cluster.await("the empty cluster is backed up", () -> cluster.api("/v1/history")
-                .contains("BACKUP_SUSPECT"));
+        cluster.await(
+                "the empty cluster is backed up",
+                () -> cluster.api("/v1/history").contains("BACKUP_SUSPECT"));
         cluster.patch(backup + "'15 2 1 1 *'}");
 
         String refusal = restore(location);

@@ -21,8 +21,9 @@ class BootstrapIT extends KubernetesTest {
         Cluster group = applySample("bootstrap", "jobs", OVERRIDES);
         group.awaitCondition("Ready", "False Bootstrapping");
         onOldServer("set during 2");
-        group.await("the import follows the source", () -> group.redisCli(group.primary(), "get during")
-                .equals("2"));
+        group.await(
+                "the import follows the source",
+                () -> group.redisCli(group.primary(), "get during").equals("2"));
         assertThat(group.condition("Ready")).startsWith("False Bootstrapping");
         assertThat(namespace.list("cronjobs")).isEmpty();
 

@@ -99,8 +99,10 @@ record Cluster(Namespace namespace, String name, boolean standalone) {
 
     /** Waits until all the given pods have been replaced, and the cluster has settled. */
     void awaitReplaced(Collection<String> uids) {
-        await("the pods are replaced", () -> Stream.of("redis", "coordinator")
-                .allMatch(component -> Collections.disjoint(uids(component), uids)));
+        await(
+                "the pods are replaced",
+                () -> Stream.of("redis", "coordinator")
+                        .allMatch(component -> Collections.disjoint(uids(component), uids)));
         awaitSettled();
     }
 

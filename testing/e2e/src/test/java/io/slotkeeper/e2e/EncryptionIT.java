@@ -31,8 +31,10 @@ class EncryptionIT extends KubernetesTest {
             group.awaitReplaced(before);
         });
 
-        group.pods("redis").keySet().forEach(pod -> assertThat(namespace.metrics(pod, 8081))
-                .contains("slotkeeper_certificate_left_seconds"));
+        group.pods("redis")
+                .keySet()
+                .forEach(pod ->
+                        assertThat(namespace.metrics(pod, 8081)).contains("slotkeeper_certificate_left_seconds"));
         assertThat(namespace.kubectl("exec demo-group-coordinator-0 -- slotkeeper status -o json"))
                 .contains("https://");
         client.losesNothingDuring("pod deletion", () -> {

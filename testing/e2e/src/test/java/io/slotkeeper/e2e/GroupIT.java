@@ -115,8 +115,9 @@ class GroupIT extends KubernetesTest {
                 () -> endpoints("demo-rw").equals(Set.of(primary))
                         && endpoints("demo-ro").equals(others));
         // Kube-proxy applies the endpoints a moment later.
-        group.await("the read-only Service refuses writes", () -> shell(primary, "redis-cli -h demo-ro set a 1 || true")
-                .startsWith("READONLY"));
+        group.await(
+                "the read-only Service refuses writes",
+                () -> shell(primary, "redis-cli -h demo-ro set a 1 || true").startsWith("READONLY"));
         assertThat(shell(primary, "redis-cli -h demo-sentinel -p 26379 sentinel get-master-addr-by-name mymaster")
                         .lines())
                 .containsExactly(pods.get(primary).at("/status/podIP").asText(), "6379");

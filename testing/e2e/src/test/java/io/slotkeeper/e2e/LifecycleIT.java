@@ -122,11 +122,12 @@ class LifecycleIT extends KubernetesTest {
                 Commands.run(Environment.power() + " on " + node);
             }
         }
-        cluster.await("all pods run again", () -> Commands.elements(
-                        Commands.json(cluster.api("/v1/status")).path("nodes"))
-                .filter(each -> each.hasNonNull("shard"))
-                .allMatch(each -> each.path("agentAlive").asBoolean()
-                        && each.path("process").asText().equals("up")));
+        cluster.await(
+                "all pods run again",
+                () -> Commands.elements(Commands.json(cluster.api("/v1/status")).path("nodes"))
+                        .filter(each -> each.hasNonNull("shard"))
+                        .allMatch(each -> each.path("agentAlive").asBoolean()
+                                && each.path("process").asText().equals("up")));
         cluster.awaitSettled();
     }
 

@@ -24,10 +24,12 @@ class PowerCutIT extends KubernetesTest {
         Commands.run(power + " on " + nodes);
 
         for (Cluster each : List.of(cluster, cache)) {
-            each.await("the servers have restarted", () -> each.pods("redis").values().stream()
-                    .map(pod -> pod.at("/status/containerStatuses/0"))
-                    .allMatch(redis -> redis.path("restartCount").asInt() > 0
-                            && redis.path("ready").asBoolean()));
+            each.await(
+                    "the servers have restarted",
+                    () -> each.pods("redis").values().stream()
+                            .map(pod -> pod.at("/status/containerStatuses/0"))
+                            .allMatch(redis -> redis.path("restartCount").asInt() > 0
+                                    && redis.path("ready").asBoolean()));
             each.await(
                     "the operator has seen the new leader",
                     () -> each.condition("Ready").startsWith("True")

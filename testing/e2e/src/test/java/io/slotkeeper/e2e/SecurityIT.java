@@ -51,8 +51,10 @@ class SecurityIT extends KubernetesTest {
 
         Set<String> pods = cluster.uids("redis");
         certificates(second, bothAuthorities);
-        cluster.await("the servers present the new certificate", () -> cluster.pods("redis").keySet().stream()
-                .allMatch(pod -> ping(pod, SECOND, second).contains("PONG")));
+        cluster.await(
+                "the servers present the new certificate",
+                () -> cluster.pods("redis").keySet().stream()
+                        .allMatch(pod -> ping(pod, SECOND, second).contains("PONG")));
         client.login(SECOND, Files.readString(second.authority()));
         client.verify(History.of(List.of(withFirst, client.write())));
         assertThat(cluster.uids("redis")).isEqualTo(pods);

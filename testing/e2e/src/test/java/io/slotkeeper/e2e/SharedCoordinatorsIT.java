@@ -35,8 +35,9 @@ class SharedCoordinatorsIT extends KubernetesTest {
                         .asText());
 
         jobs.patch("redis: {config: {maxclients: 777}}");
-        jobs.await("the setting is applied", () -> jobs.redisCli("jobs-group-1", "config get maxclients")
-                .endsWith("777"));
+        jobs.await(
+                "the setting is applied",
+                () -> jobs.redisCli("jobs-group-1", "config get maxclients").endsWith("777"));
         assertThat(sessions.redisCli("sessions-group-1", "config get maxclients"))
                 .doesNotEndWith("777");
         assertThat(

@@ -22,12 +22,11 @@ public final class Source {
 
     /** Implements the schedule that {@link Property} describes. Attempts count from 0. */
     static Source forAttempt(int attempt, SplittableRandom random) {
-        Mode mode =
-                switch (attempt) {
-                    case 0 -> Mode.MINIMUM;
-                    case 1 -> Mode.MAXIMUM;
-                    default -> attempt % 10 == 2 ? Mode.EDGES : Mode.RANDOM;
-                };
+        Mode mode = switch (attempt) {
+            case 0 -> Mode.MINIMUM;
+            case 1 -> Mode.MAXIMUM;
+            default -> attempt % 10 == 2 ? Mode.EDGES : Mode.RANDOM;
+        };
         return new Source(mode, random);
     }
 

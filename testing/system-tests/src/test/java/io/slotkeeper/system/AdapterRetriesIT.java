@@ -77,8 +77,10 @@ class AdapterRetriesIT extends SingleShardAdapterFixture {
         Future<String> answers = text(redis(RetryPolicy.DEFAULT.withRetryTimeout(TIMEOUT))
                 .batch(List.of(cmd(Command.EXISTS, "count"), cmd(Command.INCR, "count"))));
         try (Jedis node = new Jedis(primary.address())) {
-            Await.until(TIMEOUT, () -> "a NOREPLICAS error", () -> node.info("errorstats")
-                    .contains("NOREPLICAS"));
+            Await.until(
+                    TIMEOUT,
+                    () -> "a NOREPLICAS error",
+                    () -> node.info("errorstats").contains("NOREPLICAS"));
         }
 
         setFenced(false);

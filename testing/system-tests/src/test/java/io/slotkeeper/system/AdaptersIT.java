@@ -83,8 +83,10 @@ class AdaptersIT extends SingleShardAdapterFixture {
             assertThat(staying.isClosed()).isFalse();
 
             coordinator.skipTo(nodeJson(primary), nodeJson(replica));
-            Await.until(TIMEOUT, () -> "the replica's return", () -> redis.getClusterNodes()
-                    .containsKey(address));
+            Await.until(
+                    TIMEOUT,
+                    () -> "the replica's return",
+                    () -> redis.getClusterNodes().containsKey(address));
             try (Connection again = redis.getClusterNodes().get(address).getResource()) {
                 assertThat(again.ping()).isTrue();
             }
@@ -199,8 +201,10 @@ class AdaptersIT extends SingleShardAdapterFixture {
             assertThat(read.get()).allSatisfy(answer -> assertThat(answer).succeedsWithin(TIMEOUT));
 
             List<Future<?>> answers = new ArrayList<>();
-            replaceFrozenPrimary(() -> answers.addAll(read.get()), () -> assertThat(answers)
-                    .allSatisfy(answer -> assertThat(answer).succeedsWithin(TIMEOUT)));
+            replaceFrozenPrimary(
+                    () -> answers.addAll(read.get()),
+                    () -> assertThat(answers)
+                            .allSatisfy(answer -> assertThat(answer).succeedsWithin(TIMEOUT)));
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().join();
         }

@@ -46,11 +46,15 @@ class AdoptIT implements PrintLogs.Source {
         try (SystemCluster beside = SystemCluster.attachTo(running.group(), options)) {
             cluster = beside;
             awaitPhase(cluster, "waiting");
-            Await.asserted(SystemCluster.SOON, () -> assertThat(
-                            cluster.rest().get("/v1/status").path("nodes").findValuesAsText("role"))
-                    .as("roles of registered nodes that belong to no shard")
-                    .hasSize(6)
-                    .containsOnly("spare"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(cluster.rest()
+                                    .get("/v1/status")
+                                    .path("nodes")
+                                    .findValuesAsText("role"))
+                            .as("roles of registered nodes that belong to no shard")
+                            .hasSize(6)
+                            .containsOnly("spare"));
             runOnAllNodes(cluster, "CONFIG", "SET", "slowlog-max-len", "64");
             runOnAllNodes(cluster, "ACL", "SETUSER", "app", "on", ">secret", "~app:*", "+@read");
             Map<String, String> before = settings(cluster);
@@ -98,8 +102,11 @@ class AdoptIT implements PrintLogs.Source {
      * a second; the refusal changes nothing.
      */
     private static CommandResult runWhenAllAgentsReport(SystemCluster cluster, String... words) {
-        return Await.value(SystemCluster.SOON, () -> "heartbeats from all agents", () -> Optional.of(cluster.cli(words))
-                .filter(result -> !result.err().contains("has stopped sending heartbeats")));
+        return Await.value(
+                SystemCluster.SOON,
+                () -> "heartbeats from all agents",
+                () -> Optional.of(cluster.cli(words))
+                        .filter(result -> !result.err().contains("has stopped sending heartbeats")));
     }
 
     private static void runOnAllNodes(SystemCluster cluster, String... command) {
@@ -139,9 +146,10 @@ class AdoptIT implements PrintLogs.Source {
 
     private static void awaitPhase(SystemCluster cluster, String phase) {
         cluster.awaitCoordinator();
-        Await.asserted(SystemCluster.SOON, () -> assertThat(
-                        cluster.rest().get("/v1/status").path("phase").asText())
-                .isEqualTo(phase));
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.rest().get("/v1/status").path("phase").asText())
+                        .isEqualTo(phase));
     }
 
     private static void assertSucceeded(CommandResult result, String output) {

@@ -80,8 +80,9 @@ class AgentLossIT {
     }
 
     private static void awaitFinding(SystemCluster cluster, String shard) {
-        Await.asserted(SystemCluster.SOON, () -> assertThat(
-                        cluster.shard(shard).path("findings").findValuesAsText("code"))
-                .contains("AGENT_LOST"));
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.shard(shard).path("findings").findValuesAsText("code"))
+                        .contains("AGENT_LOST"));
     }
 }

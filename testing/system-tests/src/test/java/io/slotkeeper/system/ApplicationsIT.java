@@ -197,8 +197,10 @@ class ApplicationsIT {
         try {
             cluster.coordinators().startMissing();
             cluster.awaitCoordinator();
-            Await.until(SystemCluster.SOON, () -> "a failover", () -> !cluster.primary("s1")
-                    .equals(primary));
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "a failover",
+                    () -> !cluster.primary("s1").equals(primary));
             applications.awaitReplies();
         } finally {
             cluster.server(primary).kill9();
@@ -252,12 +254,14 @@ class ApplicationsIT {
             Future<String> first = readers.beginWithLettuce(key);
             Future<String> second = readers.beginWithLettuce(key);
             cluster.server(replica).kill9();
-            assertThat(List.of(first, second)).allSatisfy(read -> assertThat(read)
-                    .succeedsWithin(MAX_OUTAGE.multipliedBy(4))
-                    .isEqualTo("1"));
-            readers.reads().forEach((client, read) -> assertThat(read.apply(key))
-                    .as("%s without the replica", client)
-                    .isEqualTo("1"));
+            assertThat(List.of(first, second))
+                    .allSatisfy(read -> assertThat(read)
+                            .succeedsWithin(MAX_OUTAGE.multipliedBy(4))
+                            .isEqualTo("1"));
+            readers.reads()
+                    .forEach((client, read) -> assertThat(read.apply(key))
+                            .as("%s without the replica", client)
+                            .isEqualTo("1"));
         }
     }
 

@@ -78,8 +78,10 @@ class BackupIT {
                 assertThat(restored.code()).as(restored.toString()).isZero();
                 assertThat(other.cli("settings", "list").out()).contains("slowlog-max-len 77");
                 assertThat(data.differencesAt(other.addresses(), other.login())).isEmpty();
-                atPrimariesWithFunctions(other, probe -> assertThat(probe.command("FCALL", "answer", "0"))
-                        .isEqualTo(42L));
+                atPrimariesWithFunctions(
+                        other,
+                        probe -> assertThat(probe.command("FCALL", "answer", "0"))
+                                .isEqualTo(42L));
                 restoreSelectedKeys(other, backup, data, bigSlot);
             }
         } finally {
@@ -231,8 +233,10 @@ class BackupIT {
             }
             other.command("DEL", keyOf(cluster, "s2"));
             stray.command("CLUSTER", "REPLICATE", cluster.nodeId(cluster.primary("s2")));
-            Await.asserted(SystemCluster.SOON, () -> assertThat(stray.role().offset())
-                    .isGreaterThan(own.role().offset() + 50_000));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(stray.role().offset())
+                            .isGreaterThan(own.role().offset() + 50_000));
 
             assertThat(cluster.cli("backup", "--to=" + backup).code()).isZero();
 

@@ -70,8 +70,9 @@ class BadInputIT implements PrintLogs.Source {
         try (RedisProbe probe = new RedisProbe(redis.get(1).address())) {
             // A node rejects keys until it owns their slot, and keeps the keys when it drops the slot.
             probe.command("CLUSTER", "ADDSLOTS", "12182");
-            Await.asserted(SystemCluster.SOON, () -> assertThat(probe.command("SET", "foo", "bar"))
-                    .isEqualTo("OK"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(probe.command("SET", "foo", "bar")).isEqualTo("OK"));
             probe.command("CLUSTER", "DELSLOTS", "12182");
         }
         int locked = redis(options -> options.withPassword("not-for-you"));
@@ -96,12 +97,14 @@ class BadInputIT implements PrintLogs.Source {
         assertProblem("full", full, "DATA_WITHOUT_SLOTS", "FLUSHALL");
         assertProblem("locked", locked, "WRONG_PASSWORD", "--redis-password-file");
         // The leader expects a cluster only while the heartbeats of a cluster node's agent are on time.
-        Await.asserted(SystemCluster.SOON, () -> assertThat(cluster.rest()
-                        .exchange("/health/ready")
-                        .body()
-                        .path("detail")
-                        .asText())
-                .contains("0 of 2 nodes"));
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.rest()
+                                .exchange("/health/ready")
+                                .body()
+                                .path("detail")
+                                .asText())
+                        .contains("0 of 2 nodes"));
     }
 
     @Test
@@ -145,12 +148,17 @@ class BadInputIT implements PrintLogs.Source {
     void anExtraNodeBecomesASpare() {
         agent("good2", redis(UnaryOperator.identity()));
         Await.asserted(
-                START, () -> assertThat(cluster.rest().exchange("/health/ready").status())
+                START,
+                () -> assertThat(cluster.rest().exchange("/health/ready").status())
                         .isEqualTo(200));
         agent("good3", redis(UnaryOperator.identity()));
-        Await.asserted(START, () -> assertThat(
-                        cluster.rest().get("/v1/nodes/good3").path("role").asText())
-                .isEqualTo("spare"));
+        Await.asserted(
+                START,
+                () -> assertThat(cluster.rest()
+                                .get("/v1/nodes/good3")
+                                .path("role")
+                                .asText())
+                        .isEqualTo("spare"));
         assertThat(cluster.shard("s1").path("replicas").size()).isEqualTo(1);
     }
 
@@ -185,12 +193,14 @@ class BadInputIT implements PrintLogs.Source {
             assertThat(node.path("role").asText()).isEqualTo("unusable");
             assertThat(node.path("problemText").asText()).contains(remedy);
         });
-        Await.asserted(SystemCluster.SOON, () -> assertThat(cluster.history(0)).anySatisfy(entry -> {
-            assertThat(entry.path("code").asText()).isEqualTo("NODE_" + problem);
-            assertThat(entry.path("text").asText())
-                    .contains("127.0.0.1:" + port)
-                    .contains(remedy);
-        }));
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.history(0)).anySatisfy(entry -> {
+                    assertThat(entry.path("code").asText()).isEqualTo("NODE_" + problem);
+                    assertThat(entry.path("text").asText())
+                            .contains("127.0.0.1:" + port)
+                            .contains(remedy);
+                }));
         Await.asserted(
                 SystemCluster.SOON,
                 () -> assertThat(cluster.coordinator().output()).contains("127.0.0.1:" + port + " of agent " + agent));

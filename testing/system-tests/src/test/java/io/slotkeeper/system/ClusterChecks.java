@@ -73,7 +73,9 @@ final class ClusterChecks {
     private static long agreedVersion(SystemCluster cluster) {
         long version = version(cluster, cluster.leader());
         Await.until(
-                SystemCluster.SOON, () -> "version " + version + " everywhere", () -> cluster.coordinatorIds().stream()
+                SystemCluster.SOON,
+                () -> "version " + version + " everywhere",
+                () -> cluster.coordinatorIds().stream()
                         .filter(id -> cluster.coordinator(id).isAlive())
                         .allMatch(id -> version(cluster, id) >= version));
         return version;

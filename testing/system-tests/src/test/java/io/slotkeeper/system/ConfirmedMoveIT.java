@@ -50,21 +50,27 @@ class ConfirmedMoveIT implements PrintLogs.Source {
             cluster.replicas(pair.to())
                     .forEach(replica -> cluster.server(replica).sigstop());
 
-            Await.asserted(SystemCluster.SOON, () -> assertThat(waitingFor(id))
-                    .contains("no replica of shard " + pair.to() + " is in sync"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(waitingFor(id)).contains("no replica of shard " + pair.to() + " is in sync"));
             // Batches run in any order, and a small one may have moved before the replicas stopped.
             List<Integer> kept = movingSlotsOf(pair.from());
             assertThat(kept).isNotEmpty();
-            Await.throughout(Duration.ofSeconds(1), () -> assertThat(movingSlotsOf(pair.from()))
-                    .isEqualTo(kept));
+            Await.throughout(
+                    Duration.ofSeconds(1),
+                    () -> assertThat(movingSlotsOf(pair.from())).isEqualTo(kept));
 
             cluster.replicas(pair.to())
                     .forEach(replica -> cluster.server(replica).sigcont());
-            Await.until(SystemCluster.SOON, () -> waitingFor(id), () -> movingSlotsOf(pair.from())
-                    .isEmpty());
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> waitingFor(id),
+                    () -> movingSlotsOf(pair.from()).isEmpty());
             cluster.server(primary).kill9();
-            Await.until(SystemCluster.SOON, () -> "the failover", () -> !cluster.primary(pair.to())
-                    .equals(primary));
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "the failover",
+                    () -> !cluster.primary(pair.to()).equals(primary));
             cluster.heal();
             MigrationIT.awaitDone(cluster, id);
 
@@ -85,8 +91,9 @@ class ConfirmedMoveIT implements PrintLogs.Source {
     }
 
     private void awaitInSync(String shard, int members) {
-        Await.asserted(SystemCluster.SOON, () -> assertThat(cluster.shard(shard).path("inSync"))
-                .hasSize(members));
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.shard(shard).path("inSync")).hasSize(members));
     }
 
     private List<Integer> movingSlotsOf(String shard) {

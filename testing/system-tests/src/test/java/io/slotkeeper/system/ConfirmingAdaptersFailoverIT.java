@@ -57,10 +57,13 @@ class ConfirmingAdaptersFailoverIT {
     static SlotMapSubscription subscribe(SystemCluster cluster, String shard, int acks) {
         SlotMapSubscription slots =
                 SlotMapSubscription.to(Coordinators.at(cluster.rest().base()));
-        Await.until(SOON, () -> acks + " acks in " + slots.map(), () -> slots.map()
-                .shard(shard)
-                .filter(found -> found.acks().orElse(0) == acks)
-                .isPresent());
+        Await.until(
+                SOON,
+                () -> acks + " acks in " + slots.map(),
+                () -> slots.map()
+                        .shard(shard)
+                        .filter(found -> found.acks().orElse(0) == acks)
+                        .isPresent());
         return slots;
     }
 }

@@ -270,19 +270,26 @@ class ConfirmingGroupAdaptersIT {
     }
 
     private void awaitReplicaInSync() {
-        Await.until(SOON, () -> "a replica in sync in " + slots.map(), () -> slots.map()
-                .shard(GROUP)
-                .filter(group -> !group.inSync().isEmpty())
-                .isPresent());
+        Await.until(
+                SOON,
+                () -> "a replica in sync in " + slots.map(),
+                () -> slots.map()
+                        .shard(GROUP)
+                        .filter(group -> !group.inSync().isEmpty())
+                        .isPresent());
     }
 
     /** Waits for a client of the test's database whose latest command has this name, and returns its ID. */
     private String awaitCommand(String command) {
-        return Await.value(SOON, primary::clientList, () -> primary.clientList()
-                .lines()
-                .filter(line -> line.contains(" db=" + DATABASE + " ") && line.contains(" cmd=" + command + " "))
-                .map(line -> line.substring("id=".length(), line.indexOf(' ')))
-                .findFirst());
+        return Await.value(
+                SOON,
+                primary::clientList,
+                () -> primary.clientList()
+                        .lines()
+                        .filter(line ->
+                                line.contains(" db=" + DATABASE + " ") && line.contains(" cmd=" + command + " "))
+                        .map(line -> line.substring("id=".length(), line.indexOf(' ')))
+                        .findFirst());
     }
 
     private void disconnectClientOf(String command) {

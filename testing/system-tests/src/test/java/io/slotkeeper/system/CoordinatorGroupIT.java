@@ -306,8 +306,9 @@ class CoordinatorGroupIT {
             if (!leader.equals(lost)) {
                 cluster.coordinator(leader).kill9();
                 Await.until(
-                        SystemCluster.SOON, () -> "a leader elected with the replacement's vote", () -> leaderSeenBy(
-                                        lost)
+                        SystemCluster.SOON,
+                        () -> "a leader elected with the replacement's vote",
+                        () -> leaderSeenBy(lost)
                                 .filter(next -> !next.equals(leader))
                                 .isPresent());
             }
@@ -378,8 +379,10 @@ class CoordinatorGroupIT {
                 long begin = System.nanoTime();
                 String leader = cluster.leader();
                 cluster.coordinator(leader).kill9();
-                Await.until(SystemCluster.SOON, () -> "a leader other than " + leader, () -> !cluster.leader()
-                        .equals(leader));
+                Await.until(
+                        SystemCluster.SOON,
+                        () -> "a leader other than " + leader,
+                        () -> !cluster.leader().equals(leader));
                 System.out.printf("%s was replaced after %.0f ms%n", leader, (System.nanoTime() - begin) / 1e6);
                 cluster.coordinator(leader).start();
                 cluster.awaitCoordinator(leader);

@@ -221,10 +221,12 @@ final class CoordinatorJvms implements AutoCloseable {
 
     /** Returns the leader according to a running coordinator. */
     String leader() {
-        return Await.value(SystemCluster.SOON, () -> "a leader in " + rest.get("/v1/status"), () -> Optional.of(
-                        rest.get("/v1/status").path("leader").asText())
-                .filter(jvms::containsKey)
-                .filter(id -> get(id).isAlive()));
+        return Await.value(
+                SystemCluster.SOON,
+                () -> "a leader in " + rest.get("/v1/status"),
+                () -> Optional.of(rest.get("/v1/status").path("leader").asText())
+                        .filter(jvms::containsKey)
+                        .filter(id -> get(id).isAlive()));
     }
 
     /** Waits until a coordinator has logged that it is running, since its last start. */

@@ -62,11 +62,12 @@ class CoordinatorLossIT {
     private static List<JsonNode> historyWithAPromotion(SystemCluster cluster) {
         long before = cluster.historyEnd();
         Promote.bySwitchover(cluster.rest(), "s1");
-        Await.asserted(SystemCluster.SOON, () -> assertThat(
-                        cluster.awaitHistory(before, "s1", "PRIMARY_ACTIVATED", "SWITCHOVER_REQUESTED")
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.awaitHistory(before, "s1", "PRIMARY_ACTIVATED", "SWITCHOVER_REQUESTED")
                                 .path("figures")
                                 .has("publishMicros"))
-                .isTrue());
+                        .isTrue());
         cluster.awaitHealthy();
         return cluster.history(0);
     }

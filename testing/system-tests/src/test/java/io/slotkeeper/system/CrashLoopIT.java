@@ -39,9 +39,13 @@ class CrashLoopIT {
                 Await.sleepUntilElapsed(started, RESTART_DELAY);
             }
 
-            Await.asserted(SystemCluster.SOON, () -> assertThat(
-                            cluster.rest().get("/v1/status").path("text").asText())
-                    .contains("cannot start: its RDB file is damaged"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(cluster.rest()
+                                    .get("/v1/status")
+                                    .path("text")
+                                    .asText())
+                            .contains("cannot start: its RDB file is damaged"));
             assertThat(cluster.history(since))
                     .filteredOn(entry -> entry.path("code").asText().equals("REPLICA_DOWN"))
                     .hasSizeBetween(1, 3);

@@ -87,9 +87,13 @@ class CutOffCoordinatorIT implements PrintLogs.Source {
         try (Jedis subscriber = port(cutOff)) {
             CompletableFuture<Void> subscription = subscribe(subscriber);
 
-            Await.asserted(START, () -> assertThat(
-                            majority(cutOff).get("/v1/status").path("leader").asText())
-                    .isIn(others(cutOff).toList()));
+            Await.asserted(
+                    START,
+                    () -> assertThat(majority(cutOff)
+                                    .get("/v1/status")
+                                    .path("leader")
+                                    .asText())
+                            .isIn(others(cutOff).toList()));
             Promote.bySwitchover(majority(cutOff), "s1");
 
             assertThat(subscription).failsWithin(START);
@@ -165,10 +169,11 @@ class CutOffCoordinatorIT implements PrintLogs.Source {
                     .hasMessageStartingWith("LOADING");
             assertThatThrownBy(() -> ask(cutOff, "CLUSTER", "SLOTS"))
                     .hasMessageMatching("(LOADING|ERR unknown command).*");
-            Stream.of("/v1/slots", "/v1/shards/s1", "/health/ready").forEach(path -> assertThat(
-                            cluster.rest(cutOff).exchange(path).status())
-                    .as(path)
-                    .isEqualTo(503));
+            Stream.of("/v1/slots", "/v1/shards/s1", "/health/ready")
+                    .forEach(path -> assertThat(
+                                    cluster.rest(cutOff).exchange(path).status())
+                            .as(path)
+                            .isEqualTo(503));
         });
         List<String> inOrder = Stream.concat(Stream.of(cutOff), others(cutOff)).toList();
         String urls = inOrder.stream().map(id -> cluster.rest(id).base()).collect(Collectors.joining(","));
@@ -212,11 +217,13 @@ class CutOffCoordinatorIT implements PrintLogs.Source {
     }
 
     private void awaitLeaderless(String coordinator) {
-        Await.asserted(START, () -> assertThat(cluster.rest(coordinator)
-                        .exchange("/v1/status")
-                        .headers()
-                        .allValues("Slotkeeper-Leader"))
-                .containsExactly("none"));
+        Await.asserted(
+                START,
+                () -> assertThat(cluster.rest(coordinator)
+                                .exchange("/v1/status")
+                                .headers()
+                                .allValues("Slotkeeper-Leader"))
+                        .containsExactly("none"));
     }
 
     /** A coordinator that accepts no clients refuses the login already. */

@@ -206,8 +206,9 @@ class DashboardIT {
             soon().untilAsserted(() -> browser.one("select[aria-label='Time range'] option[value='60']")
                     .click());
             soon().until(() -> browser.one("figure svg").getAccessibleName().contains("in the last 60 minutes"));
-            assertThat(browser.all("figure .values")).hasSize(5).allSatisfy(axis -> assertThat(axis.getText())
-                    .matches("[1-9].*\\n[1-9].*\\n0"));
+            assertThat(browser.all("figure .values"))
+                    .hasSize(5)
+                    .allSatisfy(axis -> assertThat(axis.getText()).matches("[1-9].*\\n[1-9].*\\n0"));
             String[] times = browser.one("figure:last-child .times").getText().split("\\s+", -1);
             assertThat(LocalTime.parse(times[0]).plusHours(1)).isEqualTo(LocalTime.parse(times[times.length - 1]));
         }
@@ -226,12 +227,13 @@ class DashboardIT {
 
     @Test
     void eachNodeReportsItsLoad(SystemCluster cluster) {
-        soon().pollInterval(Duration.ofMillis(200)).untilAsserted(() -> assertThat(
-                        cluster.rest().get("/v1/nodes").path("nodes"))
-                .allSatisfy(node -> {
-                    assertThat(node.at("/load/memoryBytes").asLong()).isPositive();
-                    assertThat(node.at("/load/operationsPerSecond").isNumber()).isTrue();
-                }));
+        soon().pollInterval(Duration.ofMillis(200))
+                .untilAsserted(() -> assertThat(cluster.rest().get("/v1/nodes").path("nodes"))
+                        .allSatisfy(node -> {
+                            assertThat(node.at("/load/memoryBytes").asLong()).isPositive();
+                            assertThat(node.at("/load/operationsPerSecond").isNumber())
+                                    .isTrue();
+                        }));
         assertThat(cluster.rest().get("/v1/trends").at("/figures/memoryBytes"))
                 .anySatisfy(value -> assertThat(value.asLong()).isPositive());
     }

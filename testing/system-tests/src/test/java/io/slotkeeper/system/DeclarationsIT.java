@@ -62,9 +62,10 @@ class DeclarationsIT {
                         + " end, flags={'no-writes'}}\n");
         CommandRun set = run(cluster, "functions", "set", library.toString());
         assertThat(set.out()).as(set.err()).contains("is applied on 6 nodes");
-        assertThat(cluster.shards()).allSatisfy(shard -> assertThat(hasFunction(cluster, cluster.primary(shard)))
-                .as(shard)
-                .isTrue());
+        assertThat(cluster.shards())
+                .allSatisfy(shard -> assertThat(hasFunction(cluster, cluster.primary(shard)))
+                        .as(shard)
+                        .isTrue());
         try (RedisProbe probe = cluster.probe(primary)) {
             probe.command("FUNCTION", "DELETE", "declared");
         }
@@ -118,8 +119,10 @@ class DeclarationsIT {
         String killed = cluster.primary("s1");
         String successor = cluster.replicas("s1").get(0);
         cluster.server(killed).kill9();
-        Await.until(SystemCluster.SOON, () -> "the failover", () -> cluster.primary("s1")
-                .equals(successor));
+        Await.until(
+                SystemCluster.SOON,
+                () -> "the failover",
+                () -> cluster.primary("s1").equals(successor));
         assertThat(logsIn(cluster, successor, "one")).as("at the new primary").isTrue();
         cluster.server(killed).start();
         try (RedisProbe probe = cluster.probe(successor)) {

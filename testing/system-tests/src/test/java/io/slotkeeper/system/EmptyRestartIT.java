@@ -69,8 +69,9 @@ class EmptyRestartIT implements PrintLogs.Source {
     @Test
     void noPrimaryDropsItsBacklog() {
         try (RedisProbe primary = cluster.probe(cluster.primary("s1"))) {
-            Await.asserted(SystemCluster.SOON, () -> assertThat(primary.config("repl-backlog-ttl"))
-                    .isEqualTo("0"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(primary.config("repl-backlog-ttl")).isEqualTo("0"));
         }
     }
 
@@ -91,17 +92,22 @@ class EmptyRestartIT implements PrintLogs.Source {
         cluster.agent(primary).kill9();
 
         cluster.agents()
-                .restartEmpty(primary, options -> options.withLine("repl-diskless-sync-delay 0")
-                        .withLine("min-replicas-to-write 0"))
+                .restartEmpty(
+                        primary,
+                        options ->
+                                options.withLine("repl-diskless-sync-delay 0").withLine("min-replicas-to-write 0"))
                 .awaitAnswering(SystemCluster.SOON);
 
         try (RedisProbe probe = cluster.probe(primary)) {
-            Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> probe.command("DEL", HashTags.forSlot(0)))
-                    .hasMessageContaining("NOREPLICAS"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThatThrownBy(() -> probe.command("DEL", HashTags.forSlot(0)))
+                            .hasMessageContaining("NOREPLICAS"));
         }
-        Await.asserted(SystemCluster.SOON, () -> assertThat(
-                        cluster.rest().get("/v1/status").path("text").asText())
-                .contains("restarted while its agent is down"));
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.rest().get("/v1/status").path("text").asText())
+                        .contains("restarted while its agent is down"));
         assertThat(cluster.rest().get("/v1/status").path("ready").asBoolean()).isFalse();
         cluster.startMissing();
         assertReplaced("s1", replica, history);
@@ -193,8 +199,10 @@ class EmptyRestartIT implements PrintLogs.Source {
         assertThat(keys(primary)).isPositive().isLessThan(keys);
         try (RedisProbe probe = cluster.probe(primary)) {
             // A node that has just started rejects writes with another error for a while.
-            Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> probe.command("DEL", HashTags.forSlot(0)))
-                    .hasMessageContaining("NOREPLICAS"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThatThrownBy(() -> probe.command("DEL", HashTags.forSlot(0)))
+                            .hasMessageContaining("NOREPLICAS"));
         }
         cluster.restartCoordinator();
         assertReplaced("s1", replica, history);
@@ -219,12 +227,14 @@ class EmptyRestartIT implements PrintLogs.Source {
                 () -> assertThat(cluster.rest().get("/v1/status").toString()).contains("COPY_POSTPONED"));
         cluster.agents().restartEmpty(replica, UnaryOperator.identity());
 
-        Await.asserted(SystemCluster.SOON, () -> assertThat(cluster.history(before))
-                .filteredOn(entry -> entry.path("code").asText().equals("PRIMARY_RESTARTED"))
-                .extracting(entry -> entry.path("text").asText())
-                .singleElement()
-                .asString()
-                .contains("It has " + saved + " keys, and had ", "are lost."));
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.history(before))
+                        .filteredOn(entry -> entry.path("code").asText().equals("PRIMARY_RESTARTED"))
+                        .extracting(entry -> entry.path("text").asText())
+                        .singleElement()
+                        .asString()
+                        .contains("It has " + saved + " keys, and had ", "are lost."));
         cluster.heal();
     }
 

@@ -153,11 +153,12 @@ class ForeignChangeIT {
     private static void awaitReverts(SystemCluster cluster, long after, int count) {
         Await.until(TIMEOUT, () -> operations(cluster).toString(), () -> {
             List<JsonNode> done = new ArrayList<>();
-            operations(cluster).forEach(operation -> Optional.of(operation)
-                    .filter(o -> o.path("id").asLong() > after)
-                    .filter(o -> o.path("kind").asText().equals("revert"))
-                    .filter(o -> o.path("state").asText().equals("done"))
-                    .ifPresent(done::add));
+            operations(cluster)
+                    .forEach(operation -> Optional.of(operation)
+                            .filter(o -> o.path("id").asLong() > after)
+                            .filter(o -> o.path("kind").asText().equals("revert"))
+                            .filter(o -> o.path("state").asText().equals("done"))
+                            .ifPresent(done::add));
             return done.size() >= count;
         });
     }

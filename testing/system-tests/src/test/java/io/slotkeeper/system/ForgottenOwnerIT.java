@@ -40,10 +40,13 @@ class ForgottenOwnerIT {
             cluster.server(source).start().awaitAnswering(SystemCluster.SOON);
             assertThat(read(cluster.server(source), "redis.log")).contains("Taking responsibility");
             try (RedisProbe restarted = cluster.probe(source)) {
-                Await.until(SystemCluster.SOON, () -> "the source to drop its claim", () -> !restarted
-                        .myself()
-                        .slots()
-                        .contains(MigrationIT.slots().get(0)));
+                Await.until(
+                        SystemCluster.SOON,
+                        () -> "the source to drop its claim",
+                        () -> !restarted
+                                .myself()
+                                .slots()
+                                .contains(MigrationIT.slots().get(0)));
             }
             assertThat(owner.dbSize()).isEqualTo(MigrationIT.slots().size());
         }
@@ -56,8 +59,9 @@ class ForgottenOwnerIT {
     private static long moveAfterSave(SystemCluster cluster, String name) {
         try (RedisProbe source = cluster.probe(name);
                 RedisProbe target = cluster.probe(cluster.primary("s2"))) {
-            Await.asserted(SystemCluster.SOON, () -> MigrationIT.slots()
-                    .forEach(slot -> source.command("SET", HashTags.forSlot(slot), "moved")));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> MigrationIT.slots().forEach(slot -> source.command("SET", HashTags.forSlot(slot), "moved")));
             source.command("SAVE");
             MigrationIT.awaitDone(cluster, MigrationIT.move(cluster, "s2", 0));
             Await.asserted(SystemCluster.SOON, () -> {

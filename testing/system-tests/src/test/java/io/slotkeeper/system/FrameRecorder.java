@@ -82,9 +82,10 @@ final class FrameRecorder implements WebSocket.Listener, AutoCloseable {
 
     /** Waits for a matching frame, and returns it. */
     JsonNode await(String what, Duration timeout, Predicate<JsonNode> wanted) {
-        return Await.value(timeout, () -> "a frame with " + what + " among " + frames(), () -> frames().stream()
-                .filter(wanted)
-                .findFirst());
+        return Await.value(
+                timeout,
+                () -> "a frame with " + what + " among " + frames(),
+                () -> frames().stream().filter(wanted).findFirst());
     }
 
     /** Waits for a change after the given version that makes the node the shard's active primary. */

@@ -139,8 +139,9 @@ class GoldenBackupIT {
                 .extracting(user -> user.path("name").asText())
                 .containsExactly("app");
         assertThat(declared.path("settings"))
-                .extracting(setting -> setting.path("name").asText(), setting -> setting.path("value")
-                        .asText())
+                .extracting(
+                        setting -> setting.path("name").asText(),
+                        setting -> setting.path("value").asText())
                 .containsExactly(tuple("slowlog-max-len", "77"));
         assertThat(redis.config("slowlog-max-len")).isEqualTo("77");
         assertThatReply(redis, "ACL LIST")

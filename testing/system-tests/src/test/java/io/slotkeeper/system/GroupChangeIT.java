@@ -100,8 +100,10 @@ class GroupChangeIT implements PrintLogs.Source {
     private void killAndRestartLeader() {
         String leader = cluster.leader();
         cluster.coordinator(leader).kill9();
-        Await.until(SystemCluster.SOON, () -> "a leader other than " + leader, () -> !cluster.leader()
-                .equals(leader));
+        Await.until(
+                SystemCluster.SOON,
+                () -> "a leader other than " + leader,
+                () -> !cluster.leader().equals(leader));
         cluster.coordinator(leader).start();
         cluster.awaitHealthy();
     }

@@ -132,14 +132,17 @@ class GroupStormIT {
 
     /** Returns the leader. Asks all coordinators, because one that waits to be added knows no leader. */
     private String leader() {
-        return Await.value(SystemCluster.SOON, () -> "a leader", () -> cluster.coordinatorIds().stream()
-                .map(id -> cluster.rest(id)
-                        .exchange("/v1/status")
-                        .body()
-                        .path("leader")
-                        .asText())
-                .filter(cluster.coordinatorIds()::contains)
-                .findFirst());
+        return Await.value(
+                SystemCluster.SOON,
+                () -> "a leader",
+                () -> cluster.coordinatorIds().stream()
+                        .map(id -> cluster.rest(id)
+                                .exchange("/v1/status")
+                                .body()
+                                .path("leader")
+                                .asText())
+                        .filter(cluster.coordinatorIds()::contains)
+                        .findFirst());
     }
 
     private void inject(Fault fault, JavaProcess process) {

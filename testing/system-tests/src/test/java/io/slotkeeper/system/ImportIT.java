@@ -130,9 +130,10 @@ class ImportIT {
             }
             Map<String, String> acknowledged = writer.join();
             try (RedisClusterClient client = cluster.clusterClient()) {
-                assertThat(acknowledged).isNotEmpty().allSatisfy((key, value) -> assertThat(client.get(key))
-                        .as(key)
-                        .isEqualTo(value));
+                assertThat(acknowledged)
+                        .isNotEmpty()
+                        .allSatisfy((key, value) ->
+                                assertThat(client.get(key)).as(key).isEqualTo(value));
             }
             assertThat(data.differencesAt(cluster.addresses(), cluster.login())).isEmpty();
             assertThat(cluster.cli("import", address, "--cut-over").err()).contains("needs an empty one");
@@ -156,8 +157,9 @@ class ImportIT {
 
             importing.freeze();
             // The server refuses SAVE until it has reaped the child process of the full sync.
-            Await.asserted(SystemCluster.SOON, () -> assertThatCode(() -> atSource("SAVE"))
-                    .doesNotThrowAnyException());
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThatCode(() -> atSource("SAVE")).doesNotThrowAnyException());
             source.restart().awaitAnswering(SystemCluster.SOON);
             // This overruns the backlog. As by default, the server waits before it begins the full sync.
             atSource("SET", "long", "x".repeat(12_000_000));
@@ -204,9 +206,10 @@ class ImportIT {
             // CLUSTER SLOTS omits a replica that has not replicated a write yet.
             try (RedisProbe primary = new RedisProbe(named.address())) {
                 primary.command("SET", "early", "v");
-                Await.asserted(SystemCluster.SOON, () -> assertThat(
-                                (List<?>) ((List<?>) primary.command("CLUSTER", "SLOTS")).get(0))
-                        .hasSize(4));
+                Await.asserted(
+                        SystemCluster.SOON,
+                        () -> assertThat((List<?>) ((List<?>) primary.command("CLUSTER", "SLOTS")).get(0))
+                                .hasSize(4));
             }
             List<String> arguments = cluster.command("import", "redis://" + named.address());
             try (JavaProcess importing = JavaProcess.slotkeeper(temporary.resolve("import.log"), List.of(), arguments);

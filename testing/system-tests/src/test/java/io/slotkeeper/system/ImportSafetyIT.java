@@ -176,9 +176,10 @@ class ImportSafetyIT extends ImportFixture {
     void keysThatWereDeletedFromTheClusterAreCopiedAgain() throws IOException {
         atSource("SET key v");
         try (RunningImport running = follow(ImportPlan.FRESH)) {
-            Await.asserted(SystemCluster.SOON, () -> assertThat(
-                            cluster.cli("status", "-ojson").out())
-                    .contains("IMPORT_RUNNING", "An import from " + address()));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(cluster.cli("status", "-ojson").out())
+                            .contains("IMPORT_RUNNING", "An import from " + address()));
             target.del("key");
             assertThat(running.cutOver()).contains("Copying all keys again", "Succeeded");
         }

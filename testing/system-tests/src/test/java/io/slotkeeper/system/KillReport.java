@@ -88,9 +88,10 @@ record KillReport(String mode, List<WriteRule> rules, List<Round> rounds) {
         return line(
                 name,
                 some.size(),
-                Stream.of(Outcome.values()).map(outcome -> some.stream()
-                        .filter(round -> round.outcome() == outcome)
-                        .count()),
+                Stream.of(Outcome.values())
+                        .map(outcome -> some.stream()
+                                .filter(round -> round.outcome() == outcome)
+                                .count()),
                 rules.stream().map(rule -> lost(some, rule, false) + " (" + lost(some, rule, true) + ")"));
     }
 

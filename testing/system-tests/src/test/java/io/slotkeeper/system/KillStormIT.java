@@ -55,9 +55,10 @@ class KillStormIT {
         cluster.coordinator().awaitExit(SystemCluster.SOON);
         cluster.coordinators().restartWith("c1", "--write-safety=lease");
         cluster.awaitHealthy();
-        Await.asserted(SystemCluster.SOON, () -> assertThat(
-                        cluster.rest().get("/v1/slots").findValues("acks"))
-                .isEmpty());
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.rest().get("/v1/slots").findValues("acks"))
+                        .isEmpty());
         KillReport plain = run(cluster, "lease", PLAIN_ROUNDS, WriteRule.NO_WAIT, WriteRule.WAIT_1);
 
         if (plain.rounds().stream().anyMatch(round -> round.fault() == KillFault.DOUBLE_FAILURE_WITH_LAG)) {

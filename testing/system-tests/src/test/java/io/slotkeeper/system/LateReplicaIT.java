@@ -27,9 +27,11 @@ class LateReplicaIT {
 
             cluster.server(primary).restart().awaitAnswering(SystemCluster.SOON);
             cluster.server(early).restart().awaitAnswering(SystemCluster.SOON);
-            Await.asserted(SystemCluster.SOON, () -> assertThat(cluster.history(since))
-                    .extracting(entry -> entry.path("code").asText())
-                    .contains("REPLICA_AWAITED"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(cluster.history(since))
+                            .extracting(entry -> entry.path("code").asText())
+                            .contains("REPLICA_AWAITED"));
             cluster.server(late).restart().awaitAnswering(SystemCluster.SOON);
 
             cluster.awaitHistory(since, "s1", "PRIMARY_ACTIVATED", "PRIMARY_RESTARTED_EMPTY");
@@ -43,8 +45,10 @@ class LateReplicaIT {
     private static void writeAndSaveAt(SystemCluster cluster, String node) {
         try (RedisProbe primary = cluster.probe(cluster.primary("s1"));
                 RedisProbe saving = cluster.probe(node)) {
-            Await.asserted(SystemCluster.SOON, () -> assertThatCode(() -> primary.command("SET", node, "saved"))
-                    .doesNotThrowAnyException());
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThatCode(() -> primary.command("SET", node, "saved"))
+                            .doesNotThrowAnyException());
             Await.asserted(SystemCluster.SOON, () -> assertThat(saving.dbSize()).isEqualTo(primary.dbSize()));
             assertThat(saving.command("SAVE")).isEqualTo("OK");
         }

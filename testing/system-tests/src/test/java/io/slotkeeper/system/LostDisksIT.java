@@ -34,8 +34,9 @@ class LostDisksIT implements PrintLogs.Source {
             restartForAHigherTerm();
             Path backup = cluster.scratch().resolve("backup.json");
             assertSucceeded(cluster.cli("coordinator", "backup", backup.toString()), "");
-            assertThat(backup).satisfies(file -> assertThat(Files.getPosixFilePermissions(file))
-                    .isEqualTo(PosixFilePermissions.fromString("rw-------")));
+            assertThat(backup)
+                    .satisfies(file -> assertThat(Files.getPosixFilePermissions(file))
+                            .isEqualTo(PosixFilePermissions.fromString("rw-------")));
             History history = write();
 
             loseTheDisk();

@@ -46,8 +46,9 @@ class LostIdentityIT {
             // Valkey treats a node without an address as failed, and a primary that was in a minority waits for half a
             // second.
             try (var probe = cluster.probe(replica)) {
-                Await.asserted(SystemCluster.SOON, () -> assertThat(probe.clusterInfo("cluster_state"))
-                        .isEqualTo("ok"));
+                Await.asserted(
+                        SystemCluster.SOON,
+                        () -> assertThat(probe.clusterInfo("cluster_state")).isEqualTo("ok"));
             }
             HistoryChecker.Report report = cluster.checker().check(history);
             assertThat(report.clean()).as(report.toString()).isTrue();
@@ -60,8 +61,9 @@ class LostIdentityIT {
             load.awaitMore(300, SystemCluster.SOON);
             History history = load.stop();
             String replica = cluster.replicas("s1").get(0);
-            Await.asserted(SystemCluster.SOON, () -> assertThat(keys(cluster, replica))
-                    .isEqualTo(keys(cluster, cluster.primary("s1"))));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(keys(cluster, replica)).isEqualTo(keys(cluster, cluster.primary("s1"))));
             return history;
         }
     }

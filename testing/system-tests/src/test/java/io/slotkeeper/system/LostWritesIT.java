@@ -60,9 +60,10 @@ class LostWritesIT implements PrintLogs.Source {
         shard = new ShardFixture(cluster, standalone ? "orders" : "s1");
 
         shard.awaitFirstLease();
-        loseAndApply("fence:", primary -> assertThat(
-                        cluster.cli("failover", shard.id()).code())
-                .isZero());
+        loseAndApply(
+                "fence:",
+                primary ->
+                        assertThat(cluster.cli("failover", shard.id()).code()).isZero());
         loseAndApply("crash:", primary -> {
             String successor = cluster.replicas(shard.id()).get(0);
             cluster.server(primary).close();
@@ -87,9 +88,10 @@ class LostWritesIT implements PrintLogs.Source {
         Function<String, String> key = name -> shard.key(prefix + name);
         List.of("counter", "changed", "deleted", "revived")
                 .forEach(name -> shard.command(former, "SET", key.apply(name), "1"));
-        Await.asserted(SOON, () -> assertThat(
-                        shard.command(successor, "FUNCTION", "LIST").toString())
-                .contains("slotkeeper"));
+        Await.asserted(
+                SOON,
+                () -> assertThat(shard.command(successor, "FUNCTION", "LIST").toString())
+                        .contains("slotkeeper"));
         cluster.awaitReplicated(shard.id());
 
         shard.dropLink(successor);

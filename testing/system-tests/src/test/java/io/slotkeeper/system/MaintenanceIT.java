@@ -33,8 +33,10 @@ class MaintenanceIT {
                 .satisfies(pause -> assertThat(pause.path("reason").asText()).isEqualTo("new kernel"));
 
         assertThat(cluster.cli("resume", "--shard", "s1").code()).isZero();
-        Await.until(BOUND, () -> "the failover after the pause", () -> cluster.primary("s1")
-                .equals(successor));
+        Await.until(
+                BOUND,
+                () -> "the failover after the pause",
+                () -> cluster.primary("s1").equals(successor));
         assertThat(cluster.rest().get("/v1/status").path("pauses")).isEmpty();
     }
 
@@ -49,8 +51,10 @@ class MaintenanceIT {
         try (RedisProbe replica = cluster.probe(successor)) {
 
             cluster.server(cluster.primary("s3")).kill9();
-            Await.until(BOUND, () -> "the replication link to go down", () -> replica.info("master_link_status")
-                    .equals("down"));
+            Await.until(
+                    BOUND,
+                    () -> "the replication link to go down",
+                    () -> replica.info("master_link_status").equals("down"));
             replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
 
             cluster.awaitHistory(entries, "s3", "PRIMARY_ACTIVATED", "PRIMARY_REPLACED");
@@ -69,7 +73,8 @@ class MaintenanceIT {
         try (RedisProbe primary = cluster.probe(cluster.primary(shard));
                 RedisProbe replica = cluster.probe(successor)) {
             Await.asserted(
-                    SystemCluster.SOON, () -> assertThat(Long.parseLong(replica.clusterInfo("cluster_current_epoch")))
+                    SystemCluster.SOON,
+                    () -> assertThat(Long.parseLong(replica.clusterInfo("cluster_current_epoch")))
                             .isGreaterThan(Long.parseLong(primary.clusterInfo("cluster_my_epoch"))));
         }
     }

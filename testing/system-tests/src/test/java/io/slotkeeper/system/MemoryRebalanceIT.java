@@ -48,8 +48,10 @@ class MemoryRebalanceIT {
             assertThat(succeed(cluster).out()).contains("Nothing was changed");
             long average = before.stream().mapToLong(bytes -> bytes).sum() / 3;
             assertThat(before.get(0)).isGreaterThan(2 * average);
-            Await.asserted(Duration.ofSeconds(10), () -> assertThat(growth(cluster, empty))
-                    .allSatisfy(bytes -> assertThat(bytes).isCloseTo(average, withinPercentage(20))));
+            Await.asserted(
+                    Duration.ofSeconds(10),
+                    () -> assertThat(growth(cluster, empty))
+                            .allSatisfy(bytes -> assertThat(bytes).isCloseTo(average, withinPercentage(20))));
             System.out.println("FIGURE used memory before " + before + ", after " + growth(cluster, empty));
             assertThat(keys(cluster)).isEqualTo(keys);
 

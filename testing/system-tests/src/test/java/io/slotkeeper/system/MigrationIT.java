@@ -177,9 +177,10 @@ class MigrationIT {
                 Await.asserted(
                         TIMEOUT, () -> assertThat(target.get("deleted" + tag)).isPresent());
                 Await.asserted(TIMEOUT, () -> target.command("DEL", "deleted" + tag));
-                Await.asserted(TIMEOUT, () -> assertThat(
-                                operation(cluster, id).path("code").asText())
-                        .isEqualTo("SOURCE_REFUSES"));
+                Await.asserted(
+                        TIMEOUT,
+                        () -> assertThat(operation(cluster, id).path("code").asText())
+                                .isEqualTo("SOURCE_REFUSES"));
                 Victim.SOURCE_AGENT.kill(cluster, pair);
                 Victim.LEADER.kill(cluster, pair);
             } finally {

@@ -63,9 +63,10 @@ class MoveStormIT {
         if (start == Start.BY_A_TOOL && shardFaults.get(0).fault == StormFault.CUT_WITH_OTHER_END) {
             // Losing the slot state on both nodes before an agent has read it is outside the limits in
             // docs/design/slots.md.
-            Await.asserted(SystemCluster.SOON, () -> assertThat(
-                            cluster.rest().get("/v1/status").toString())
-                    .contains("OPEN_SLOT"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(cluster.rest().get("/v1/status").toString())
+                            .contains("OPEN_SLOT"));
         }
         for (ShardFault shardFault : shardFaults) {
             String other = shardFault.shard.equals(pair.from()) ? pair.to() : pair.from();

@@ -61,11 +61,14 @@ class MovingKeysIT {
     }
 
     private static JsonNode await(SystemCluster cluster, long id, String state) {
-        Await.until(TIMEOUT, () -> cluster.rest().get("/v1/operations/" + id).toString(), () -> cluster.rest()
-                .get("/v1/operations/" + id)
-                .path("state")
-                .asText()
-                .equals(state));
+        Await.until(
+                TIMEOUT,
+                () -> cluster.rest().get("/v1/operations/" + id).toString(),
+                () -> cluster.rest()
+                        .get("/v1/operations/" + id)
+                        .path("state")
+                        .asText()
+                        .equals(state));
         return cluster.rest().get("/v1/operations/" + id);
     }
 
@@ -136,8 +139,10 @@ class MovingKeysIT {
             await(cluster, move(cluster, Integer.toString(SLOT), to, ",\"keysPerSecond\":200"), "done");
         }
         try (RedisProbe target = primary(cluster, to)) {
-            Await.until(SystemCluster.SOON, () -> "keys are still there", () -> keys.stream()
-                    .allMatch(key -> target.get(key).isEmpty()));
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "keys are still there",
+                    () -> keys.stream().allMatch(key -> target.get(key).isEmpty()));
             assertThat(keysOfSlot(target)).isEqualTo(others);
         }
     }

@@ -111,8 +111,10 @@ class PartialCutoverIT implements PrintLogs.Source {
 
         kill(target);
 
-        Await.until(SystemCluster.SOON, () -> "the failover", () -> cluster.primary("s2")
-                .equals(replica));
+        Await.until(
+                SystemCluster.SOON,
+                () -> "the failover",
+                () -> cluster.primary("s2").equals(replica));
         try (RedisProbe from = cluster.probe(source)) {
             from.command("ACL", "SETUSER", Security.AGENT_USER, "+@all");
         }
@@ -150,11 +152,14 @@ class PartialCutoverIT implements PrintLogs.Source {
 
             Future<?> slow = CompletableFuture.runAsync(
                     () -> reader.sendCommand(() -> SafeEncoder.encode("DEBUG"), "SLEEP", "5"));
-            Await.until(SystemCluster.SOON, () -> "a busy source", () -> !cluster.rest()
-                    .get("/v1/nodes/" + source)
-                    .path("process")
-                    .asText()
-                    .equals("up"));
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "a busy source",
+                    () -> !cluster.rest()
+                            .get("/v1/nodes/" + source)
+                            .path("process")
+                            .asText()
+                            .equals("up"));
             to.command("ACL", "SETUSER", Security.AGENT_USER, "+@all");
 
             assertThat(slow).succeedsWithin(SystemCluster.SOON);
@@ -203,9 +208,10 @@ class PartialCutoverIT implements PrintLogs.Source {
                     .atMost(SystemCluster.SOON)
                     .ignoreExceptionsMatching(refusal -> refusal.getMessage().contains("NOREPLICAS"))
                     .until(() -> node.command(arguments).equals("OK"));
-            Await.until(SystemCluster.SOON, () -> "the replica of " + agent, () -> node.command(
-                            "WAIT", Long.toString(replicas), "500")
-                    .equals(replicas));
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "the replica of " + agent,
+                    () -> node.command("WAIT", Long.toString(replicas), "500").equals(replicas));
         }
     }
 
@@ -251,8 +257,9 @@ class PartialCutoverIT implements PrintLogs.Source {
             String operation = startMigration(to);
             denyCutover(to);
             assumeFalse(cluster.owns("s2", SLOT), "the machine was too slow to deny the cutover in time");
-            Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> from.command("GET", KEY))
-                    .hasMessageContaining("MOVED"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThatThrownBy(() -> from.command("GET", KEY)).hasMessageContaining("MOVED"));
             assertThatThrownBy(() -> to.command("GET", KEY)).hasMessageContaining("MOVED");
             return operation;
         }
@@ -279,9 +286,11 @@ class PartialCutoverIT implements PrintLogs.Source {
                 .post(
                         "/v1/operations",
                         "{\"kind\":\"move\",\"slots\":\"" + SLOT + "\",\"shard\":\"s2\",\"keysPerSecond\":30}");
-        Await.until(SystemCluster.SOON, () -> "the first copies of " + begun, () -> !target.command(
-                        "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT))
-                .equals(0L));
+        Await.until(
+                SystemCluster.SOON,
+                () -> "the first copies of " + begun,
+                () -> !target.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(SLOT))
+                        .equals(0L));
         return "/v1/operations/" + begun.body().path("id").asLong();
     }
 

@@ -56,12 +56,14 @@ final class ReplicaReaders implements AutoCloseable {
 
         RedisOptions options = ClientSettings.vertx(node, cluster.login()).setUseReplicas(RedisReplicas.SHARE);
         RedisAPI redis = RedisAPI.api(FollowingRedis.create(vertx, slots, options, RetryPolicy.DEFAULT, zone));
-        reads.put("Vert.x", key -> redis.get(key)
-                .toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(SystemCluster.SOON.toSeconds(), TimeUnit.SECONDS)
-                .join()
-                .toString());
+        reads.put(
+                "Vert.x",
+                key -> redis.get(key)
+                        .toCompletionStage()
+                        .toCompletableFuture()
+                        .orTimeout(SystemCluster.SOON.toSeconds(), TimeUnit.SECONDS)
+                        .join()
+                        .toString());
     }
 
     /** Returns a function that reads a key, for each library name. */

@@ -73,7 +73,9 @@ class ScalingStormIT {
         long id = startOperation(
                 cluster, "add-shard", "--nodes", spares.primary() + "," + String.join(",", spares.replicas()));
         String added = Await.value(
-                SystemCluster.START, () -> operation(cluster, id).toString(), () -> cluster.shards().stream()
+                SystemCluster.START,
+                () -> operation(cluster, id).toString(),
+                () -> cluster.shards().stream()
                         .filter(shard -> !shards.contains(shard))
                         .filter(shard ->
                                 cluster.shard(shard).path("state").asText().equals("active"))

@@ -118,8 +118,9 @@ class SecuredIT implements PrintLogs.Source {
         atEachNode(
                 next,
                 probe -> Await.until(
-                        SystemCluster.SOON, () -> "the new password at its node", () -> probe.config("masterauth")
-                                .equals(next)));
+                        SystemCluster.SOON,
+                        () -> "the new password at its node",
+                        () -> probe.config("masterauth").equals(next)));
         atEachNode(next, probe -> {
             probe.command("ACL", "SETUSER", "default", "<" + old);
             // Only agents use the Unix socket. Killing their connections makes them log in again.

@@ -82,9 +82,11 @@ class SentinelClientsIT {
                 .isNull();
         List<Long> numbers = acknowledgedDuringSwitchovers.get(library);
         assertThat(numbers).hasSizeGreaterThanOrEqualTo(ROUNDS);
-        Await.asserted(REDELIVERY, () -> assertThat(lost(library, numbers))
-                .as("lost writes or jobs")
-                .isEmpty());
+        Await.asserted(
+                REDELIVERY,
+                () -> assertThat(lost(library, numbers))
+                        .as("lost writes or jobs")
+                        .isEmpty());
     }
 
     /** The crashed server stays down until all clients work again, so that its return cannot help them. */

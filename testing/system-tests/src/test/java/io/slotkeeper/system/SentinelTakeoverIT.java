@@ -47,10 +47,13 @@ class SentinelTakeoverIT {
 
     @BeforeEach
     void start() throws IOException {
-        redis = LocalRedisGroup.start(RedisBinary.find(), 3, options -> options.withoutClusterMode()
-                .withRedisDefaults()
-                .withPassword(REDIS_PASSWORD)
-                .withLine("repl-diskless-sync-delay 0"));
+        redis = LocalRedisGroup.start(
+                RedisBinary.find(),
+                3,
+                options -> options.withoutClusterMode()
+                        .withRedisDefaults()
+                        .withPassword(REDIS_PASSWORD)
+                        .withLine("repl-diskless-sync-delay 0"));
         Files.writeString(redis.directory().resolve("redis-password"), REDIS_PASSWORD);
         Files.writeString(redis.directory().resolve("sentinel-password"), SENTINEL_PASSWORD);
         String port = Integer.toString(redis.server(0).port());
@@ -153,10 +156,11 @@ class SentinelTakeoverIT {
         String all = sentinels.stream().map(each -> each.address().toString()).collect(Collectors.joining(","));
         succeeded(whileWriting(() -> cli("release", "--sentinel=" + all, sentinelLogin(), redisLogin())));
         assertThat(group().path("state").asText()).isEqualTo("observed");
-        assertThat(sentinels).allSatisfy(each -> assertThat(each.master(GROUP))
-                .containsEntry("port", Integer.toString(primary().port()))
-                .containsEntry("quorum", "2")
-                .containsEntry("num-slaves", "2"));
+        assertThat(sentinels)
+                .allSatisfy(each -> assertThat(each.master(GROUP))
+                        .containsEntry("port", Integer.toString(primary().port()))
+                        .containsEntry("quorum", "2")
+                        .containsEntry("num-slaves", "2"));
     }
 
     private void failOverBySentinels() {
@@ -208,18 +212,21 @@ class SentinelTakeoverIT {
     /** Kills the primary once its replicas have every write. */
     private RedisServer crashPrimary() {
         RedisServer primary = primary();
-        Await.asserted(TIMEOUT, () -> assertThat(redis.servers())
-                .allSatisfy(
-                        each -> assertThat(command(each, "GET", "counter")).isEqualTo(Long.toString(acknowledged))));
+        Await.asserted(
+                TIMEOUT,
+                () -> assertThat(redis.servers())
+                        .allSatisfy(each ->
+                                assertThat(command(each, "GET", "counter")).isEqualTo(Long.toString(acknowledged))));
         primary.kill9();
         return primary;
     }
 
     private void awaitReplicas(RedisServer primary) {
-        Await.asserted(TIMEOUT, () -> assertThat(
-                        command(primary, "INFO", "replication").toString())
-                .containsPattern("slave0:.*state=online")
-                .containsPattern("slave1:.*state=online"));
+        Await.asserted(
+                TIMEOUT,
+                () -> assertThat(command(primary, "INFO", "replication").toString())
+                        .containsPattern("slave0:.*state=online")
+                        .containsPattern("slave1:.*state=online"));
     }
 
     private void awaitGroup(String state, int replicas) {

@@ -106,8 +106,9 @@ final class ShardChannel implements AutoCloseable {
         subscription.close();
         Await.until(SystemCluster.SOON, () -> "the Jedis subscription to end", listening::isDone);
         assertThat(listening).isCompleted();
-        Await.asserted(SystemCluster.SOON, () -> assertThat(jedis.spublish(name, "no subscribers"))
-                .isZero());
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(jedis.spublish(name, "no subscribers")).isZero());
     }
 
     @Override

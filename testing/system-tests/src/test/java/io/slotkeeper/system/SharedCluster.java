@@ -88,6 +88,6 @@ class SharedCluster implements ParameterResolver, BeforeEachCallback, TestExecut
     private Holder holder(ExtensionContext context) {
         return context.getRoot()
                 .getStore(SPACE)
-                .getOrComputeIfAbsent(getClass(), key -> new Holder(this::start), Holder.class);
+                .computeIfAbsent(getClass(), key -> new Holder(this::start), Holder.class);
     }
 }

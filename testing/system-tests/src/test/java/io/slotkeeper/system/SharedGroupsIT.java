@@ -180,9 +180,12 @@ class SharedGroupsIT implements PrintLogs.Source {
     void aGroupThatIsDownTurnsOnlyItsOwnHealthCheckRed() {
         jobs.agents().forEach(agent -> cluster.server(agent).sigstop());
         try {
-            Await.asserted(SOON, () -> assertThat(
-                            cluster.rest().exchange("/health/ready?group=jobs").status())
-                    .isEqualTo(503));
+            Await.asserted(
+                    SOON,
+                    () -> assertThat(cluster.rest()
+                                    .exchange("/health/ready?group=jobs")
+                                    .status())
+                            .isEqualTo(503));
             assertThat(cluster.rest().exchange("/health/ready?group=carts").status())
                     .isEqualTo(200);
             assertThat(cluster.cli("status", "--group=carts").out())
@@ -242,9 +245,10 @@ class SharedGroupsIT implements PrintLogs.Source {
     }
 
     private static Stream<String> maxClients(ShardFixture group) {
-        return group.agents().stream().map(agent -> group.command(agent, "CONFIG", "GET", "maxclients")
-                .toString()
-                .replaceAll("\\D", ""));
+        return group.agents().stream()
+                .map(agent -> group.command(agent, "CONFIG", "GET", "maxclients")
+                        .toString()
+                        .replaceAll("\\D", ""));
     }
 
     private void succeeds(String token, String... words) throws IOException {

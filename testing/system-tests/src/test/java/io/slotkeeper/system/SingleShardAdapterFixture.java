@@ -37,9 +37,12 @@ abstract class SingleShardAdapterFixture {
     /** {@code TAKE} blocks and {@code PUT} does not, which only the server can tell. */
     @BeforeAll
     static void start() {
-        cluster = NativeCluster.start(RedisBinary.find(), 1, 1, Duration.ofMinutes(1), options -> options.withLine(
-                        "rename-command BZPOPMIN TAKE")
-                .withLine("rename-command LPUSHX PUT"));
+        cluster = NativeCluster.start(
+                RedisBinary.find(),
+                1,
+                1,
+                Duration.ofMinutes(1),
+                options -> options.withLine("rename-command BZPOPMIN TAKE").withLine("rename-command LPUSHX PUT"));
     }
 
     @AfterAll
@@ -55,8 +58,10 @@ abstract class SingleShardAdapterFixture {
         try (RedisProbe node = new RedisProbe(primary.address())) {
             node.command("CONFIG", "RESETSTAT");
             node.command("FLUSHALL");
-            Await.until(TIMEOUT, () -> "an empty replica", () -> node.command("WAIT", "1", "200")
-                    .equals(1L));
+            Await.until(
+                    TIMEOUT,
+                    () -> "an empty replica",
+                    () -> node.command("WAIT", "1", "200").equals(1L));
         }
         coordinator = new ScriptedCoordinator(nodeJson(primary), nodeJson(replica));
         slots = SlotMapSubscription.to(Coordinators.at(coordinator.address()));

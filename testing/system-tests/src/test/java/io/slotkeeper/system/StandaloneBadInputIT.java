@@ -149,9 +149,12 @@ class StandaloneBadInputIT implements PrintLogs.Source {
     }
 
     private void awaitFinding(String code, String... explanation) {
-        Await.asserted(SOON, () -> assertThat(cluster.rest().get("/v1/status").findParents("code"))
-                .filteredOn(finding -> finding.path("code").asText().equals(code))
-                .anySatisfy(finding -> assertThat(finding.path("text").asText()).contains(explanation)));
+        Await.asserted(
+                SOON,
+                () -> assertThat(cluster.rest().get("/v1/status").findParents("code"))
+                        .filteredOn(finding -> finding.path("code").asText().equals(code))
+                        .anySatisfy(finding ->
+                                assertThat(finding.path("text").asText()).contains(explanation)));
     }
 
     private void assertAdoptionRefused(String group, String... explanation) {
@@ -191,8 +194,11 @@ class StandaloneBadInputIT implements PrintLogs.Source {
     }
 
     private void replica(String name, String group, String primary) {
-        startServer(name, group, options -> unmanaged(options)
-                .withReplicaOf("127.0.0.1", servers.get(primary).port()));
+        startServer(
+                name,
+                group,
+                options -> unmanaged(options)
+                        .withReplicaOf("127.0.0.1", servers.get(primary).port()));
         Await.asserted(SOON, () -> assertThat(command(name, "GET", KEY)).isNotNull());
     }
 

@@ -185,9 +185,11 @@ class StandaloneIT implements PrintLogs.Source {
         restartEmpty(former);
 
         try (RedisProbe probe = cluster.probe(former)) {
-            Await.asserted(SOON, () -> assertThat((String) probe.command("INFO", "errorstats"))
-                    .as("refused sync requests")
-                    .containsPattern("NOMASTERLINK:count=([2-9]|[0-9]{2})"));
+            Await.asserted(
+                    SOON,
+                    () -> assertThat((String) probe.command("INFO", "errorstats"))
+                            .as("refused sync requests")
+                            .containsPattern("NOMASTERLINK:count=([2-9]|[0-9]{2})"));
             assertKeepData(digests);
             assertThat(probe.config("repl-diskless-sync-delay"))
                     .isEqualTo(Integer.toString(RedisConf.SYNC_GUARD_SECONDS));
@@ -297,7 +299,8 @@ class StandaloneIT implements PrintLogs.Source {
 
     private void awaitForeignData() {
         Await.asserted(
-                SOON, () -> assertThat(cluster.rest().get("/v1/shards/" + GROUP).toString())
+                SOON,
+                () -> assertThat(cluster.rest().get("/v1/shards/" + GROUP).toString())
                         .contains("FOREIGN_DATA"));
     }
 
@@ -319,9 +322,10 @@ class StandaloneIT implements PrintLogs.Source {
                 .doesNotContain(Security.PASSWORD, Security.AGENT_PASSWORD);
         assertThat(cluster.history(0).toString()).doesNotContain(Security.PASSWORD, Security.AGENT_PASSWORD);
         try (Stream<Path> logs = Files.list(cluster.logs())) {
-            assertThat(logs).isNotEmpty().allSatisfy(log -> assertThat(log)
-                    .content()
-                    .doesNotContain(Security.PASSWORD, Security.AGENT_PASSWORD));
+            assertThat(logs)
+                    .isNotEmpty()
+                    .allSatisfy(log ->
+                            assertThat(log).content().doesNotContain(Security.PASSWORD, Security.AGENT_PASSWORD));
         }
     }
 
@@ -390,7 +394,8 @@ class StandaloneIT implements PrintLogs.Source {
         HistoryChecker.Report report = cluster.mode().check(history);
         assertThat(report.clean()).as(report.toString()).isTrue();
         String primary = cluster.primary(GROUP);
-        Await.asserted(SOON, () -> cluster.replicas(GROUP)
-                .forEach(replica -> cluster.mode().assertSameData(primary, replica)));
+        Await.asserted(
+                SOON,
+                () -> cluster.replicas(GROUP).forEach(replica -> cluster.mode().assertSameData(primary, replica)));
     }
 }

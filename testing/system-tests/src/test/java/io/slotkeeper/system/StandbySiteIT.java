@@ -90,10 +90,14 @@ class StandbySiteIT implements PrintLogs.Source {
     }
 
     private void assertNothingIsPromoted(long since) {
-        Await.asserted(SOON, () -> assertThat(shards).allSatisfy(shard -> assertThat(shard.describeHistory(since))
-                .contains("NO_ELIGIBLE_REPLICA", "priority")));
-        Await.throughout(Duration.ofSeconds(1), () -> assertThat(shards)
-                .noneMatch(shard -> shard.acceptsWrites(standbyOf(shard))));
+        Await.asserted(
+                SOON,
+                () -> assertThat(shards)
+                        .allSatisfy(shard ->
+                                assertThat(shard.describeHistory(since)).contains("NO_ELIGIBLE_REPLICA", "priority")));
+        Await.throughout(
+                Duration.ofSeconds(1),
+                () -> assertThat(shards).noneMatch(shard -> shard.acceptsWrites(standbyOf(shard))));
     }
 
     private void forceFailover(ShardFixture shard) {
@@ -128,11 +132,14 @@ class StandbySiteIT implements PrintLogs.Source {
             assertThat(shard.command(standbyOf(shard), "GET", shard.key("site")))
                     .isEqualTo(value);
         }
-        Await.asserted(SOON, () -> assertThat(cluster.shards())
-                .extracting(cluster::primary)
-                .containsExactlyInAnyOrderElementsOf(STANDBY));
         Await.asserted(
-                SOON, () -> assertThat(cluster.rest().exchange("/health/ready").status())
+                SOON,
+                () -> assertThat(cluster.shards())
+                        .extracting(cluster::primary)
+                        .containsExactlyInAnyOrderElementsOf(STANDBY));
+        Await.asserted(
+                SOON,
+                () -> assertThat(cluster.rest().exchange("/health/ready").status())
                         .isEqualTo(200));
     }
 

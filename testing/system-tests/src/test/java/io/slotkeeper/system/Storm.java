@@ -152,10 +152,12 @@ final class Storm implements AutoCloseable {
     }
 
     void awaitOperations() {
-        Await.asserted(SystemCluster.START, () -> cluster.rest()
-                .get("/v1/operations")
-                .findValues("state")
-                .forEach(state -> assertThat(state.asText()).matches("done|aborted")));
+        Await.asserted(
+                SystemCluster.START,
+                () -> cluster.rest()
+                        .get("/v1/operations")
+                        .findValues("state")
+                        .forEach(state -> assertThat(state.asText()).matches("done|aborted")));
     }
 
     /** Starts confirmed writes, which run until the keys are compared. */

@@ -126,8 +126,10 @@ class StreamIT {
             Promote.bySwitchover(cluster.rest(), "s2");
             Promote.bySwitchover(cluster.rest(), "s1");
             long last = cluster.version();
-            Await.until(SystemCluster.SOON, received::toString, () -> received.stream()
-                    .anyMatch(frame -> FrameRecorder.versionOf(frame) == last));
+            Await.until(
+                    SystemCluster.SOON,
+                    received::toString,
+                    () -> received.stream().anyMatch(frame -> FrameRecorder.versionOf(frame) == last));
             stream.await("version " + last, SystemCluster.SOON, f -> FrameRecorder.versionOf(f) == last);
             assertThat(received)
                     .containsSubsequence(stream.frames().stream()

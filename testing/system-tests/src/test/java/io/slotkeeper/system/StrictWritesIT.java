@@ -78,8 +78,9 @@ class StrictWritesIT implements PrintLogs.Source {
         try (RedisProbe probe = cluster.probe(cluster.primary("s1"))) {
             probe.command("CONFIG", "SET", "min-replicas-max-lag", seconds);
 
-            Await.asserted(SystemCluster.SOON, () -> assertThat(probe.config("min-replicas-max-lag"))
-                    .isEqualTo("1"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(probe.config("min-replicas-max-lag")).isEqualTo("1"));
         }
     }
 

@@ -135,15 +135,18 @@ class StuckShardRecoveryIT {
             assertThat(probe.command("GET", "written")).isEqualTo("before");
             assertThat(probe.command("SET", "written", "after")).isEqualTo("OK");
         }
-        Await.asserted(SystemCluster.SOON, () -> assertThat(
-                        cluster.rest().get("/v1/status").path("ready").asBoolean())
-                .isTrue());
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.rest().get("/v1/status").path("ready").asBoolean())
+                        .isTrue());
 
         try (RedisProbe probe = cluster.probe(primary)) {
             probe.command("READONLY");
-            Await.asserted(SystemCluster.SOON, () -> assertThat(probe.command("GET", "written"))
-                    .as("the former primary applies writes although it cannot save")
-                    .isEqualTo("after"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(probe.command("GET", "written"))
+                            .as("the former primary applies writes although it cannot save")
+                            .isEqualTo("after"));
         }
         cluster.server(primary).kill9();
         Files.delete(rdb.resolve("in-the-way"));

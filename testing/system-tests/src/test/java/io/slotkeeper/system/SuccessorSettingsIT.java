@@ -42,15 +42,18 @@ class SuccessorSettingsIT {
 
             shard.command(second, "CONFIG", "SET", MIN_REPLICAS, "1");
             Await.asserted(
-                    SOON, () -> assertThat(cluster.rest().get("/v1/status").toString())
+                    SOON,
+                    () -> assertThat(cluster.rest().get("/v1/status").toString())
                             .contains("refused for a switchover"));
             Await.asserted(
-                    SOON, () -> assertThat(cluster.cli("switchover", shard.id()).err())
+                    SOON,
+                    () -> assertThat(cluster.cli("switchover", shard.id()).err())
                             .contains(MIN_REPLICAS));
             assertThat(shard.primary()).isEqualTo(second);
             shard.command(first, "CONFIG", "SET", MIN_REPLICAS, "1");
             Await.asserted(
-                    SOON, () -> assertThat(cluster.rest().get("/v1/status").toString())
+                    SOON,
+                    () -> assertThat(cluster.rest().get("/v1/status").toString())
                             .doesNotContain("refused for a switchover"));
 
             SECOND.forEach((name, value) -> shard.command(second, "CONFIG", "SET", name, value));

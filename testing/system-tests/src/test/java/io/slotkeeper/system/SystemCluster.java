@@ -336,9 +336,11 @@ final class SystemCluster extends ClusterRestView implements AutoCloseable {
      */
     void awaitReplicated(String shard) {
         long written = offset(primary(shard));
-        Await.asserted(SOON, () -> assertThat(replicas(shard))
-                .as("replicas of %s at offset %d", shard, written)
-                .allMatch(replica -> offset(replica) >= written));
+        Await.asserted(
+                SOON,
+                () -> assertThat(replicas(shard))
+                        .as("replicas of %s at offset %d", shard, written)
+                        .allMatch(replica -> offset(replica) >= written));
     }
 
     private long offset(String agent) {

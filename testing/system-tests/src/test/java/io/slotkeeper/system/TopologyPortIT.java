@@ -169,8 +169,10 @@ class TopologyPortIT {
                     task -> new Thread(task).start());
             try {
                 Promote.bySwitchover(cluster.rest(), "s2");
-                Await.asserted(SystemCluster.SOON, () -> assertThatThrownBy(() -> oldPrimary.command("PING"))
-                        .isInstanceOf(JedisConnectionException.class));
+                Await.asserted(
+                        SystemCluster.SOON,
+                        () -> assertThatThrownBy(() -> oldPrimary.command("PING"))
+                                .isInstanceOf(JedisConnectionException.class));
             } finally {
                 writing.set(false);
             }
@@ -192,12 +194,15 @@ class TopologyPortIT {
                     .as("Redis version; cluster-announce-hostname needs 7.0")
                     .doesNotStartWith("6.");
             node.command("CONFIG", "SET", "cluster-announce-hostname", "node.example");
-            Await.until(SystemCluster.SOON, () -> "a name in " + cluster.shard("s3"), () -> externalHost(cluster, agent)
-                    .equals("node.example"));
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "a name in " + cluster.shard("s3"),
+                    () -> externalHost(cluster, agent).equals("node.example"));
             node.command("CONFIG", "SET", "cluster-announce-hostname", "");
             Await.until(
-                    SystemCluster.SOON, () -> "no name in " + cluster.shard("s3"), () -> externalHost(cluster, agent)
-                            .isEmpty());
+                    SystemCluster.SOON,
+                    () -> "no name in " + cluster.shard("s3"),
+                    () -> externalHost(cluster, agent).isEmpty());
         }
     }
 
@@ -221,9 +226,12 @@ class TopologyPortIT {
                     .as("Redis version; cluster-announce-hostname needs 7.0")
                     .doesNotStartWith("6.");
             node.command("CONFIG", "SET", "cluster-announce-hostname", "localhost");
-            Await.until(SystemCluster.SOON, () -> slots.map().toString(), () -> slots.primaryOf(key)
-                    .filter(primary -> primary.host().equals("localhost"))
-                    .isPresent());
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> slots.map().toString(),
+                    () -> slots.primaryOf(key)
+                            .filter(primary -> primary.host().equals("localhost"))
+                            .isPresent());
             client.set(key, "from outside");
             assertThat(client.get(key)).isEqualTo("from outside");
             node.command("CONFIG", "SET", "cluster-announce-hostname", "");

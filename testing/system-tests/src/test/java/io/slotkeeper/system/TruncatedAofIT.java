@@ -53,7 +53,8 @@ class TruncatedAofIT implements PrintLogs.Source {
         try (RedisProbe probe = cluster.probe(primary)) {
             probe.command("SET", "k", "old");
             Await.asserted(
-                    SystemCluster.SOON, () -> assertThat(new AppendOnlyFile(cluster.server(primary)).endsWithMarker())
+                    SystemCluster.SOON,
+                    () -> assertThat(new AppendOnlyFile(cluster.server(primary)).endsWithMarker())
                             .isTrue());
         }
         cluster.awaitReplicated("s1");
@@ -71,18 +72,21 @@ class TruncatedAofIT implements PrintLogs.Source {
             probe.command("CLIENT", "PAUSE", "60000", "WRITE");
             probe.command("EXEC");
             follower.command("READONLY");
-            Await.asserted(SystemCluster.SOON, () -> assertThat(follower.command("GET", "k"))
-                    .isEqualTo("new"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(follower.command("GET", "k")).isEqualTo("new"));
         }
         RedisServer server = killPrimary();
         new AppendOnlyFile(server).truncateAfterLastMarker(bytes -> 0);
         server.restart().awaitAnswering(SystemCluster.SOON);
 
         try (RedisProbe probe = cluster.probe(primary)) {
-            Await.asserted(SystemCluster.SOON, () -> assertThat(probe.command("GET", "k"))
-                    .isEqualTo("old"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(probe.command("GET", "k")).isEqualTo("old"));
             Await.throughout(
-                    LONGER_THAN_A_PEER_LEASE_REQUEST, () -> assertThatThrownBy(() -> probe.command("SET", "other", "1"))
+                    LONGER_THAN_A_PEER_LEASE_REQUEST,
+                    () -> assertThatThrownBy(() -> probe.command("SET", "other", "1"))
                             .hasMessageContaining("NOREPLICAS"));
         }
         cluster.heal();
@@ -95,8 +99,9 @@ class TruncatedAofIT implements PrintLogs.Source {
     void anIdlePrimaryResumesWritesWithoutALeader() {
         killPrimary().restart().awaitAnswering(SystemCluster.SOON);
         try (RedisProbe probe = cluster.probe(primary)) {
-            Await.asserted(SystemCluster.SOON, () -> assertThat(probe.command("SET", "k", "since"))
-                    .isEqualTo("OK"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(probe.command("SET", "k", "since")).isEqualTo("OK"));
         }
         cluster.heal();
 

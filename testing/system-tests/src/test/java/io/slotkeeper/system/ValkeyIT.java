@@ -51,8 +51,9 @@ class ValkeyIT {
             cluster.agent(former).kill9();
             liftThrottle(cluster, id);
 
-            Await.asserted(SystemCluster.SOON, () -> assertThat(waitsOrHasEnded(cluster, id))
-                    .isTrue());
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(waitsOrHasEnded(cluster, id)).isTrue());
             startSoThatItContactsTheSourceFirst(cluster, former);
             Await.asserted(SystemCluster.SOON, () -> {
                 try (RedisProbe probe = cluster.probe(former)) {
@@ -142,9 +143,12 @@ class ValkeyIT {
                     probe.command("CONFIG", "SET", "cluster-announce-client-ipv4", outside);
                 }
             }
-            Await.asserted(SystemCluster.SOON, () -> assertThat(
-                            replica.command("CLUSTER", "NODES").toString().lines())
-                    .allMatch(line -> line.contains(outside)));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(replica.command("CLUSTER", "NODES")
+                                    .toString()
+                                    .lines())
+                            .allMatch(line -> line.contains(outside)));
             fill(source);
             long id = moveSlowly(cluster);
             liftThrottle(cluster, id);
@@ -154,13 +158,16 @@ class ValkeyIT {
             // anything.
             assertThat(cluster.cli("pause").code()).isZero();
             cluster.server(cluster.primary("s2")).kill9();
-            Await.until(SystemCluster.SOON, () -> "a broken link", () -> replica.info("master_link_status")
-                    .equals("down"));
+            Await.until(
+                    SystemCluster.SOON,
+                    () -> "a broken link",
+                    () -> replica.info("master_link_status").equals("down"));
             Await.sleepUntilElapsed(System.nanoTime(), Duration.ofSeconds(2));
             assertThat(cluster.cli("resume").code()).isZero();
 
-            Await.asserted(SystemCluster.SOON, () -> assertThat(replica.command("GET", TAG + 1))
-                    .isEqualTo("1"));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(replica.command("GET", TAG + 1)).isEqualTo("1"));
         }
     }
 
@@ -213,10 +220,11 @@ class ValkeyIT {
         successor.sigstop();
         cluster.server(former).start().awaitAnswering(SystemCluster.SOON);
         try (RedisProbe probe = cluster.probe(former)) {
-            Await.asserted(SystemCluster.SOON, () -> assertThat(
-                            Long.parseLong(probe.clusterInfo("cluster_stats_messages_received")))
-                    .as("cluster bus messages from the source and its replica")
-                    .isGreaterThanOrEqualTo(2));
+            Await.asserted(
+                    SystemCluster.SOON,
+                    () -> assertThat(Long.parseLong(probe.clusterInfo("cluster_stats_messages_received")))
+                            .as("cluster bus messages from the source and its replica")
+                            .isGreaterThanOrEqualTo(2));
         }
         successor.sigcont();
         assertThat(cluster.cli("resume").code()).isZero();

@@ -12,10 +12,11 @@ record Zone(SystemCluster cluster, List<String> coordinators, List<String> agent
     static Zone withAllPrimaries(SystemCluster cluster) {
         Zone zone = new Zone(cluster, List.of("c1"), List.of("a1", "a3", "a5"));
         cluster.shards().forEach(zone::bringPrimary);
-        Await.asserted(SystemCluster.SOON, () -> assertThat(
-                        cluster.rest().get("/v1/shards").findValues("silenceMillis"))
-                .as("lease timers")
-                .allMatch(millis -> millis.asLong() >= 0));
+        Await.asserted(
+                SystemCluster.SOON,
+                () -> assertThat(cluster.rest().get("/v1/shards").findValues("silenceMillis"))
+                        .as("lease timers")
+                        .allMatch(millis -> millis.asLong() >= 0));
         return zone;
     }
 

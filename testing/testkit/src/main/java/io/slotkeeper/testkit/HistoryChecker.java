@@ -81,8 +81,9 @@ public final class HistoryChecker {
     /** Removes every acknowledged key whose slot has a primary now. */
     public void remove(History history) {
         ClusterView view = ClusterView.read(nodes, login);
-        history.acks().stream().collect(Collectors.groupingBy(Ack::slot)).forEach((slot, acks) -> view.primaryOf(slot)
-                .ifPresent(primary -> remove(primary, acks)));
+        history.acks().stream()
+                .collect(Collectors.groupingBy(Ack::slot))
+                .forEach((slot, acks) -> view.primaryOf(slot).ifPresent(primary -> remove(primary, acks)));
     }
 
     private void remove(HostAndPort primary, List<Ack> acks) {

@@ -56,12 +56,15 @@ public final class NativeCluster implements AutoCloseable {
             int replicas,
             Duration nodeTimeout,
             UnaryOperator<RedisServerOptions> place) {
-        LocalRedisGroup group = LocalRedisGroup.start(binary, shards * (1 + replicas), options -> place.apply(options)
-                .withSyncGuard(false)
-                .withLine("repl-diskless-sync yes")
-                .withLine("repl-diskless-sync-delay 0")
-                .withLine("cluster-replica-no-failover no")
-                .withLine("cluster-node-timeout " + nodeTimeout.toMillis()));
+        LocalRedisGroup group = LocalRedisGroup.start(
+                binary,
+                shards * (1 + replicas),
+                options -> place.apply(options)
+                        .withSyncGuard(false)
+                        .withLine("repl-diskless-sync yes")
+                        .withLine("repl-diskless-sync-delay 0")
+                        .withLine("cluster-replica-no-failover no")
+                        .withLine("cluster-node-timeout " + nodeTimeout.toMillis()));
         NativeCluster cluster = new NativeCluster(group, shards);
         try {
             cluster.form();

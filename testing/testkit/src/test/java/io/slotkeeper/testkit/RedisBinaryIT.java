@@ -35,8 +35,9 @@ class RedisBinaryIT {
 
     @Test
     void thePathComesFirst() {
-        RedisBinary.onPath().ifPresent(binary -> assertThat(RedisBinary.at(binary.path()))
-                .isEqualTo(new RedisBinary(binary.path(), binary.version(), RedisBinary.Origin.EXPLICIT)));
+        RedisBinary.onPath()
+                .ifPresent(binary -> assertThat(RedisBinary.at(binary.path()))
+                        .isEqualTo(new RedisBinary(binary.path(), binary.version(), RedisBinary.Origin.EXPLICIT)));
     }
 
     @Test

@@ -207,8 +207,9 @@ class RedisServerIT {
             // The replica requests a full sync, and the primary delays it.
             await().until(() ->
                     primary.command("INFO", "replication").toString().contains("state=wait_bgsave"));
-            await().during(Duration.ofMillis(1500)).atMost(TIMEOUT).until(() -> !replica.role()
-                    .linkUp());
+            await().during(Duration.ofMillis(1500))
+                    .atMost(TIMEOUT)
+                    .until(() -> !replica.role().linkUp());
             primary.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
             await().atMost(TIMEOUT).until(() -> replica.role().linkUp());
         }

@@ -194,8 +194,11 @@ final class ClusterPromotion implements Promotion {
      */
     private List<Request> takeOverRequests(AgentCommand.Promote command, Optional<Takeover> slots, Request takeover) {
         List<Request> requests = TakeoverCommands.around(takeover, slots, node);
-        slots.map(Takeover::slotStates).orElse(command.slotStates()).forEach(stateChange -> stateChange.slots().stream()
-                .forEach(slot -> requests.addAll(SlotRequests.set(stateChange.kind(), slot, stateChange.node()))));
+        slots.map(Takeover::slotStates)
+                .orElse(command.slotStates())
+                .forEach(stateChange -> stateChange.slots().stream()
+                        .forEach(slot ->
+                                requests.addAll(SlotRequests.set(stateChange.kind(), slot, stateChange.node()))));
         command.formerPrimaries().stream()
                 .filter(this::isClaimUnknown)
                 .forEach(former -> requests.add(
@@ -306,8 +309,10 @@ final class ClusterPromotion implements Promotion {
     }
 
     private Optional<ClusterNodeLine> followedPrimary() {
-        return node.state().nodeState().flatMap(ReportedNodeState::primary).flatMap(primary -> node.clusterNodes()
-                .flatMap(nodes -> nodes.node(primary)));
+        return node.state()
+                .nodeState()
+                .flatMap(ReportedNodeState::primary)
+                .flatMap(primary -> node.clusterNodes().flatMap(nodes -> nodes.node(primary)));
     }
 
     private Outcome verifyPromotion(SlotSet slots, String error) {

@@ -59,23 +59,21 @@ final class CopySlotsHandler implements CommandHandler<SlotCommand.CopySlots> {
         if (!conflict.isEmpty()) {
             return Future.succeededFuture(Outcome.failed(conflict));
         }
-        Future<Outcome> done =
-                switch (command.step()) {
-                    case BEGIN ->
-                        stop().compose(stopped -> pause.abort(command.slots(), validity))
-                                .compose(resumed -> begin(command, validity));
-                    case GO_ON ->
-                        pause.abort(command.slots(), validity)
-                                .compose(resumed -> runningCopy(command))
-                                .compose(running -> continueCopy(running, command));
-                    case FINISH -> runningCopy(command).compose(running -> finish(running, command, validity));
-                    case STOP ->
-                        stop(command)
-                                .compose(stopped -> pause.abort(command.slots(), validity))
-                                .compose(resumed -> manuallyOpened
-                                        .clearSlotStates(command.slots())
-                                        .map(closed -> resumed));
-                };
+        Future<Outcome> done = switch (command.step()) {
+            case BEGIN ->
+                stop().compose(stopped -> pause.abort(command.slots(), validity))
+                        .compose(resumed -> begin(command, validity));
+            case GO_ON ->
+                pause.abort(command.slots(), validity)
+                        .compose(resumed -> runningCopy(command))
+                        .compose(running -> continueCopy(running, command));
+            case FINISH -> runningCopy(command).compose(running -> finish(running, command, validity));
+            case STOP ->
+                stop(command)
+                        .compose(stopped -> pause.abort(command.slots(), validity))
+                        .compose(resumed ->
+                                manuallyOpened.clearSlotStates(command.slots()).map(closed -> resumed));
+        };
         return done.recover(Outcome::fromFailure).map(outcome -> explainFailure(outcome, command));
     }
 

@@ -23,13 +23,18 @@ final class DisclaimHandler implements CommandHandler<AgentCommand.DropSlotClaim
 
     @Override
     public Future<Outcome> handle(AgentCommand.DropSlotClaims command, Validity validity) {
-        return node.refresh().compose(read -> validity.requireValid()).compose(permitted -> node.clusterNodes()
-                .filter(nodes -> node.isViewFresh())
-                .filter(nodes -> nodes.lines().stream()
-                        .anyMatch(line -> command.members().contains(line.id())))
-                .map(this::disclaim)
-                .orElseGet(() -> Future.succeededFuture(Outcome.failed(
-                        "the node knows no member of this cluster, so its slots may belong to another cluster"))));
+        return node.refresh()
+                .compose(read -> validity.requireValid())
+                .compose(
+                        permitted -> node.clusterNodes()
+                                .filter(nodes -> node.isViewFresh())
+                                .filter(nodes -> nodes.lines().stream()
+                                        .anyMatch(line -> command.members().contains(line.id())))
+                                .map(this::disclaim)
+                                .orElseGet(
+                                        () -> Future.succeededFuture(
+                                                Outcome.failed(
+                                                        "the node knows no member of this cluster, so its slots may belong to another cluster"))));
     }
 
     private Future<Outcome> disclaim(ClusterNodesReply nodes) {

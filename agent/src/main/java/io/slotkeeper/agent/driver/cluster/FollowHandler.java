@@ -81,11 +81,12 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
             if (!before.isPrimary() || before.number("repl_backlog_active", 0) == 0) {
                 return Future.succeededFuture("");
             }
-            return node.run(ADVANCE_OFFSET).compose(replies -> replication()
-                    .map(after -> after.offset() > before.offset()
-                            ? ""
-                            : "it has no keys, and a full sync could not be forced: "
-                                    + Outcome.ofReplies(replies).text()));
+            return node.run(ADVANCE_OFFSET)
+                    .compose(replies -> replication()
+                            .map(after -> after.offset() > before.offset()
+                                    ? ""
+                                    : "it has no keys, and a full sync could not be forced: "
+                                            + Outcome.ofReplies(replies).text()));
         });
     }
 

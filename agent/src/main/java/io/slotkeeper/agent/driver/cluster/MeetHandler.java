@@ -111,10 +111,11 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
     private Future<List<Endpoint>> withoutReusedAddresses(List<Endpoint> peers) {
         List<Future<Presence>> found =
                 peers.stream().map(addressProbe::identify).toList();
-        return Future.join(found).map(all -> IntStream.range(0, peers.size())
-                .filter(i -> found.get(i).result() != Presence.OTHER_SERVER)
-                .mapToObj(peers::get)
-                .toList());
+        return Future.join(found)
+                .map(all -> IntStream.range(0, peers.size())
+                        .filter(i -> found.get(i).result() != Presence.OTHER_SERVER)
+                        .mapToObj(peers::get)
+                        .toList());
     }
 
     private static List<Request> meetRequests(List<Endpoint> peers) {

@@ -48,7 +48,7 @@ final class NodeAddressProbe {
 
     /**
      * Identifies the server, reusing the connection for repeated probes. For a few seconds, another server that has
-     * just taken over the address may be reported as {@link Presence#SOMEBODY}. Never fails.
+     * just taken over the address may be reported as {@link Presence#UNIDENTIFIED}. Never fails.
      */
     Future<Presence> identifyRepeatedly(AgentCommand.ProbeNode probe) {
         Endpoint node = probe.node();

@@ -35,9 +35,11 @@ final class DetachHandler implements CommandHandler<AgentCommand.Retire> {
 
     @Override
     public Future<Outcome> handle(AgentCommand.Retire command, Validity validity) {
-        return node.refresh().compose(read -> obstacle()
-                .map(reason -> Future.succeededFuture(Outcome.failed(reason).markFresh()))
-                .orElseGet(this::detach));
+        return node.refresh()
+                .compose(read -> obstacle()
+                        .map(reason ->
+                                Future.succeededFuture(Outcome.failed(reason).markFresh()))
+                        .orElseGet(this::detach));
     }
 
     private Optional<String> obstacle() {

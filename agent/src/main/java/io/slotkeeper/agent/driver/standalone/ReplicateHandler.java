@@ -60,9 +60,10 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
 
     private Future<Outcome> checkAndReplicate(AgentCommand.Replicate command, String ip, Validity validity) {
         return node.refresh().compose(read -> {
-            Optional<Outcome> refusal = validity.refusal().map(Outcome::refused).or(() -> CommandChecks.checkReplicate(
-                            command, node.freshView())
-                    .map(Outcome::failed));
+            Optional<Outcome> refusal = validity.refusal()
+                    .map(Outcome::refused)
+                    .or(() -> CommandChecks.checkReplicate(command, node.freshView())
+                            .map(Outcome::failed));
             return refusal.isPresent()
                     ? Future.succeededFuture(refusal.get().markFresh())
                     : replicate(command.primary(), ip, validity);

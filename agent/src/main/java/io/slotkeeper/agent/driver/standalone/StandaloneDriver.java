@@ -160,10 +160,12 @@ public final class StandaloneDriver implements NodeDriver {
         registry.on(
                 CommandType.LOOK,
                 AgentCommand.ProbeNode.class,
-                new ProbeAddressHandler(new PeerConnections(vertx, options), probe -> ping.withConnectTimeout(
-                                probe.connectMillis())
-                        .probeStandalone(probe.node().host(), probe.node().port())
-                        .otherwise(Presence.NO_REPLY)));
+                new ProbeAddressHandler(
+                        new PeerConnections(vertx, options),
+                        probe -> ping.withConnectTimeout(probe.connectMillis())
+                                .probeStandalone(
+                                        probe.node().host(), probe.node().port())
+                                .otherwise(Presence.NO_REPLY)));
     }
 
     @Override

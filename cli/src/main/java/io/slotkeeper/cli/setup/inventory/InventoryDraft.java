@@ -68,8 +68,10 @@ public final class InventoryDraft {
         }
         listed.addAll(inventory.nodes());
         root = (ObjectNode) YamlText.parse(file.toString(), text).value();
-        inventory.hosts().forEach(host -> Port.of(inventory, host)
-                .forEach(port -> usedPorts.add(host.name() + ":" + port.number())));
+        inventory
+                .hosts()
+                .forEach(host ->
+                        Port.of(inventory, host).forEach(port -> usedPorts.add(host.name() + ":" + port.number())));
     }
 
     /**

@@ -183,9 +183,10 @@ public record Secrets(Path directory) {
             Collection<List<?>> addresses = certificate.getSubjectAlternativeNames();
             return certified.equals(group)
                     && addresses != null
-                    && addresses.stream().anyMatch(entry -> host.address()
-                            .equalsIgnoreCase(
-                                    InventoryReader.canonical(entry.get(1).toString())))
+                    && addresses.stream()
+                            .anyMatch(entry -> host.address()
+                                    .equalsIgnoreCase(InventoryReader.canonical(
+                                            entry.get(1).toString())))
                     && certificate.getNotAfter().toInstant().isAfter(now.plus(RENEW_BEFORE));
         } catch (GeneralSecurityException e) {
             // The certificate is damaged or comes from another CA, so it is replaced.

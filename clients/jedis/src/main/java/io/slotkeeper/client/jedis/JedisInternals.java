@@ -99,7 +99,7 @@ final class JedisInternals {
         if (manager != null) {
             Method attach = find(
                     () -> ConnectionPool.class.getDeclaredMethod("attachAuthenticationListener", AuthXManager.class));
-            Object unused = call(() -> attach.invoke(pool, manager));
+            Object _ = call(() -> attach.invoke(pool, manager));
         }
     }
 
@@ -114,7 +114,7 @@ final class JedisInternals {
     /** Makes a cluster client discover the nodes again. Has no effect while a map is pushed. */
     static void refreshTopology(UnifiedJedis client) {
         if (hasPublicMethod(client.getClass(), "refreshClusterTopology")) {
-            Object unused = call(
+            Object _ = call(
                     () -> client.getClass().getMethod("refreshClusterTopology").invoke(client));
         } else {
             Field provider = find(() -> UnifiedJedis.class.getDeclaredField("provider"));

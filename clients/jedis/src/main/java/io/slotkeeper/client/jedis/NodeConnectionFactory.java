@@ -112,7 +112,7 @@ final class NodeConnectionFactory extends ConnectionFactory {
         try {
             return await(pending);
         } catch (JedisException | InterruptedException e) {
-            CompletableFuture<Void> unused =
+            CompletableFuture<Void> _ =
                     pending.thenAccept(late -> late.getObject().close());
             throw e;
         }

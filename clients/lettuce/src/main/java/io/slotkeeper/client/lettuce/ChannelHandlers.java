@@ -71,7 +71,7 @@ final class ChannelHandlers implements NettyCustomizer {
         public void connect(
                 ChannelHandlerContext ctx, SocketAddress remote, SocketAddress local, ChannelPromise promise)
                 throws Exception {
-            ChannelFuture unused = promise.addListener(attempt -> {
+            ChannelFuture _ = promise.addListener(attempt -> {
                 if (!attempt.isSuccess() && !attempt.isCancelled() && remote instanceof InetSocketAddress address) {
                     connectFailureListener.accept(address);
                 }

@@ -50,13 +50,13 @@ final class ConfirmingHandler extends ChannelOutboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
-        ChannelFuture unused = ctx.channel().closeFuture().addListener(closed -> close("the connection broke"));
+        ChannelFuture _ = ctx.channel().closeFuture().addListener(closed -> close("the connection broke"));
     }
 
     private void close(String reason) {
         queue.close(reason);
         List.copyOf(ownCommands).forEach(RedisCommand::cancel);
-        ChannelFuture unused = context.close();
+        var _ = context.close();
     }
 
     @Override
@@ -104,7 +104,7 @@ final class ConfirmingHandler extends ChannelOutboundHandlerAdapter {
             if (hold && command.getOutput() != null) {
                 attempt = Optional.of(new HeldCommand<>(command, ConfirmingHandler.this::close));
             }
-            ChannelFuture unused = context.write(attempt.isPresent() ? attempt.get() : command, promise);
+            var _ = context.write(attempt.isPresent() ? attempt.get() : command, promise);
         }
 
         @Override
@@ -160,15 +160,14 @@ final class ConfirmingHandler extends ChannelOutboundHandlerAdapter {
                 CommandArgs<String, String> arguments = new CommandArgs<>(StringCodec.UTF8);
                 words.stream().skip(1).forEach(arguments::add);
                 CommandType type = CommandType.valueOf(words.get(0));
-                CommandOutput<String, String, ?> output =
-                        switch (type) {
-                            case PSETEX -> new StatusOutput<>(StringCodec.UTF8);
-                            case COMMAND -> new ArrayOutput<>(StringCodec.UTF8);
-                            default -> new IntegerOutput<>(StringCodec.UTF8);
-                        };
+                CommandOutput<String, String, ?> output = switch (type) {
+                    case PSETEX -> new StatusOutput<>(StringCodec.UTF8);
+                    case COMMAND -> new ArrayOutput<>(StringCodec.UTF8);
+                    default -> new IntegerOutput<>(StringCodec.UTF8);
+                };
                 AsyncCommand<String, String, ?> command = new AsyncCommand<>(new Command<>(type, output, arguments));
                 ownCommands.add(command);
-                CompletableFuture<?> unused = command.whenComplete((reply, failure) -> {
+                CompletableFuture<?> _ = command.whenComplete((reply, failure) -> {
                     replies.add(failure == null ? reply : failure);
                     if (failure != null && !(failure instanceof RedisCommandExecutionException)) {
                         close("WAIT got no reply (" + failure.getMessage() + ")");
@@ -183,7 +182,7 @@ final class ConfirmingHandler extends ChannelOutboundHandlerAdapter {
 
         private void closeIfEnded() {
             if (queue.isClosed()) {
-                ChannelFuture unused = context.close();
+                var _ = context.close();
             }
         }
 

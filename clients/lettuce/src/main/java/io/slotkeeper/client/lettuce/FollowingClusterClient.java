@@ -219,7 +219,7 @@ public final class FollowingClusterClient extends RedisClusterClient implements 
 
     private static void connect(StatefulRedisClusterConnectionImpl<?, ?> connection, Node replica) {
         try {
-            CompletableFuture<?> unused = connection.getConnectionAsync(replica.host(), replica.port());
+            var _ = connection.getConnectionAsync(replica.host(), replica.port());
         } catch (RuntimeException e) {
             // Lettuce throws NullPointerException for a connection that is being closed. An uncaught exception would
             // cancel this periodic task.

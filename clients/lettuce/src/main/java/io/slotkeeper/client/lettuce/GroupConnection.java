@@ -90,7 +90,7 @@ final class GroupConnection<K, V> extends StatefulRedisConnectionImpl<K, V> {
         public <T> void dispatchLater(RetryingCommand<K, V, T> command, long backoffMillis) {
             client.onRetry();
             SlotMap known = client.slots().map();
-            CompletableFuture<Void> unused = client.slots()
+            CompletableFuture<Void> _ = client.slots()
                     .after(known)
                     .completeOnTimeout(known, backoffMillis, TimeUnit.MILLISECONDS)
                     .thenRunAsync(

@@ -67,6 +67,6 @@ final class ManualFlush {
     }
 
     private void scheduleCheck() {
-        Future<?> unused = executor.schedule(this::check, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> _ = executor.schedule(this::check, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 }

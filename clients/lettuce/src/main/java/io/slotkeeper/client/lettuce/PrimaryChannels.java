@@ -20,7 +20,6 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -63,7 +62,7 @@ final class PrimaryChannels extends SocketAddressResolver implements NettyCustom
             Runnable close = () -> {
                 ChannelFuture unusedClose = channel.close();
             };
-            Future<?> unused = channel.eventLoop().schedule(close, TopologyUpdater.GRACE_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = channel.eventLoop().schedule(close, TopologyUpdater.GRACE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -96,7 +95,7 @@ final class PrimaryChannels extends SocketAddressResolver implements NettyCustom
             if (remote instanceof InetSocketAddress address) {
                 Channel channel = ctx.channel();
                 channels.put(channel, address);
-                ChannelFuture unused = channel.closeFuture().addListener(closed -> channels.remove(channel));
+                ChannelFuture _ = channel.closeFuture().addListener(closed -> channels.remove(channel));
                 // The map may have changed since the address was resolved.
                 closeIfReplaced(channel, address);
             }

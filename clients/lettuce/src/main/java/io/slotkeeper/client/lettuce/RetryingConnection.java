@@ -145,7 +145,7 @@ final class RetryingConnection<K, V> extends StatefulRedisClusterConnectionImpl<
         client.onRetry();
         SlotMapSubscription slots = client.slots();
         SlotMap known = slots.map();
-        CompletableFuture<Void> unused = slots.after(known)
+        CompletableFuture<Void> _ = slots.after(known)
                 .completeOnTimeout(known, backoffMillis, TimeUnit.MILLISECONDS)
                 .thenRunAsync(
                         () -> dispatchAgain(command), client.getResources().eventExecutorGroup());

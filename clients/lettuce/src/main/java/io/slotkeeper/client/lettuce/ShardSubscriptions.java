@@ -91,7 +91,7 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
     private void subscribe(ByteBuffer name) {
         Subscription<K> subscription = channels.get(name);
         if (subscription != null && !isClosed()) {
-            CompletionStage<Void> unused = connection
+            CompletionStage<Void> _ = connection
                     .async()
                     .ssubscribe(subscription.channel())
                     .whenComplete((none, failure) -> {
@@ -104,7 +104,7 @@ final class ShardSubscriptions<K, V> extends RedisPubSubAdapter<K, V> {
     }
 
     private void subscribeLater(ByteBuffer name) {
-        Future<?> unused = client.getResources()
+        Future<?> _ = client.getResources()
                 .eventExecutorGroup()
                 .schedule(() -> subscribe(name), RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }

@@ -5,7 +5,6 @@ import io.slotkeeper.client.SlotMap;
 import io.slotkeeper.client.SlotMapSubscription;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -111,8 +110,7 @@ final class TopologyUpdater {
 
     private void schedule(Runnable task, long delayMillis) {
         if (!client.isShutDown()) {
-            Future<?> unused =
-                    client.getResources().eventExecutorGroup().schedule(task, delayMillis, TimeUnit.MILLISECONDS);
+            var _ = client.getResources().eventExecutorGroup().schedule(task, delayMillis, TimeUnit.MILLISECONDS);
         }
     }
 }

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 
 /** A connection to one node that confirms its writes. Thread-safe, because all work runs on one event loop. */
 final class ConfirmingConnection extends ForwardingConnection {
+    @SuppressWarnings("deprecation") // Users' ACLs name PSETEX, and every server has it.
     private static final Map<String, Command> OWN_COMMANDS = Map.of(
             "WAIT", Command.WAIT, "PSETEX", Command.PSETEX, "UNLINK", Command.UNLINK, "COMMAND", Command.COMMAND);
 

@@ -73,7 +73,7 @@ final class DedicatedConnection extends ForwardingConnection {
             previous = lease.connection();
             if (inMulti) {
                 // A failure of MULTI also fails the commands that follow.
-                Future<Response> unused = sendInOrder(Request.cmd(Command.MULTI));
+                var _ = sendInOrder(Request.cmd(Command.MULTI));
             }
         }
         Future<Response> reply = sendInOrder(request);
@@ -111,7 +111,7 @@ final class DedicatedConnection extends ForwardingConnection {
     @Override
     public synchronized Future<Void> close() {
         if (bound.isPresent()) {
-            Future<Response> unused = send(Request.cmd(inMulti ? Command.DISCARD : Command.UNWATCH));
+            var _ = send(Request.cmd(inMulti ? Command.DISCARD : Command.UNWATCH));
         }
         closed = true;
         return delegate().close();

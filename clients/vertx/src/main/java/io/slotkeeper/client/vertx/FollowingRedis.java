@@ -221,9 +221,10 @@ public final class FollowingRedis implements Redis {
 
     private boolean spansShards(int[] keySlots) {
         SlotMap map = slots.map();
-        return Arrays.stream(keySlots).anyMatch(slot -> !map.shardOf(slot)
-                .map(Shard::id)
-                .equals(map.shardOf(keySlots[0]).map(Shard::id)));
+        return Arrays.stream(keySlots)
+                .anyMatch(slot -> !map.shardOf(slot)
+                        .map(Shard::id)
+                        .equals(map.shardOf(keySlots[0]).map(Shard::id)));
     }
 
     /** Runs an operation once the map can be trusted: until then, it may be that of another cluster. */

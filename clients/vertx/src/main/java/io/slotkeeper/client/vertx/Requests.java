@@ -72,9 +72,12 @@ final class Requests {
     }
 
     static boolean mayRunTwice(Request request, Resend resend) {
-        return resend.allows(request.command().toString(), isReadOnly(request), word -> ((RequestImpl) request)
-                .getArgs().stream()
-                        .anyMatch(argument -> argument.length == word.length()
-                                && new String(argument, StandardCharsets.ISO_8859_1).equalsIgnoreCase(word)));
+        return resend.allows(
+                request.command().toString(),
+                isReadOnly(request),
+                word -> ((RequestImpl) request)
+                        .getArgs().stream()
+                                .anyMatch(argument -> argument.length == word.length()
+                                        && new String(argument, StandardCharsets.ISO_8859_1).equalsIgnoreCase(word)));
     }
 }

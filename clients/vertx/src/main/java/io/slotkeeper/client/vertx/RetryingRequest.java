@@ -288,7 +288,7 @@ final class RetryingRequest<T> {
         if (backoffMillis == MAX_BACKOFF_MILLIS) {
             client.slots().doubt();
         }
-        CompletableFuture<Void> unused = client.slots()
+        CompletableFuture<Void> _ = client.slots()
                 .after(known)
                 .completeOnTimeout(known, backoffMillis, TimeUnit.MILLISECONDS)
                 .thenRun(() -> context.runOnContext(none -> attempt()));

@@ -213,7 +213,7 @@ public final class ShardedSubscription {
     /** Resubscribes when the next map arrives, or after a short delay. */
     private void subscribeLater(SlotMap known) {
         disconnect();
-        CompletableFuture<Void> unused = client.slots()
+        CompletableFuture<Void> _ = client.slots()
                 .after(known)
                 .completeOnTimeout(known, RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS)
                 .thenRun(() -> context.runOnContext(none -> subscribe()));

@@ -30,10 +30,11 @@ final class SharedConnections {
         /** Connects on the event loop of the confirmations, so that Vert.x can write a whole batch at once. */
         private Future<RedisConnection> connect(String address, ConfirmingConnection.Settings settings) {
             Promise<RedisConnection> connected = Promise.promise();
-            settings.eventLoop().runOnContext(none -> Future.succeededFuture()
-                    .compose(start -> node.connect())
-                    .<RedisConnection>map(opened -> new ConfirmingConnection(opened, address, settings))
-                    .onComplete(connected));
+            settings.eventLoop()
+                    .runOnContext(none -> Future.succeededFuture()
+                            .compose(start -> node.connect())
+                            .<RedisConnection>map(opened -> new ConfirmingConnection(opened, address, settings))
+                            .onComplete(connected));
             return connected.future();
         }
 

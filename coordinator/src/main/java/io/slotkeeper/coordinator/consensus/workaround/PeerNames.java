@@ -84,7 +84,7 @@ public final class PeerNames extends NameResolverProvider {
         public void refresh() {
             List<InetAddress> known = HostNames.SYSTEM.known(peer.host());
             if (known.isEmpty()) {
-                var unused = HostNames.SYSTEM
+                var _ = HostNames.SYSTEM
                         .lookUp(peer.host())
                         .whenComplete((found, failure) -> report(failure == null ? groups(found) : unknown(failure)));
             } else {

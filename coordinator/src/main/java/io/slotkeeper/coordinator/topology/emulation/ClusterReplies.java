@@ -49,7 +49,7 @@ final class ClusterReplies {
     private static Reply slots(TopologyView topology) {
         return new Reply.ArrayReply(topology.map().shards().stream()
                 .flatMap(shard -> shard.slots().ranges().stream().map(range -> new Owned(range, shard)))
-                .sorted(Comparator.comparing(owned -> owned.range().first()))
+                .sorted(Comparator.comparingInt(owned -> owned.range().first()))
                 .map(owned -> range(owned, topology))
                 .toList());
     }

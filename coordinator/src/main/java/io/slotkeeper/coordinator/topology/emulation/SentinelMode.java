@@ -69,16 +69,13 @@ final class SentinelMode {
 
     /** Returns the refusal of a {@code SENTINEL} subcommand that changes the configuration, with its equivalent. */
     static Reply notConfigurable(String subcommand) {
-        String remedy =
-                switch (subcommand) {
-                    case "monitor" ->
-                        "start an agent with --group NAME beside each server, then run `slotkeeper adopt`";
-                    case "remove" -> "run `slotkeeper release --group NAME`";
-                    case "flushconfig" -> "its state is always on disk, in the Raft log of its --data-dir";
-                    case "simulate-failure", "debug" -> "inject faults with `slotkeeper drill`";
-                    default ->
-                        "change the flags of `slotkeeper coordinator` and `slotkeeper agent`; see docs/settings.md";
-                };
+        String remedy = switch (subcommand) {
+            case "monitor" -> "start an agent with --group NAME beside each server, then run `slotkeeper adopt`";
+            case "remove" -> "run `slotkeeper release --group NAME`";
+            case "flushconfig" -> "its state is always on disk, in the Raft log of its --data-dir";
+            case "simulate-failure", "debug" -> "inject faults with `slotkeeper drill`";
+            default -> "change the flags of `slotkeeper coordinator` and `slotkeeper agent`; see docs/settings.md";
+        };
         return Reply.error("ERR a coordinator cannot be configured like a Sentinel; " + remedy);
     }
 

@@ -159,9 +159,10 @@ public final class AdoptionCheck {
     }
 
     private void checkReplica(ObservedNode observed, ReportedNodeState nodeState) {
-        Optional<ObservedNode> primary = nodeState.primary().flatMap(id -> observedNodes.stream()
-                .filter(s -> s.id().equals(id))
-                .findFirst());
+        Optional<ObservedNode> primary = nodeState
+                .primary()
+                .flatMap(id ->
+                        observedNodes.stream().filter(s -> s.id().equals(id)).findFirst());
         if (primary.filter(p -> p.isUpAs(NodeRole.PRIMARY)).isEmpty()) {
             addProblem(
                     observed,

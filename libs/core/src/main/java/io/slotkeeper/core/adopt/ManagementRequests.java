@@ -196,7 +196,9 @@ final class ManagementRequests {
             return;
         }
         context.proposeFor(
-                requestId, changes.record(to, changes.changed(shards), code, text), outcome -> outcome.rejection()
+                requestId,
+                changes.record(to, changes.changed(shards), code, text),
+                outcome -> outcome.rejection()
                         .ifPresentOrElse(
                                 reason -> context.refuse(requestId, RefusalCode.OPERATION_IN_PROGRESS, reason.text()),
                                 () -> answer(requestId, text)));

@@ -39,9 +39,10 @@ final class ModeChanges {
         if (to == ManagementMode.TAKING_OVER && mode() == ManagementMode.HANDING_BACK) {
             former.putAll(context.management().originalConfig());
         } else if (to == ManagementMode.TAKING_OVER) {
-            observedNodes().forEach(s -> s.reportedState()
-                    .ifPresent(
-                            nodeState -> former.put(s.id(), nodeState.config().restoredOnRelease())));
+            observedNodes()
+                    .forEach(s -> s.reportedState()
+                            .ifPresent(nodeState ->
+                                    former.put(s.id(), nodeState.config().restoredOnRelease())));
         }
         return new ManagementModeChanged(
                 context.state().map().version(),

@@ -57,7 +57,7 @@ public final class TopologyReader {
                 .filter(s -> s.isUpAs(NodeRole.PRIMARY))
                 .filter(s -> !slots(s).isEmpty() || wasPrimary(s) || isNewMember(s))
                 .sorted(Comparator.comparing((ObservedNode s) -> slots(s).isEmpty())
-                        .thenComparing(s -> slots(s).first())
+                        .thenComparingInt(s -> slots(s).first())
                         .thenComparing(ObservedNode::id))
                 .toList();
         SlotSet claimed = claimants.stream().map(TopologyReader::slots).reduce(SlotSet.empty(), SlotSet::union);
@@ -118,8 +118,9 @@ public final class TopologyReader {
             return Optional.empty();
         }
         if (observed.isUpAs(NodeRole.REPLICA)) {
-            return observed.reportedState().flatMap(ReportedNodeState::primary).filter(id -> primaries.values().stream()
-                    .anyMatch(p -> p.id().equals(id)));
+            return observed.reportedState()
+                    .flatMap(ReportedNodeState::primary)
+                    .filter(id -> primaries.values().stream().anyMatch(p -> p.id().equals(id)));
         }
         return before.shardOf(observed.id()).map(Shard::id).map(primaries::get).map(ObservedNode::id);
     }

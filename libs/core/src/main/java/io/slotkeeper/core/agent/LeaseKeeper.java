@@ -100,30 +100,25 @@ public final class LeaseKeeper {
     /** Processes one event and returns the effects to perform, in order. */
     public List<LeaseEffect> step(LeaseEvent event, long now) {
         effects.clear();
-        if (event instanceof LeaseEvent.Granted grant) {
-            onGranted(grant.grant());
-        } else if (event instanceof LeaseEvent.NodeProbed probe) {
-            onNodeProbed(probe, now);
-        } else if (event instanceof LeaseEvent.NodeDown) {
-            onNodeDown();
-        } else if (event instanceof LeaseEvent.Promoted promote) {
-            onPromoted(promote, now);
-        } else if (event instanceof LeaseEvent.FenceCommanded ordered) {
-            onFenceCommand(ordered.epoch());
-        } else if (event instanceof LeaseEvent.FenceRequired required) {
-            onFenceCommand(required.epoch());
-            fence(now);
-        } else if (event instanceof LeaseEvent.UnfenceCommanded) {
-            forgetFence();
-        } else if (event instanceof LeaseEvent.PeerReplied answer) {
-            lease.onPeerReply(answer);
-        } else if (event instanceof LeaseEvent.FenceCompleted ended) {
-            if (ended.done()) {
-                fencing = fencing == Fencing.SENT ? Fencing.CONFIRMED : fencing;
-                leaderFencePending = false;
+        switch (event) {
+            case LeaseEvent.Granted grant -> onGranted(grant.grant());
+            case LeaseEvent.NodeProbed probe -> onNodeProbed(probe, now);
+            case LeaseEvent.NodeDown _ -> onNodeDown();
+            case LeaseEvent.Promoted promote -> onPromoted(promote, now);
+            case LeaseEvent.FenceCommanded ordered -> onFenceCommand(ordered.epoch());
+            case LeaseEvent.FenceRequired required -> {
+                onFenceCommand(required.epoch());
+                fence(now);
             }
-        } else {
-            onPauseEvent(event);
+            case LeaseEvent.UnfenceCommanded _ -> forgetFence();
+            case LeaseEvent.PeerReplied answer -> lease.onPeerReply(answer);
+            case LeaseEvent.FenceCompleted ended -> {
+                if (ended.done()) {
+                    fencing = fencing == Fencing.SENT ? Fencing.CONFIRMED : fencing;
+                    leaderFencePending = false;
+                }
+            }
+            default -> onPauseEvent(event);
         }
         enforce(now);
         return List.copyOf(effects);

@@ -131,9 +131,10 @@ final class TimerPause {
     }
 
     private Optional<List<LeasePeer>> missing() {
-        return leases.holders().map(holders -> holders.stream()
-                .filter(holder -> !consenting.contains(holder.node()))
-                .toList());
+        return leases.holders()
+                .map(holders -> holders.stream()
+                        .filter(holder -> !consenting.contains(holder.node()))
+                        .toList());
     }
 
     private void ask(List<LeasePeer> holders) {

@@ -134,8 +134,9 @@ public record FailoverPlanner(FailoverSettings settings) {
 
     private static SkipReason noCandidateReason(ReplicaRanking ranking) {
         if (ranking.view().hasPrimaryRestarted()
-                || ranking.view().anyReplica(replica -> ranking.exclusion(replica)
-                        .equals(Optional.of(Exclusion.MAY_LACK_CONFIRMED_WRITES)))) {
+                || ranking.view()
+                        .anyReplica(replica ->
+                                ranking.exclusion(replica).equals(Optional.of(Exclusion.MAY_LACK_CONFIRMED_WRITES)))) {
             return SkipReason.CONFIRMED_WRITES_AT_RISK;
         }
         boolean onlyLag = ranking.view().replicas().stream()

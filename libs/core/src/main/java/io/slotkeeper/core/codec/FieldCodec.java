@@ -169,7 +169,8 @@ public final class FieldCodec {
     private static Codec legacyOptional(Type type) {
         if (type == NodeId.class) {
             return new SimpleCodec<Optional<NodeId>>(
-                    (out, id) -> out.putText(id.map(NodeId::hex).orElse("")), in -> Optional.of(in.getText())
+                    (out, id) -> out.putText(id.map(NodeId::hex).orElse("")),
+                    in -> Optional.of(in.getText())
                             .filter(hex -> !hex.isEmpty())
                             .map(NodeId::new));
         }

@@ -107,56 +107,48 @@ public final class ControlLoop {
     }
 
     private void dispatch(ControlEvent event) {
-        if (event instanceof ControlEvent.HeartbeatReceived received) {
-            onHeartbeat(context.translator().translate(received.heartbeat()));
-        } else if (event instanceof ControlEvent.ReplyReceived received) {
-            onReply(received.reply());
-        } else if (event instanceof ControlEvent.CommandLost lost) {
-            context.completeCommand(lost.commandId(), CommandOutcome.lost(lost.delivered()));
-        } else if (event instanceof ControlEvent.RecordApplied applied) {
-            onApplied(applied);
-        } else if (event instanceof ControlEvent.Tick tick) {
-            context.onLoopLag(tick.loopLagMillis());
-            leadership.ifPresentOrElse(Leadership::tick, follower::tick);
-        } else if (event instanceof ControlEvent.StateReplaced replaced) {
-            context.replaceState(replaced.state());
-        } else if (event instanceof ControlEvent.ProposalFailed failed) {
-            leadership.ifPresent(leader -> leader.onProposalFailed(failed.record(), failed.reason()));
-        } else if (event instanceof ControlEvent.AgentDeparted departed) {
-            context.detector().onDeparted(departed.agent());
-        } else if (event instanceof ControlEvent.NodeProbed probed) {
-            context.onProbe(probed.node(), probed.found(), probed.runId());
-        } else if (event instanceof ControlEvent.Published published) {
-            context.propose(new PublishTimed(published.shard(), published.epoch(), published.publishMicros()));
-        } else if (event instanceof ControlEvent.Requested requested) {
-            context.onRequest(requested.requestId());
-            leadership.ifPresentOrElse(
-                    leader -> leader.onRequest(requested.requestId(), requested.request()),
-                    () -> follower.onRequest(requested.requestId()));
-        } else {
-            dispatchLeadership(event);
-        }
-    }
-
-    /** Handles the events that concern the leadership. */
-    private void dispatchLeadership(ControlEvent event) {
-        if (event instanceof ControlEvent.LeadershipConfirmed confirmed) {
-            context.features().onAnnounced(confirmed.featureLevel()).ifPresent(context::propose);
-            leadership.ifPresent(leader -> leader.onLeadershipConfirmed(confirmed.round()));
-        } else if (event instanceof ControlEvent.LeadershipUnconfirmed unconfirmed) {
-            leadership.ifPresent(leader -> leader.onLeadershipUnconfirmed(unconfirmed.round()));
-        } else if (event instanceof ControlEvent.LeadershipGained gained) {
-            context = context.next(true, gained.term());
-            context.replaceState(gained.state());
-            Leadership newLeadership = new Leadership(context, gained.freshClusterId());
-            leadership = Optional.of(newLeadership);
-            newLeadership.begin();
-        } else if (event instanceof ControlEvent.LeadershipLost) {
-            leadership = Optional.empty();
-            context = context.next(false, context.term());
-            follower = new FollowerRole(context);
-        } else {
-            throw new IllegalArgumentException("the control loop has no handler for " + event);
+        switch (event) {
+            case ControlEvent.HeartbeatReceived received ->
+                onHeartbeat(context.translator().translate(received.heartbeat()));
+            case ControlEvent.ReplyReceived received -> onReply(received.reply());
+            case ControlEvent.CommandLost lost ->
+                context.completeCommand(lost.commandId(), CommandOutcome.lost(lost.delivered()));
+            case ControlEvent.RecordApplied applied -> onApplied(applied);
+            case ControlEvent.Tick tick -> {
+                context.onLoopLag(tick.loopLagMillis());
+                leadership.ifPresentOrElse(Leadership::tick, follower::tick);
+            }
+            case ControlEvent.StateReplaced replaced -> context.replaceState(replaced.state());
+            case ControlEvent.ProposalFailed failed ->
+                leadership.ifPresent(leader -> leader.onProposalFailed(failed.record(), failed.reason()));
+            case ControlEvent.AgentDeparted departed -> context.detector().onDeparted(departed.agent());
+            case ControlEvent.NodeProbed probed -> context.onProbe(probed.node(), probed.found(), probed.runId());
+            case ControlEvent.Published published ->
+                context.propose(new PublishTimed(published.shard(), published.epoch(), published.publishMicros()));
+            case ControlEvent.Requested requested -> {
+                context.onRequest(requested.requestId());
+                leadership.ifPresentOrElse(
+                        leader -> leader.onRequest(requested.requestId(), requested.request()),
+                        () -> follower.onRequest(requested.requestId()));
+            }
+            case ControlEvent.LeadershipConfirmed confirmed -> {
+                context.features().onAnnounced(confirmed.featureLevel()).ifPresent(context::propose);
+                leadership.ifPresent(leader -> leader.onLeadershipConfirmed(confirmed.round()));
+            }
+            case ControlEvent.LeadershipUnconfirmed unconfirmed ->
+                leadership.ifPresent(leader -> leader.onLeadershipUnconfirmed(unconfirmed.round()));
+            case ControlEvent.LeadershipGained gained -> {
+                context = context.next(true, gained.term());
+                context.replaceState(gained.state());
+                Leadership newLeadership = new Leadership(context, gained.freshClusterId());
+                leadership = Optional.of(newLeadership);
+                newLeadership.begin();
+            }
+            case ControlEvent.LeadershipLost _ -> {
+                leadership = Optional.empty();
+                context = context.next(false, context.term());
+                follower = new FollowerRole(context);
+            }
         }
     }
 

@@ -77,9 +77,12 @@ final class DeclarationRequests {
         agentRefusal(up)
                 .ifPresentOrElse(
                         reason -> refuse(id, reason),
-                        () -> NodeInventory.collect(context, up, answers -> clusterRefusal()
-                                .ifPresentOrElse(
-                                        reason -> refuse(id, reason), () -> decide(id, request, up, answers))));
+                        () -> NodeInventory.collect(
+                                context,
+                                up,
+                                answers -> clusterRefusal()
+                                        .ifPresentOrElse(
+                                                reason -> refuse(id, reason), () -> decide(id, request, up, answers))));
     }
 
     private Optional<Result.Refused> clusterRefusal() {

@@ -61,10 +61,12 @@ public final class SuccessorSettings {
 
     private Optional<Shard> shardSwitchedBy(Request<?> request) {
         if (request instanceof MaintenanceRequest.Drain drain) {
-            return new NodeNames(context).resolve(drain.node()).flatMap(node -> context.state()
-                    .map()
-                    .shardOf(node.id())
-                    .filter(shard -> shard.primary().id().equals(node.id())));
+            return new NodeNames(context)
+                    .resolve(drain.node())
+                    .flatMap(node -> context.state()
+                            .map()
+                            .shardOf(node.id())
+                            .filter(shard -> shard.primary().id().equals(node.id())));
         }
         return request instanceof PromotionRequest promotion && promotion.kind() == ElectionKind.SWITCHOVER
                 ? context.state().map().shard(promotion.shard())

@@ -77,10 +77,11 @@ public record Safeguards(
     /** Returns how the shard's processes save their data, according to their last reports. */
     public static Safeguards of(ShardView view) {
         SortedMap<NodeId, Persistence> persistence = new TreeMap<>();
-        view.nodes().forEach(node -> node.data()
-                .filter(report -> report.runId().equals(node.runId()))
-                .flatMap(Persistence::of)
-                .ifPresent(known -> persistence.put(node.id(), known)));
+        view.nodes()
+                .forEach(node -> node.data()
+                        .filter(report -> report.runId().equals(node.runId()))
+                        .flatMap(Persistence::of)
+                        .ifPresent(known -> persistence.put(node.id(), known)));
         return new Safeguards(persistence, List.of(), Optional.empty());
     }
 

@@ -27,12 +27,11 @@ public final class WriteStop {
 
     /** Returns the write stop that a command has caused, according to the agent's reply. */
     public static WriteStop ofReply(CommandType command, CommandOutcome outcome) {
-        Facts.OldPrimary kind =
-                switch (command) {
-                    case FENCE, KILL_NODE -> Facts.OldPrimary.FENCED;
-                    case PAUSE_WRITES -> Facts.OldPrimary.PAUSED;
-                    default -> Facts.OldPrimary.MAY_WRITE;
-                };
+        Facts.OldPrimary kind = switch (command) {
+            case FENCE, KILL_NODE -> Facts.OldPrimary.FENCED;
+            case PAUSE_WRITES -> Facts.OldPrimary.PAUSED;
+            default -> Facts.OldPrimary.MAY_WRITE;
+        };
         return outcome.report()
                 .flatMap(AgentReport::nodeState)
                 .filter(state -> outcome.done())

@@ -123,14 +123,12 @@ public final class Drills {
     /** Checks the group of the target. A fault of the leader affects all managed groups. */
     private Optional<Result.Refused> groupRefusal(DrillRequest request) {
         SlotMap map = context.state().map();
-        List<Shard> affected =
-                switch (request.fault().target()) {
-                    case LEADER -> List.copyOf(map.shards());
-                    case SHARD -> map.shard(request.target()).stream().toList();
-                    case NODE ->
-                        node(request).flatMap(node -> map.shardOf(node.id())).stream()
-                                .toList();
-                };
+        List<Shard> affected = switch (request.fault().target()) {
+            case LEADER -> List.copyOf(map.shards());
+            case SHARD -> map.shard(request.target()).stream().toList();
+            case NODE ->
+                node(request).flatMap(node -> map.shardOf(node.id())).stream().toList();
+        };
         List<Shard> managed = affected.stream().filter(context::isManaging).toList();
         return managed.isEmpty()
                 ? refused(RefusalCode.NOT_IN_CHARGE, NotManaging.refusal(context, affected.get(0), "run drills"))

@@ -227,8 +227,10 @@ public final class Promotions {
         }
         context.emit(new Effect.Promoted(shardId, run.election.epoch(), run.election.cause(), "promoted", run.stats()));
         if (run.election.kind() == ElectionKind.FAILOVER) {
-            context.state().map().shard(shardId).ifPresent(shard -> new DataSets(context)
-                    .onFailover(shard, run.oldPrimary));
+            context.state()
+                    .map()
+                    .shard(shardId)
+                    .ifPresent(shard -> new DataSets(context).onFailover(shard, run.oldPrimary));
         }
         if (mustDelayAnswer(run)) {
             rejoining.put(shardId, run);

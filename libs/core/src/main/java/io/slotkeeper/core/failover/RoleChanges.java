@@ -232,9 +232,10 @@ final class RoleChanges {
         String shard =
                 context.state().map().shardOf(primary.id()).map(Shard::id).orElseThrow();
         long since = replacedSince.computeIfAbsent(shard, id -> context.now().nanos());
-        return Stream.of(primary, successor).allMatch(node -> context.sessionOf(node.node())
-                .filter(session -> session.receivedNanos() - since > 0)
-                .isPresent());
+        return Stream.of(primary, successor)
+                .allMatch(node -> context.sessionOf(node.node())
+                        .filter(session -> session.receivedNanos() - since > 0)
+                        .isPresent());
     }
 
     /**

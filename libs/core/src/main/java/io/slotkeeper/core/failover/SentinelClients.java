@@ -64,8 +64,9 @@ public final class SentinelClients {
             context.propose(new SentinelTargetChanged(id, false));
         } else if (!isDemoted(node) || context.sessionOf(node).isEmpty()) {
             graceStartNanos.remove(id);
-        } else if (context.now().millisSince(graceStartNanos.computeIfAbsent(id, first -> context.now()
-                        .nanos()))
+        } else if (context.now()
+                        .millisSince(graceStartNanos.computeIfAbsent(
+                                id, first -> context.now().nanos()))
                 >= GRACE_MILLIS) {
             disconnect(node);
         }

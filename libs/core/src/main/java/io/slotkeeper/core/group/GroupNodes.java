@@ -150,9 +150,10 @@ public record GroupNodes(String name, List<ObservedNode> all, Map<NodeId, GroupR
 
     /** Returns the primary for unused nodes. Replication that the user has set up is kept; otherwise the preferences decide. */
     Optional<Node> primaryOfNewGroup(String preferredZone) {
-        return only(this::isFollowed).or(() -> primaries().stream()
-                .max(PrimaryPreference.order(preferredZone))
-                .map(ObservedNode::node));
+        return only(this::isFollowed)
+                .or(() -> primaries().stream()
+                        .max(PrimaryPreference.order(preferredZone))
+                        .map(ObservedNode::node));
     }
 
     private Optional<Node> only(Predicate<ObservedNode> filter) {

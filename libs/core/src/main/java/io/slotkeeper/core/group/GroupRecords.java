@@ -23,8 +23,11 @@ record GroupRecords(ClusterModel context) {
     /** Builds the record that makes an observed group active, and saves its nodes' settings for a release. */
     GroupChanged adoption(Shard group, String text) {
         SortedMap<NodeId, NodeConfig> original = new TreeMap<>();
-        context.view(group).nodes().forEach(node -> node.reportedState()
-                .ifPresent(state -> original.put(node.id(), state.config().withoutSyncGuard())));
+        context.view(group)
+                .nodes()
+                .forEach(node -> node.reportedState()
+                        .ifPresent(
+                                state -> original.put(node.id(), state.config().withoutSyncGuard())));
         return record(group.id(), Optional.of(group.withState(ShardState.ACTIVE)), original, "ADOPTED", text);
     }
 

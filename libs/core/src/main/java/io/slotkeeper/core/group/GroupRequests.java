@@ -251,11 +251,14 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
     }
 
     private void propose(long id, GroupChanged record) {
-        context.proposeFor(id, record, outcome -> outcome.rejection()
-                .ifPresentOrElse(
-                        rejection ->
-                                context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, rejection.text() + "; try again"),
-                        () -> answer(id, record.reason().text())));
+        context.proposeFor(
+                id,
+                record,
+                outcome -> outcome.rejection()
+                        .ifPresentOrElse(
+                                rejection -> context.refuse(
+                                        id, RefusalCode.OPERATION_IN_PROGRESS, rejection.text() + "; try again"),
+                                () -> answer(id, record.reason().text())));
     }
 
     private void answer(long id, String text) {

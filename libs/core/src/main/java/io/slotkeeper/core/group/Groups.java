@@ -76,9 +76,10 @@ public final class Groups {
         reported.values().stream()
                 .filter(nodes -> map.shard(nodes.name()).isEmpty())
                 .forEach(this::add);
-        releases.keySet().removeIf(name -> map.shard(name)
-                .filter(group -> group.state() == ShardState.RELEASING || group.state() == ShardState.OBSERVED)
-                .isEmpty());
+        releases.keySet()
+                .removeIf(name -> map.shard(name)
+                        .filter(group -> group.state() == ShardState.RELEASING || group.state() == ShardState.OBSERVED)
+                        .isEmpty());
         for (Shard group : map.shards()) {
             if (group.state() == ShardState.OBSERVED) {
                 Optional.ofNullable(reported.get(group.id())).ifPresent(nodes -> follow(group, nodes));

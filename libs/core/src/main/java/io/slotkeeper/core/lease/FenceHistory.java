@@ -37,12 +37,11 @@ final class FenceHistory {
 
     private void record(Node node, FenceReport report) {
         boolean restart = report.cause() == FenceReport.Cause.RESTART;
-        String reason =
-                switch (report.cause()) {
-                    case RESTART -> "after a restart";
-                    case LEASE_EXPIRED -> "because its lease expired";
-                    case OTHER -> "because it was fenced";
-                };
+        String reason = switch (report.cause()) {
+            case RESTART -> "after a restart";
+            case LEASE_EXPIRED -> "because its lease expired";
+            case OTHER -> "because it was fenced";
+        };
         context.recordEvent(
                 restart ? Effect.ReportEvent.Level.INFO : Effect.ReportEvent.Level.WARNING,
                 context.state().map().shardOf(node.id()).map(Shard::id).orElse(""),

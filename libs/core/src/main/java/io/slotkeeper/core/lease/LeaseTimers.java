@@ -58,8 +58,9 @@ final class LeaseTimers {
             return;
         }
         ShardView view = context.view(shard);
-        view.nodes().filter(ObservedNode::agentAlive).forEach(node -> node.timer()
-                .ifPresent(held -> {
+        view.nodes()
+                .filter(ObservedNode::agentAlive)
+                .forEach(node -> node.timer().ifPresent(held -> {
                     Optional<TimerTarget> target = target(context, peers, shard, node.node());
                     // A new leader may not know the primary's process, and must not make a holder forget its timer.
                     boolean unknown = target.isEmpty()

@@ -243,8 +243,9 @@ public final class Leases {
     }
 
     private void grant(Shard shard, AgentSession session) {
-        Optional<ReportedNodeState> nodeState = session.report().nodeState().filter(v -> v.id().equals(
-                        shard.primary().id()));
+        Optional<ReportedNodeState> nodeState = session.report()
+                .nodeState()
+                .filter(v -> v.id().equals(shard.primary().id()));
         if (nodeState.isEmpty() || session.departed() || session.report().process() == ProcessState.GONE) {
             return;
         }

@@ -134,24 +134,15 @@ public final class MaintenanceRequests {
         }
         long now = context.now().epochMillis();
         String subject = "A backup" + (report.group().isEmpty() ? "" : " of group " + report.group());
-        BackupReported record =
-                switch (report.outcome()) {
-                    case GOOD -> new BackupReported(report.group(), Math.max(1, now - report.ageMillis()), "", "", now);
-                    case SUSPECT ->
-                        new BackupReported(
-                                report.group(),
-                                0,
-                                "BACKUP_SUSPECT",
-                                (subject + " is suspect. " + report.text()).strip(),
-                                now);
-                    case FAILED ->
-                        new BackupReported(
-                                report.group(),
-                                0,
-                                "BACKUP_FAILED",
-                                (subject + " has failed. " + report.text()).strip(),
-                                now);
-                };
+        BackupReported record = switch (report.outcome()) {
+            case GOOD -> new BackupReported(report.group(), Math.max(1, now - report.ageMillis()), "", "", now);
+            case SUSPECT ->
+                new BackupReported(
+                        report.group(), 0, "BACKUP_SUSPECT", (subject + " is suspect. " + report.text()).strip(), now);
+            case FAILED ->
+                new BackupReported(
+                        report.group(), 0, "BACKUP_FAILED", (subject + " has failed. " + report.text()).strip(), now);
+        };
         commit(id, record, () -> answerDone(id, report.group(), Optional.empty(), 0, "The backup is recorded."));
     }
 
@@ -319,13 +310,16 @@ public final class MaintenanceRequests {
             return;
         }
         // Check again after the commit: until the record is applied, the node can still be elected as the next primary.
-        commit(id, drained(node, runId), () -> stopRefusal(node)
-                .ifPresentOrElse(
-                        lateRefusal -> {
-                            undo(node, "The drain was cancelled: " + lateRefusal.getMessage());
-                            context.refuse(id, lateRefusal.code(), lateRefusal.getMessage());
-                        },
-                        () -> answerDone(id, shard, Optional.of(node), 0, text)));
+        commit(
+                id,
+                drained(node, runId),
+                () -> stopRefusal(node)
+                        .ifPresentOrElse(
+                                lateRefusal -> {
+                                    undo(node, "The drain was cancelled: " + lateRefusal.getMessage());
+                                    context.refuse(id, lateRefusal.code(), lateRefusal.getMessage());
+                                },
+                                () -> answerDone(id, shard, Optional.of(node), 0, text)));
     }
 
     /** Returns a sentence about what the shard cannot do without the replica, after a space; or an empty string. */
@@ -441,9 +435,13 @@ public final class MaintenanceRequests {
     }
 
     private void commit(long id, SlotMapRecord record, Runnable callback) {
-        context.proposeFor(id, record, outcome -> outcome.rejection()
-                .ifPresentOrElse(
-                        reason -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, reason.text()), callback));
+        context.proposeFor(
+                id,
+                record,
+                outcome -> outcome.rejection()
+                        .ifPresentOrElse(
+                                reason -> context.refuse(id, RefusalCode.OPERATION_IN_PROGRESS, reason.text()),
+                                callback));
     }
 
     private void answerDone(long id, String shard, Optional<Node> node, long leftMillis, String text) {

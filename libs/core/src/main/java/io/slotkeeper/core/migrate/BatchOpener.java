@@ -149,8 +149,9 @@ final class BatchOpener {
         boolean onlyManualLeft = moved.isPresent()
                 && waiting.stream().allMatch(move -> hasServingPrimary(move.from()))
                 && operation.journal().batches().isEmpty()
-                && waiting.stream().allMatch(move -> ManualMigrations.toThirdShard(port, move)
-                        .equals(move.slots()));
+                && waiting.stream()
+                        .allMatch(move ->
+                                ManualMigrations.toThirdShard(port, move).equals(move.slots()));
         if (!onlyManualLeft) {
             blockedSinceNanos = port.now().nanos();
         } else if (port.now().millisSince(blockedSinceNanos) >= MANUAL_MIGRATION_TIMEOUT_MILLIS) {

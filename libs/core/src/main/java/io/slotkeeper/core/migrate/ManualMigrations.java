@@ -47,8 +47,9 @@ final class ManualMigrations {
                 : port.ownedSlots(source).containsAll(move.slots());
         return ownerUnchanged
                 && !port.wasStartedManually(move)
-                && Stream.of(source, target).noneMatch(node -> OpenSlotGroup.all(port.openSlots(node))
-                        .intersects(move.slots()));
+                && Stream.of(source, target)
+                        .noneMatch(
+                                node -> OpenSlotGroup.all(port.openSlots(node)).intersects(move.slots()));
     }
 
     /**

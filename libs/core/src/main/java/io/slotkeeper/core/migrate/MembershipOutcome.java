@@ -118,25 +118,18 @@ final class MembershipOutcome {
     }
 
     private List<Node> removed(Operation operation) {
-        Stream<Node> nodes =
-                switch (operation.plan().kind()) {
-                    case REMOVE_REPLICA -> operation.plan().nodes().stream();
-                    // A new leader that has never seen the shard checks all removed nodes.
-                    case REMOVE_SHARD ->
-                        removedShardNodes.isEmpty()
-                                ? cluster.state().maintenance().membership().retired().stream()
-                                        .flatMap(id -> Stream.ofNullable(
-                                                cluster.state().nodes().get(id)))
-                                : removedShardNodes.stream();
-                    case MOVE,
-                            REBALANCE,
-                            REBALANCE_BY_MEMORY,
-                            ADD_SHARD,
-                            DRAIN_SHARD,
-                            ADD_REPLICA,
-                            FORGET_NODE,
-                            REVERT -> Stream.empty();
-                };
+        Stream<Node> nodes = switch (operation.plan().kind()) {
+            case REMOVE_REPLICA -> operation.plan().nodes().stream();
+            // A new leader that has never seen the shard checks all removed nodes.
+            case REMOVE_SHARD ->
+                removedShardNodes.isEmpty()
+                        ? cluster.state().maintenance().membership().retired().stream()
+                                .flatMap(id -> Stream.ofNullable(
+                                        cluster.state().nodes().get(id)))
+                        : removedShardNodes.stream();
+            case MOVE, REBALANCE, REBALANCE_BY_MEMORY, ADD_SHARD, DRAIN_SHARD, ADD_REPLICA, FORGET_NODE, REVERT ->
+                Stream.empty();
+        };
         return nodes.map(this::withCurrentId)
                 .filter(node -> cluster.state().map().shardOf(node.id()).isEmpty())
                 // Skip a node whose address another node has taken: nothing is left of it.
@@ -160,14 +153,15 @@ final class MembershipOutcome {
     }
 
     private boolean isJoining(Operation operation) {
-        return newNodes(operation).stream().anyMatch(node -> cluster.state()
-                .map()
-                .shardOf(node.id())
-                .filter(shard -> shard.state() == ShardState.FORMING
-                        || (operation.plan().kind() == OperationKind.ADD_REPLICA
-                                && !isInSync(node, shard)
-                                && (!shard.isStandalone() || canSync(node, shard))))
-                .isPresent());
+        return newNodes(operation).stream()
+                .anyMatch(node -> cluster.state()
+                        .map()
+                        .shardOf(node.id())
+                        .filter(shard -> shard.state() == ShardState.FORMING
+                                || (operation.plan().kind() == OperationKind.ADD_REPLICA
+                                        && !isInSync(node, shard)
+                                        && (!shard.isStandalone() || canSync(node, shard))))
+                        .isPresent());
     }
 
     private boolean canSync(Node node, Shard group) {

@@ -41,6 +41,7 @@ import java.util.TreeMap;
  * agents, and the results of probes. The control loop updates the model. An instance lives as long as its
  * {@code LoopContext}.
  */
+@SuppressWarnings("this-escape") // The components that receive this model only store it.
 public abstract class ClusterModel {
     /**
      * The time within which an agent sends a data report for a new node process. An agent that has sent none by then
@@ -450,9 +451,11 @@ public abstract class ClusterModel {
     public SortedMap<LostWrites, Node> lostWrites() {
         SortedMap<LostWrites, Node> all =
                 new TreeMap<>(Comparator.comparingLong(LostWrites::atMillis).thenComparing(LostWrites::id));
-        state.nodes().values().forEach(node -> sessionOf(node)
-                .flatMap(heartbeats::conditionOf)
-                .ifPresent(condition -> condition.lostWrites().forEach(saved -> all.put(saved, node))));
+        state.nodes()
+                .values()
+                .forEach(node -> sessionOf(node)
+                        .flatMap(heartbeats::conditionOf)
+                        .ifPresent(condition -> condition.lostWrites().forEach(saved -> all.put(saved, node))));
         return all;
     }
 

@@ -57,13 +57,14 @@ final class ForgottenOwners {
      */
     void update(ShardView shard, int nodes, Moment now) {
         if (shard.shard().state() != ShardState.FORMING) {
-            shard.nodes().forEach(node -> node.reportedState()
-                    .filter(nodeState -> nodeState.knownNodes() < nodes
-                            && nodeState.role() == NodeRole.PRIMARY
-                            && nodeState.propagatesForget())
-                    .ifPresent(nodeState -> partialViews.put(
-                            new PartialView(node.id(), nodeState.viewDigest() - digestTermOf(nodeState)),
-                            now.nanos())));
+            shard.nodes()
+                    .forEach(node -> node.reportedState()
+                            .filter(nodeState -> nodeState.knownNodes() < nodes
+                                    && nodeState.role() == NodeRole.PRIMARY
+                                    && nodeState.propagatesForget())
+                            .ifPresent(nodeState -> partialViews.put(
+                                    new PartialView(node.id(), nodeState.viewDigest() - digestTermOf(nodeState)),
+                                    now.nanos())));
         }
     }
 

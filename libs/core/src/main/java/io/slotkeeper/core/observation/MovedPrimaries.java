@@ -32,10 +32,11 @@ public final class MovedPrimaries {
         if (before.version() == after.version() || after.isStandalone()) {
             return;
         }
-        boolean moved = after.shards().stream().anyMatch(shard -> before.shard(shard.id())
-                .flatMap(former -> former.node(shard.primary().id()))
-                .filter(former -> !former.host().equals(shard.primary().host()))
-                .isPresent());
+        boolean moved = after.shards().stream()
+                .anyMatch(shard -> before.shard(shard.id())
+                        .flatMap(former -> former.node(shard.primary().id()))
+                        .filter(former -> !former.host().equals(shard.primary().host()))
+                        .isPresent());
         if (moved) {
             movedNanos = OptionalLong.of(model.now().nanos());
         }

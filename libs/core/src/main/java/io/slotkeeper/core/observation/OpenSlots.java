@@ -53,8 +53,10 @@ public final class OpenSlots {
      */
     public static List<SlotStateChange> slotStatesOf(ClusterState state, String shard, NodeId candidate) {
         List<SlotStateChange> states = new ArrayList<>();
-        state.operations().batches().forEach(batch -> slotState(state.map(), shard, candidate, batch)
-                .ifPresent(states::add));
+        state.operations()
+                .batches()
+                .forEach(
+                        batch -> slotState(state.map(), shard, candidate, batch).ifPresent(states::add));
         return states;
     }
 
@@ -79,12 +81,11 @@ public final class OpenSlots {
             // During a bulk copy the source still has all keys, and redirects no clients.
             return Optional.empty();
         }
-        SlotStateChange.Kind kind =
-                switch (batch.state()) {
-                    case OPEN, TAKING_BACK -> source ? SlotStateChange.Kind.MIGRATING : SlotStateChange.Kind.IMPORTING;
-                    case COPYING, DISCARDING, ATOMIC -> SlotStateChange.Kind.IMPORTING;
-                    case HANDED_OVER, SWITCHED -> SlotStateChange.Kind.NODE;
-                };
+        SlotStateChange.Kind kind = switch (batch.state()) {
+            case OPEN, TAKING_BACK -> source ? SlotStateChange.Kind.MIGRATING : SlotStateChange.Kind.IMPORTING;
+            case COPYING, DISCARDING, ATOMIC -> SlotStateChange.Kind.IMPORTING;
+            case HANDED_OVER, SWITCHED -> SlotStateChange.Kind.NODE;
+        };
         Optional<NodeId> peer = !batch.isOpen() && !source
                 ? Optional.of(candidate)
                 : primaryOf(map, other).map(Node::id);

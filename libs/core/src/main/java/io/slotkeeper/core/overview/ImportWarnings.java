@@ -59,10 +59,11 @@ final class ImportWarnings {
 
     private Optional<ShardStatus.Finding> fenced() {
         // This runs twice a second, and the heartbeats are cheaper to search than the nodes.
-        if (cluster.detector().sessions().stream().noneMatch(session -> session.report()
-                .nodeState()
-                .filter(nodeState -> nodeState.replicaRequirement().required() == FenceValue.CUT_OVER)
-                .isPresent())) {
+        if (cluster.detector().sessions().stream()
+                .noneMatch(session -> session.report()
+                        .nodeState()
+                        .filter(nodeState -> nodeState.replicaRequirement().required() == FenceValue.CUT_OVER)
+                        .isPresent())) {
             return Optional.empty();
         }
         List<String> names = scope.nodes().stream()

@@ -50,8 +50,9 @@ public final class MapEvidence {
      */
     public MapStanding judge(SlotMap map, List<NodeStatus> nodes, long nowMillis) {
         Map<NodeId, NodeStatus> reporting = new HashMap<>();
-        nodes.stream().filter(NodeStatus::agentAlive).forEach(status -> status.node()
-                .ifPresent(node -> reporting.put(node.id(), status)));
+        nodes.stream()
+                .filter(NodeStatus::agentAlive)
+                .forEach(status -> status.node().ifPresent(node -> reporting.put(node.id(), status)));
         Set<NodeId> receiving = trackOffsets(reporting, nowMillis);
         List<ShardEvidence> shards = map.shards().stream()
                 .filter(shard -> !shard.slots().isEmpty())

@@ -144,11 +144,13 @@ final class ProtectionWarnings {
 
     private static Optional<ShardStatus.Finding> differentSettings(ShardView view) {
         List<String> differences = new ArrayList<>();
-        settingsOf(view.primary()).forEach((name, value) -> view.replicas().stream()
-                .filter(replica ->
-                        !settingsOf(replica).getOrDefault(name, value).equals(value))
-                .forEach(replica -> differences.add(name + " is " + value + " on primary "
-                        + view.primary().name() + " and " + settingsOf(replica).get(name) + " on " + replica.name())));
+        settingsOf(view.primary())
+                .forEach((name, value) -> view.replicas().stream()
+                        .filter(replica ->
+                                !settingsOf(replica).getOrDefault(name, value).equals(value))
+                        .forEach(replica -> differences.add(name + " is " + value + " on primary "
+                                + view.primary().name() + " and "
+                                + settingsOf(replica).get(name) + " on " + replica.name())));
         return differences.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

@@ -121,8 +121,12 @@ public record FailureReport(List<Loss> losses) {
                         domain,
                         name,
                         map.shards().stream()
-                                .map(shard -> impact(map, shard, inSync, standbys, node -> domainOf.apply(node)
-                                        .equals(name)))
+                                .map(shard -> impact(
+                                        map,
+                                        shard,
+                                        inSync,
+                                        standbys,
+                                        node -> domainOf.apply(node).equals(name)))
                                 .toList()))
                 .toList();
     }

@@ -448,7 +448,7 @@ public sealed interface AgentCommand extends OutboundCommand
     /**
      * Closes the ordinary client connections of a former primary, so that Sentinel clients look up the new one. Fails
      * on a primary that owns slots. If the server does not allow the agent to close connections, the agent logs a
-     * warning and replies DONE. Sent only to agents of {@link FeatureLevel#V0_3} or later.
+     * warning and replies DONE.
      */
     record DisconnectClients() implements AgentCommand {}
 

@@ -17,9 +17,10 @@ public record BriefReport(long sequence, long sentNanos, long silentMicros, long
      * previous report.
      */
     public static Optional<BriefReport> of(AgentReport report, AgentReport previous) {
-        return ignoringPeerView(report, previous).filter(brief -> report.nodeState()
-                .orElseThrow()
-                .hasSamePeerView(previous.nodeState().orElseThrow()));
+        return ignoringPeerView(report, previous)
+                .filter(brief -> report.nodeState()
+                        .orElseThrow()
+                        .hasSamePeerView(previous.nodeState().orElseThrow()));
     }
 
     /** Like {@link #of}, but the node's view of its peers may have changed. */

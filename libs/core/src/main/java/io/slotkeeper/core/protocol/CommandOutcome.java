@@ -28,14 +28,13 @@ public record CommandOutcome(
     }
 
     public static CommandOutcome of(CommandReply reply) {
-        Kind kind =
-                switch (reply.result()) {
-                    case DONE -> Kind.DONE;
-                    case FAILED, REFUSED_LATE -> Kind.NOT_DONE;
-                    case REFUSED_STALE -> Kind.STALE;
-                    case REFUSED_PROMISED -> Kind.LATER;
-                    case UNKNOWN -> Kind.UNKNOWN;
-                };
+        Kind kind = switch (reply.result()) {
+            case DONE -> Kind.DONE;
+            case FAILED, REFUSED_LATE -> Kind.NOT_DONE;
+            case REFUSED_STALE -> Kind.STALE;
+            case REFUSED_PROMISED -> Kind.LATER;
+            case UNKNOWN -> Kind.UNKNOWN;
+        };
         return new CommandOutcome(kind, reply.text(), reply.offset(), reply.stats(), Optional.of(reply.report()));
     }
 

@@ -88,8 +88,9 @@ public record NodeConfig(
      * @param reported the settings that the server reported. A missing setting is unknown to that server, and is ignored
      */
     public static boolean areAsRequired(Map<String, String> reported) {
-        return REQUIRED.entrySet().stream().allMatch(wanted -> wanted.getValue()
-                .equals(reported.getOrDefault(wanted.getKey(), wanted.getValue())));
+        return REQUIRED.entrySet().stream()
+                .allMatch(
+                        wanted -> wanted.getValue().equals(reported.getOrDefault(wanted.getKey(), wanted.getValue())));
     }
 
     /** Returns whether the {@link #REQUIRED} settings that this record contains are in effect. */

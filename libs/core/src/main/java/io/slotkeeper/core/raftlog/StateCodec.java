@@ -77,8 +77,9 @@ public final class StateCodec {
         state.settings().ifPresent(settings -> FieldCodec.write(out, settings));
         FieldCodec.write(out, Body.of(state));
         if (format >= WITH_EXTERNAL_ADDRESSES) {
-            out.putList(externalAddresses.entrySet(), (o, entry) -> o.putText(entry.getKey())
-                    .putAddress(entry.getValue()));
+            out.putList(
+                    externalAddresses.entrySet(),
+                    (o, entry) -> o.putText(entry.getKey()).putAddress(entry.getValue()));
         }
         if (format >= WITH_DECLARED || !state.maintenance().leases().isEmpty()) {
             out.putNumbers(state.maintenance().leases());

@@ -49,10 +49,11 @@ public final class ObservedRepairs {
             return;
         }
         ShardView view = context.view(shard);
-        view.nodes().forEach(observed -> problem(view, observed)
-                .ifPresentOrElse(
-                        text -> recordWhenDue(shard, observed, text),
-                        () -> issues.remove(observed.node().agent())));
+        view.nodes()
+                .forEach(observed -> problem(view, observed)
+                        .ifPresentOrElse(
+                                text -> recordWhenDue(shard, observed, text),
+                                () -> issues.remove(observed.node().agent())));
     }
 
     private Optional<String> problem(ShardView view, ObservedNode observed) {

@@ -131,9 +131,10 @@ public final class DataBoundsKeeper {
     /** The primary may be serving although its agent is silent. */
     private static DataBounds withoutReconnected(ShardView view, DataBounds committed) {
         SortedMap<NodeId, StreamOffset> ceilings = new TreeMap<>(committed.ceilings());
-        boolean changed = ceilings.keySet().removeIf(id -> view.replica(id)
-                .filter(replica -> isConnected(view, replica))
-                .isPresent());
+        boolean changed = ceilings.keySet()
+                .removeIf(id -> view.replica(id)
+                        .filter(replica -> isConnected(view, replica))
+                        .isPresent());
         return changed
                 ? new DataBounds(
                         view.shard().epoch(), Optional.empty(), committed.required(), ceilings, committed.diverged())

@@ -117,9 +117,10 @@ final class ReplicaBar {
         return !barred.isEmpty()
                 && (isSyncRequested(view)
                         || !isInPlace(view)
-                        || barred.stream().anyMatch(node -> view.replica(node)
-                                .filter(replica -> !replica.agentAlive())
-                                .isEmpty()));
+                        || barred.stream()
+                                .anyMatch(node -> view.replica(node)
+                                        .filter(replica -> !replica.agentAlive())
+                                        .isEmpty()));
     }
 
     private static boolean isSyncRequested(ShardView view) {

@@ -22,14 +22,17 @@ public final class Standbys {
 
     public void reconcile(Shard shard) {
         List<NodeId> committed = context.state().maintenance().replicaRoles().standbys();
-        context.view(shard).nodes().filter(ObservedNode::isUp).forEach(node -> node.condition()
-                .map(NodeCondition::priority)
-                .orElse(OptionalInt.empty())
-                .ifPresent(priority -> {
-                    if ((priority == 0) != committed.contains(node.id())) {
-                        context.propose(new StandbyChanged(
-                                node.id(), priority == 0, context.now().epochMillis()));
-                    }
-                }));
+        context.view(shard)
+                .nodes()
+                .filter(ObservedNode::isUp)
+                .forEach(node -> node.condition()
+                        .map(NodeCondition::priority)
+                        .orElse(OptionalInt.empty())
+                        .ifPresent(priority -> {
+                            if ((priority == 0) != committed.contains(node.id())) {
+                                context.propose(new StandbyChanged(
+                                        node.id(), priority == 0, context.now().epochMillis()));
+                            }
+                        }));
     }
 }

@@ -52,20 +52,15 @@ public final class Gate {
 
     /** Called only for facts without an obstacle. */
     private static Proof proof(Facts facts) {
-        if (facts instanceof Facts.Promotion promotion) {
-            return proofOf(promotion.oldPrimary());
-        } else if (facts instanceof Facts.Overwrite overwrite) {
-            return proofOf(overwrite).orElseThrow();
-        } else if (facts instanceof Facts.Unfence unfence) {
-            return unfence.primary() ? Proof.DATA_VERIFIED : Proof.READ_ONLY;
-        } else if (facts instanceof Facts.FullSync sync) {
-            return sync.requested() ? Proof.OPERATOR_REQUEST : Proof.DATA_VERIFIED;
-        } else if (facts instanceof Facts.Purge) {
-            return Proof.HELD_BY_OTHER_SHARD;
-        }
-        return facts instanceof Facts.Resume || facts instanceof Facts.Reopen
-                ? Proof.ONLY_PRIMARY
-                : Proof.DATA_VERIFIED;
+        return switch (facts) {
+            case Facts.Promotion promotion -> proofOf(promotion.oldPrimary());
+            case Facts.Overwrite overwrite -> proofOf(overwrite).orElseThrow();
+            case Facts.Unfence unfence -> unfence.primary() ? Proof.DATA_VERIFIED : Proof.READ_ONLY;
+            case Facts.FullSync sync -> sync.requested() ? Proof.OPERATOR_REQUEST : Proof.DATA_VERIFIED;
+            case Facts.Purge _ -> Proof.HELD_BY_OTHER_SHARD;
+            case Facts.Resume _, Facts.Reopen _ -> Proof.ONLY_PRIMARY;
+            case Facts.Succession _, Facts.Unbar _, Facts.Release _ -> Proof.DATA_VERIFIED;
+        };
     }
 
     private static Optional<WaitReason> waitIf(boolean condition, WaitReason reason) {
@@ -126,12 +121,13 @@ public final class Gate {
         if (facts.requested()) {
             return Optional.empty();
         }
-        return dataObstacle(facts.origin(), facts.hasConfirmedWrites()).or(() -> facts.replicas().stream()
-                .filter(replica -> proofOf(replica)
-                        .filter(proof -> proof != Proof.DEFERRED)
-                        .isEmpty())
-                .map(Gate::reasonToKeep)
-                .findFirst());
+        return dataObstacle(facts.origin(), facts.hasConfirmedWrites())
+                .or(() -> facts.replicas().stream()
+                        .filter(replica -> proofOf(replica)
+                                .filter(proof -> proof != Proof.DEFERRED)
+                                .isEmpty())
+                        .map(Gate::reasonToKeep)
+                        .findFirst());
     }
 
     /** Returns why the data must not become the shard's. */

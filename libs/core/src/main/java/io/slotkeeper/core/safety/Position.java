@@ -161,7 +161,8 @@ public record Position(
 
     /** Called only if this data has not reached the other's end. */
     private boolean endsBefore(Position other) {
-        return reached.stream().anyMatch(mine -> other.ends.stream()
-                .anyMatch(end -> end.stream().equals(mine.stream())));
+        return reached.stream()
+                .anyMatch(
+                        mine -> other.ends.stream().anyMatch(end -> end.stream().equals(mine.stream())));
     }
 }

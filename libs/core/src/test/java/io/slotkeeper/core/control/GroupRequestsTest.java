@@ -98,8 +98,9 @@ class GroupRequestsTest {
         groups.refuse(RefusalCode.CLUSTER_NOT_HEALTHY, new DrillRequest(DrillFault.CRASH, "b1", 5000, true));
         groups.refuse(RefusalCode.CLUSTER_NOT_HEALTHY, new DrillRequest(DrillFault.KILL_LEADER, "", 5000, true));
         assertThat(groups.accept(new DrillRequest(DrillFault.CRASH, "a1", 5000, true)))
-                .isInstanceOfSatisfying(DrillResult.Started.class, started -> assertThat(started.text())
-                        .contains("of group jobs"));
+                .isInstanceOfSatisfying(
+                        DrillResult.Started.class,
+                        started -> assertThat(started.text()).contains("of group jobs"));
     }
 
     @Test
@@ -111,8 +112,9 @@ class GroupRequestsTest {
         groups.settle();
 
         assertThat(groups.accept(setting("maxmemory", "1gb")))
-                .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
-                        .endsWith("is applied on 4 nodes."));
+                .isInstanceOfSatisfying(
+                        MaintenanceResult.Done.class,
+                        done -> assertThat(done.text()).endsWith("is applied on 4 nodes."));
         groups.settle();
         assertThat(Stream.of("c1", "c2", "d1").flatMap(agent -> groups.server(agent).commands.stream()))
                 .isEmpty();

@@ -333,8 +333,9 @@ final class FakePort extends FakeSlotNodes implements MigrationPort {
         while (!uncertain.isEmpty()) {
             commit(uncertain.remove());
         }
-        pending.stream().filter(p -> random.nextBoolean()).forEach(p -> p.action()
-                .execute());
+        pending.stream()
+                .filter(p -> random.nextBoolean())
+                .forEach(p -> p.action().execute());
         pending.clear();
         subjects.clear();
     }

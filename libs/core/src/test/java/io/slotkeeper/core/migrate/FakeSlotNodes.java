@@ -61,16 +61,20 @@ class FakeSlotNodes {
 
     FakeSlotNodes(ClusterState state) {
         this.state = state;
-        state.map().shards().forEach(shard -> shard.nodes().forEach(node -> {
-            FakeSlots slots = new FakeSlots();
-            state.map()
-                    .shards()
-                    .forEach(owner ->
-                            slots.owners.put(owner.slots(), owner.primary().id()));
-            nodes.put(node.id(), slots);
-        }));
-        state.map().shards().forEach(shard -> shard.slots().stream()
-                .forEach(slot -> nodes.get(shard.primary().id()).keys.put(slot, KEYS_PER_SLOT)));
+        state.map()
+                .shards()
+                .forEach(shard -> shard.nodes().forEach(node -> {
+                    FakeSlots slots = new FakeSlots();
+                    state.map()
+                            .shards()
+                            .forEach(owner -> slots.owners.put(
+                                    owner.slots(), owner.primary().id()));
+                    nodes.put(node.id(), slots);
+                }));
+        state.map()
+                .shards()
+                .forEach(shard -> shard.slots().stream()
+                        .forEach(slot -> nodes.get(shard.primary().id()).keys.put(slot, KEYS_PER_SLOT)));
     }
 
     FakeSlots node(int number) {

@@ -89,12 +89,18 @@ abstract class MigrationFixture {
                 .isEqualTo(10 * FakePort.KEYS_PER_SLOT);
         SlotSet underMigration = OpenSlots.underMigration(port.state);
         for (var node : port.ids()) {
-            port.node(node).importing.keySet().forEach(slot -> assertThat(underMigration.contains(slot))
-                    .as("open slot %d of %s belongs to a batch", slot, node)
-                    .isTrue());
-            port.node(node).migrating.keySet().forEach(slot -> assertThat(underMigration.contains(slot))
-                    .as("open slot %d of %s belongs to a batch", slot, node)
-                    .isTrue());
+            port.node(node)
+                    .importing
+                    .keySet()
+                    .forEach(slot -> assertThat(underMigration.contains(slot))
+                            .as("open slot %d of %s belongs to a batch", slot, node)
+                            .isTrue());
+            port.node(node)
+                    .migrating
+                    .keySet()
+                    .forEach(slot -> assertThat(underMigration.contains(slot))
+                            .as("open slot %d of %s belongs to a batch", slot, node)
+                            .isTrue());
         }
         for (int slot : SlotSet.parse(SLOTS).stream().toArray()) {
             checkKeysReachable(slot);
@@ -139,15 +145,16 @@ abstract class MigrationFixture {
         assertThat(port.state.map().shard("s2").orElseThrow().slots().containsAll(slots))
                 .isTrue();
         checkClosed();
-        slots.stream().forEach(slot -> assertThat(port.node(port.state
-                                .map()
-                                .shard("s2")
-                                .orElseThrow()
-                                .primary()
-                                .id())
-                        .keys
-                        .get(slot))
-                .isEqualTo(FakePort.KEYS_PER_SLOT));
+        slots.stream()
+                .forEach(slot -> assertThat(port.node(port.state
+                                        .map()
+                                        .shard("s2")
+                                        .orElseThrow()
+                                        .primary()
+                                        .id())
+                                .keys
+                                .get(slot))
+                        .isEqualTo(FakePort.KEYS_PER_SLOT));
     }
 
     void checkClosed() {

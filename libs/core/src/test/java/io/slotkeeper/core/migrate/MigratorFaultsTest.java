@@ -28,8 +28,10 @@ class MigratorFaultsTest extends MigrationFixture {
     void aTargetThatDroppedItsImportingStatesGetsThemAgain() {
         port.startedManually = true;
         Random random = new Random(1);
-        runWhile(random, () -> port.pending.stream()
-                .noneMatch(command -> command.description().contains("MoveKeys")));
+        runWhile(
+                random,
+                () -> port.pending.stream()
+                        .noneMatch(command -> command.description().contains("MoveKeys")));
         port.node(4).importing.clear();
 
         run(2, 0);

@@ -165,13 +165,12 @@ class MapEvidenceTest {
 
     /** A node that is not running keeps its last report, which is that of a writable primary. */
     private NodeStatus status(Node node, String word) {
-        ProcessState process =
-                switch (word) {
-                    case "gone" -> ProcessState.GONE;
-                    case "busy" -> ProcessState.BUSY;
-                    case "hung" -> ProcessState.HUNG;
-                    default -> ProcessState.UP;
-                };
+        ProcessState process = switch (word) {
+            case "gone" -> ProcessState.GONE;
+            case "busy" -> ProcessState.BUSY;
+            case "hung" -> ProcessState.HUNG;
+            default -> ProcessState.UP;
+        };
         boolean replica = word.matches(".*\\d");
         ReportedNodeState state = new ReportedNodeState(
                 node.id(),

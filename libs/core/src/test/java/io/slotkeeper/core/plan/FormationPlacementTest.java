@@ -95,8 +95,9 @@ class FormationPlacementTest {
             List<Shard> plan =
                     FormationPlacement.plan(new ClusterSettings(shards, replicas), shuffled(nodesOfHosts, seed), NONE);
 
-            assertThat(plan).allSatisfy(shard -> assertThat(shard.nodes().map(Node::host))
-                    .doesNotHaveDuplicates());
+            assertThat(plan)
+                    .allSatisfy(
+                            shard -> assertThat(shard.nodes().map(Node::host)).doesNotHaveDuplicates());
         });
     }
 

@@ -151,8 +151,10 @@ class MemoryPlannerTest {
         weights.put("s3", 0.0);
         memoryLeft.putAll(Map.of("s1", 40 * MB, "s2", 40 * MB));
 
-        assertThatThrownBy(this::plan).isInstanceOfSatisfying(PlanRefusedException.class, e -> assertThat(e.refusal())
-                .isEqualTo(PlanRefusal.NOT_ENOUGH_MEMORY));
+        assertThatThrownBy(this::plan)
+                .isInstanceOfSatisfying(
+                        PlanRefusedException.class,
+                        e -> assertThat(e.refusal()).isEqualTo(PlanRefusal.NOT_ENOUGH_MEMORY));
     }
 
     @Test
@@ -164,8 +166,9 @@ class MemoryPlannerTest {
 
             double perWeight = Arrays.stream(bytes).sum()
                     / weights.values().stream().mapToDouble(weight -> weight).sum();
-            assertThat(balance.shards()).allSatisfy(shard -> assertThat((double) shard.bytesAfter())
-                    .isCloseTo(perWeight * shard.weight(), within(1.2 * balance.toleranceBytes())));
+            assertThat(balance.shards())
+                    .allSatisfy(shard -> assertThat((double) shard.bytesAfter())
+                            .isCloseTo(perWeight * shard.weight(), within(1.2 * balance.toleranceBytes())));
         });
     }
 

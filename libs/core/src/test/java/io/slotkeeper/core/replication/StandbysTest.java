@@ -70,8 +70,9 @@ class StandbysTest {
         formWithStandby("a1", "a2", "a3");
 
         assertThat(groups.accept(new MaintenanceRequest.Drain("a2", 2000, true)))
-                .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
-                        .endsWith("no replica to fail over to."));
+                .isInstanceOfSatisfying(
+                        MaintenanceResult.Done.class,
+                        done -> assertThat(done.text()).endsWith("no replica to fail over to."));
     }
 
     @Test
@@ -90,8 +91,10 @@ class StandbysTest {
         groups.settle();
 
         assertThat(groups.accept(new ManagementRequest(ManagementAction.ADOPT, true, Optional.of("jobs"))))
-                .isInstanceOfSatisfying(ManagementResult.Accepted.class, answer -> assertThat(answer.text())
-                        .contains("(a2) has priority 0", "will not fail over automatically"));
+                .isInstanceOfSatisfying(
+                        ManagementResult.Accepted.class,
+                        answer -> assertThat(answer.text())
+                                .contains("(a2) has priority 0", "will not fail over automatically"));
     }
 
     /** The last agent has the standby. */

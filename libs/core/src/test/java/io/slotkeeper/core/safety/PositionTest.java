@@ -40,12 +40,11 @@ class PositionTest {
         "two AOFs without markers,             |X:0|UNKNOWN,              |Y:0|UNKNOWN,         UNKNOWN",
     })
     void comparesInBothDirections(String description, String one, String other, Relation expected) {
-        Relation mirrored =
-                switch (expected) {
-                    case AHEAD -> Relation.BEHIND;
-                    case BEHIND -> Relation.AHEAD;
-                    default -> expected;
-                };
+        Relation mirrored = switch (expected) {
+            case AHEAD -> Relation.BEHIND;
+            case BEHIND -> Relation.AHEAD;
+            default -> expected;
+        };
 
         assertThat(position(one, false).compareTo(position(other, false))).isEqualTo(expected);
         assertThat(position(other, false).compareTo(position(one, false))).isEqualTo(mirrored);

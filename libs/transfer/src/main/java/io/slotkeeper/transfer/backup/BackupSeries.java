@@ -176,12 +176,11 @@ public record BackupSeries(Folder folder, Optional<String> group) {
         if (!files.contains(FolderTarget.UNFINISHED)) {
             return State.REMAINS;
         }
-        State state =
-                switch (backup.claimState(FolderTarget.UNFINISHED)) {
-                    case HELD -> State.RUNNING;
-                    case ABANDONED -> State.ABANDONED;
-                    case UNKNOWN -> State.UNFINISHED;
-                };
+        State state = switch (backup.claimState(FolderTarget.UNFINISHED)) {
+            case HELD -> State.RUNNING;
+            case ABANDONED -> State.ABANDONED;
+            case UNKNOWN -> State.UNFINISHED;
+        };
         // The backup may have completed and released its claim since the listing.
         return backup.list().files().containsKey(Manifest.NAME) ? State.COMPLETE : state;
     }

@@ -66,9 +66,10 @@ public final class Catalog {
         found.ifPresent(lineages::remove);
         String label = found.map(Lineage::label).orElseGet(() -> label(manifest));
         lineages.add(0, new Lineage(label, found.map(Lineage::newest).orElse(manifest), backup));
-        Optional<String> hold = backup.hold().or(() -> found.map(Lineage::oldest)
-                .filter(next -> next.unchecked() || next.predatesIdentities())
-                .flatMap(next -> rule.between(manifest, next.manifest().orElseThrow())));
+        Optional<String> hold = backup.hold()
+                .or(() -> found.map(Lineage::oldest)
+                        .filter(next -> next.unchecked() || next.predatesIdentities())
+                        .flatMap(next -> rule.between(manifest, next.manifest().orElseThrow())));
         return new Entry(backup, label, hold.filter(reason -> !backup.released()));
     }
 

@@ -35,13 +35,14 @@ final class KeyTally implements RdbSummary.KeyVisitor {
         if (key.needsModule()) {
             needsModules = true;
         }
-        target.dialect().obstacle(key).ifPresent(reason -> sample(obstacles, reason)
-                .add(key.name()));
+        target.dialect()
+                .obstacle(key)
+                .ifPresent(reason -> sample(obstacles, reason).add(key.name()));
         target.dialect().loss(key).ifPresent(what -> sample(losses, what).add(key.name()));
     }
 
     private static KeySample sample(Map<String, KeySample> samples, String reason) {
-        return samples.computeIfAbsent(reason, unused -> new KeySample());
+        return samples.computeIfAbsent(reason, _ -> new KeySample());
     }
 
     /**

@@ -160,7 +160,7 @@ final class SourceReader implements Closeable {
         return KeyCounts.persistent(ask("INFO", "keyspace"), databases::isImported);
     }
 
-    /** Like {@link #run(String...)}, but without retries. Returns empty if the request fails. */
+    /** Like {@link #ask}, but without retries. Returns empty if the request fails. */
     Optional<ServerReply> askOnce(String... words) {
         try {
             return Optional.of(link(0).ask(words));

@@ -185,24 +185,19 @@ public record RdbDialect(int redisVersion, int valkeyVersion, ListpackPadding pa
 
     /** Returns the best alternative encoding of a value that this server loads. */
     private Optional<ValueType> substitute(ValueType type, Set<ValueFeature> features) {
-        List<ValueType> candidates =
-                switch (type) {
-                    case STREAM_2, STREAM_3, STREAM_4, STREAM_5 ->
-                        features.contains(ValueFeature.RELEASED_ENTRIES) ? List.of() : STREAMS_NEWEST_FIRST;
-                    case HASH_WITH_TIMES,
-                            HASH_METADATA,
-                            HASH_METADATA_PRE_GA,
-                            HASH_LISTPACK_EX,
-                            HASH_LISTPACK_EX_PRE_GA ->
-                        features.contains(ValueFeature.FIELD_TTL)
-                                ? List.of(ValueType.HASH_METADATA, ValueType.HASH_WITH_TIMES)
-                                : List.of(ValueType.HASH);
-                    case HASH_LISTPACK, HASH_TEMPLATE_LISTPACK, HASH_TEMPLATE_ARRAY -> List.of(ValueType.HASH);
-                    case SET_LISTPACK -> List.of(ValueType.SET);
-                    case ZSET_LISTPACK -> List.of(ValueType.ZSET);
-                    case LIST_QUICKLIST_2 -> List.of(ValueType.LIST);
-                    default -> List.of();
-                };
+        List<ValueType> candidates = switch (type) {
+            case STREAM_2, STREAM_3, STREAM_4, STREAM_5 ->
+                features.contains(ValueFeature.RELEASED_ENTRIES) ? List.of() : STREAMS_NEWEST_FIRST;
+            case HASH_WITH_TIMES, HASH_METADATA, HASH_METADATA_PRE_GA, HASH_LISTPACK_EX, HASH_LISTPACK_EX_PRE_GA ->
+                features.contains(ValueFeature.FIELD_TTL)
+                        ? List.of(ValueType.HASH_METADATA, ValueType.HASH_WITH_TIMES)
+                        : List.of(ValueType.HASH);
+            case HASH_LISTPACK, HASH_TEMPLATE_LISTPACK, HASH_TEMPLATE_ARRAY -> List.of(ValueType.HASH);
+            case SET_LISTPACK -> List.of(ValueType.SET);
+            case ZSET_LISTPACK -> List.of(ValueType.ZSET);
+            case LIST_QUICKLIST_2 -> List.of(ValueType.LIST);
+            default -> List.of();
+        };
         return candidates.stream().filter(candidate -> loads(candidate.since())).findFirst();
     }
 

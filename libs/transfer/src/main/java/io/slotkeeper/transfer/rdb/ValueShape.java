@@ -81,15 +81,15 @@ enum ValueShape {
             in.length();
         }
         in.skipText();
-        if (this == PAIRS) {
-            in.skipText();
-        } else if (this == PATHS) {
-            PAIRS.scan(in, Set.of());
-        } else if (this == SCORES) {
-            in.skip(Double.BYTES);
-        } else if (this == OLD_SCORES) {
-            int length = in.read();
-            in.skip(length < FIRST_SPECIAL_SCORE ? length : 0);
+        switch (this) {
+            case PAIRS -> in.skipText();
+            case PATHS -> PAIRS.scan(in, Set.of());
+            case SCORES -> in.skip(Double.BYTES);
+            case OLD_SCORES -> {
+                int length = in.read();
+                in.skip(length < FIRST_SPECIAL_SCORE ? length : 0);
+            }
+            default -> {}
         }
     }
 

@@ -81,7 +81,9 @@ record S3Folder(S3Bucket bucket, String prefix) implements Folder {
         try {
             List<MultipartUpload> uploads =
                     bucket.cleanUp(
-                            "s3:ListBucketMultipartUploads", prefix, s3 -> s3
+                            "s3:ListBucketMultipartUploads",
+                            prefix,
+                            s3 -> s3
                                     .listMultipartUploadsPaginator(
                                             list -> list.bucket(bucket.name()).prefix(prefix))
                                     .uploads()

@@ -98,8 +98,9 @@ final class S3Listing {
     }
 
     private void add(List<S3Object> objects, List<CommonPrefix> folders) {
-        objects.stream().filter(object -> object.key().startsWith(prefix)).forEach(object -> listing.files()
-                .put(object.key().substring(prefix.length()), object.size()));
+        objects.stream()
+                .filter(object -> object.key().startsWith(prefix))
+                .forEach(object -> listing.files().put(object.key().substring(prefix.length()), object.size()));
         folders.stream()
                 .map(CommonPrefix::prefix)
                 .filter(folder -> folder.startsWith(prefix))

@@ -136,8 +136,9 @@ class SourceFenceIT {
             assertThat(fence.makePermanent()).isTrue();
         }
 
-        await().during(PAUSE.multipliedBy(3)).atMost(SOON).untilAsserted(() -> assertThatThrownBy(
-                        () -> source.command("SET", "key", "v"))
-                .hasMessageStartingWith("NOREPLICAS"));
+        await().during(PAUSE.multipliedBy(3))
+                .atMost(SOON)
+                .untilAsserted(() -> assertThatThrownBy(() -> source.command("SET", "key", "v"))
+                        .hasMessageStartingWith("NOREPLICAS"));
     }
 }

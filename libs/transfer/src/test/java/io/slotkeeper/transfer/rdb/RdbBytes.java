@@ -16,16 +16,15 @@ final class RdbBytes {
     static byte[] bytes(Object... parts) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (Object part : parts) {
-            if (part instanceof Integer value) {
-                out.write(value);
-            } else if (part instanceof Long value) {
-                byte[] wide = new byte[Long.BYTES];
-                Crc64.putLittleEndian(value, wide, 0, wide.length);
-                out.writeBytes(wide);
-            } else if (part instanceof String text) {
-                out.writeBytes(blob(ascii(text)));
-            } else {
-                out.writeBytes((byte[]) part);
+            switch (part) {
+                case Integer value -> out.write(value);
+                case Long value -> {
+                    byte[] wide = new byte[Long.BYTES];
+                    Crc64.putLittleEndian(value, wide, 0, wide.length);
+                    out.writeBytes(wide);
+                }
+                case String text -> out.writeBytes(blob(ascii(text)));
+                default -> out.writeBytes((byte[]) part);
             }
         }
         return out.toByteArray();

@@ -92,9 +92,10 @@ class RdbReaderIT {
             target.command("SET", HashTags.forSlot(16_000), "own");
             source.command("CONFIG", "SET", "rdb-key-save-delay", "60000000");
             source.command("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "3", "5", "700", "800", "NODE", target.nodeId());
-            Awaitility.await().until(() -> target.command("CLUSTER", "GETSLOTMIGRATIONS")
-                    .toString()
-                    .contains("IMPORT"));
+            Awaitility.await()
+                    .until(() -> target.command("CLUSTER", "GETSLOTMIGRATIONS")
+                            .toString()
+                            .contains("IMPORT"));
             target.command("SAVE");
 
             assertThat(read(cluster.servers().get(1))).extracting(RdbKey::slot).contains(16_000);

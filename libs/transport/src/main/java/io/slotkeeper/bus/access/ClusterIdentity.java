@@ -166,8 +166,9 @@ public final class ClusterIdentity implements AutoCloseable {
 
     /** Registers a gauge for the remaining validity of this process's certificate. */
     public void registerMetrics(MeterRegistry registry) {
-        Gauge.builder("slotkeeper.certificate.left.seconds", () -> Duration.between(Instant.now(), expiresAt)
-                        .toSeconds())
+        Gauge.builder(
+                        "slotkeeper.certificate.left.seconds",
+                        () -> Duration.between(Instant.now(), expiresAt).toSeconds())
                 .description("Seconds until the certificate for connections between agents and coordinators expires")
                 .register(registry);
     }

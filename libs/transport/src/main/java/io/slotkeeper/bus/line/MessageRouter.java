@@ -175,7 +175,7 @@ final class MessageRouter implements MessageTransport {
         Context callerContext = Vertx.currentContext();
         Promise<byte[]> promise = Promise.promise();
         onContext(() -> routeRequest(address, question, timeoutMillis).onComplete(result -> {
-            if (callerContext == null || callerContext == context) {
+            if (callerContext == null || callerContext.equals(context)) {
                 promise.handle(result);
             } else {
                 callerContext.runOnContext(v -> promise.handle(result));
@@ -233,9 +233,11 @@ final class MessageRouter implements MessageTransport {
     /** Runs a local handler on the handler's context. The future completes on the router's context. */
     private Future<byte[]> serve(MessageHandler localHandler, byte[] message) {
         Promise<byte[]> promise = Promise.promise();
-        localHandler.context().runOnContext(v -> Future.succeededFuture(message)
-                .compose(localHandler.function())
-                .onComplete(result -> onContext(() -> promise.handle(result))));
+        localHandler
+                .context()
+                .runOnContext(v -> Future.succeededFuture(message)
+                        .compose(localHandler.function())
+                        .onComplete(result -> onContext(() -> promise.handle(result))));
         return promise.future();
     }
 
@@ -367,7 +369,7 @@ final class MessageRouter implements MessageTransport {
      * task runs immediately: a command must not wait for the end of the current turn.
      */
     private void onContext(Runnable work) {
-        if (Vertx.currentContext() == context || Thread.currentThread().equals(thread)) {
+        if (context.equals(Vertx.currentContext()) || Thread.currentThread().equals(thread)) {
             work.run();
         } else {
             context.runOnContext(v -> work.run());

@@ -99,8 +99,9 @@ class ClusterIdentityTest {
             identity.watch();
             Files.copy(coordinator.certificate(), own.certificate(), StandardCopyOption.REPLACE_EXISTING);
             touch(own.certificate(), 10);
-            Awaitility.await().during(java.time.Duration.ofSeconds(3)).until(() -> subject(identity, alias)
-                    .contains("CN=a1"));
+            Awaitility.await()
+                    .during(java.time.Duration.ofSeconds(3))
+                    .until(() -> subject(identity, alias).contains("CN=a1"));
             put(coordinator, own);
             touch(own.key(), 20);
             Awaitility.await().until(() -> subject(identity, alias).contains("CN=c1"));

@@ -85,9 +85,10 @@ class MessageTransportTest {
         MessageTransport.Registration served = agent.handleRequests("a1", payload -> Future.succeededFuture(payload));
         Awaitility.await().ignoreExceptions().until(() -> request(c1, "a1", "x").equals("x"));
         served.cancel();
-        Awaitility.await().untilAsserted(() -> assertThatThrownBy(() -> request(c1, "a1", "x"))
-                .satisfies(failure -> assertThat(RequestFailedException.isUndelivered(failure))
-                        .isTrue()));
+        Awaitility.await()
+                .untilAsserted(() -> assertThatThrownBy(() -> request(c1, "a1", "x"))
+                        .satisfies(failure -> assertThat(RequestFailedException.isUndelivered(failure))
+                                .isTrue()));
     }
 
     @Test
@@ -116,8 +117,9 @@ class MessageTransportTest {
         Vertx dying = vertx();
         MessageTransport agent = agent(dying);
         agent.handleRequests("silent", payload -> Promise.<byte[]>promise().future());
-        Awaitility.await().untilAsserted(() -> assertThatThrownBy(() -> requestWithin(c1, "silent", "x", 50))
-                .hasMessage("no answer within 50 ms"));
+        Awaitility.await()
+                .untilAsserted(() -> assertThatThrownBy(() -> requestWithin(c1, "silent", "x", 50))
+                        .hasMessage("no answer within 50 ms"));
         Future<byte[]> last = c1.request("silent", bytes("x"), 60_000);
         dying.close().await();
         assertThatThrownBy(() -> last.await(5, TimeUnit.SECONDS))
@@ -136,9 +138,10 @@ class MessageTransportTest {
 
         ConnectionManager again = new ConnectionManager(vertx());
         assertThat(listen(again, port)).isEqualTo(port);
-        Awaitility.await().atMost(Duration.ofSeconds(5)).ignoreExceptions().until(() -> request(
-                        again.transport(), "a1", "?")
-                .equals("here"));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(5))
+                .ignoreExceptions()
+                .until(() -> request(again.transport(), "a1", "?").equals("here"));
     }
 
     @Test
@@ -154,8 +157,9 @@ class MessageTransportTest {
             c2.transport().handleRequests("c2", Future::succeededFuture);
             int starts = start;
             Awaitility.await().until(() -> arrived.size() == starts);
-            Awaitility.await().ignoreExceptions().until(() -> request(watching, "c2", "x")
-                    .equals("x"));
+            Awaitility.await()
+                    .ignoreExceptions()
+                    .until(() -> request(watching, "c2", "x").equals("x"));
             vertx.close().await();
         }
         assertThat(arrived).hasSize(2);

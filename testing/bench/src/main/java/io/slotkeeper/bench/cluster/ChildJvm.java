@@ -1,7 +1,6 @@
 package io.slotkeeper.bench.cluster;
 
 import io.slotkeeper.cli.ServerClassPath;
-import io.slotkeeper.local.JavaCommand;
 import io.slotkeeper.local.ProcessReaper;
 import java.io.File;
 import java.io.IOException;
@@ -44,7 +43,6 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
         List<String> command = new ArrayList<>(commandPrefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(LauncherOptions.arguments(options));
-        command.addAll(JavaCommand.withoutWarnings());
         command.addAll(archive(args.get(0)));
         command.add("-Djava.io.tmpdir=" + directory);
         Optional<ServerClassPath> server = Stream.of(ServerClassPath.values())

@@ -143,8 +143,9 @@ record FailoverReport(
         natives.keySet()
                 .forEach(timeout -> ratio(timeout).ifPresent(value -> ratios.put(Integer.toString(timeout), value)));
         json.put("ratios", ratios);
-        natives.keySet().stream().reduce((first, second) -> second).ifPresent(timeout -> ratio(timeout)
-                .ifPresent(value -> json.put("ratio", value)));
+        natives.keySet().stream()
+                .reduce((first, second) -> second)
+                .ifPresent(timeout -> ratio(timeout).ifPresent(value -> json.put("ratio", value)));
         divide(ours, floor).ifPresent(value -> json.put("timesFloor", value));
         json.put("notes", notes);
         json.put("clean", clean());

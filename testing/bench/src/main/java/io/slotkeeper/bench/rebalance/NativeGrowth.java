@@ -69,7 +69,9 @@ final class NativeGrowth implements GrowingCluster {
         try {
             RedisServerOptions template = cluster.servers().get(0).options();
             joining = LocalRedisGroup.start(
-                    layout.binary(), 1 + layout.replicas(), options -> template.extraLines().stream()
+                    layout.binary(),
+                    1 + layout.replicas(),
+                    options -> template.extraLines().stream()
                             .reduce(options.withSyncGuard(false), RedisServerOptions::withLine, (a, b) -> b));
             return new NativeGrowth(name, migration, cluster, joining);
         } catch (RuntimeException e) {

@@ -44,8 +44,10 @@ record RedisCli(Path binary, Path directory) {
     }
 
     void pipe(List<HostAndPort> nodes) {
-        run(nodes, node -> command(node, "--pipe")
-                .redirectInput(file(node, ".resp").toFile()));
+        run(
+                nodes,
+                node -> command(node, "--pipe")
+                        .redirectInput(file(node, ".resp").toFile()));
     }
 
     private static void convert(Path rdb, BitSet slots, OutputStream out) throws IOException {

@@ -25,8 +25,10 @@ final class ScanAndMigrate {
 
     ScanAndMigrate(HostAndPort source, List<HostAndPort> nodes) {
         this.source = source;
-        ClusterView.read(nodes).primaries().forEach(primary -> primary.node().slots().set().stream()
-                .forEach(slot -> owners[slot] = primary.address()));
+        ClusterView.read(nodes)
+                .primaries()
+                .forEach(primary ->
+                        primary.node().slots().set().stream().forEach(slot -> owners[slot] = primary.address()));
     }
 
     void run() {

@@ -38,9 +38,11 @@ public enum KnownException {
     private static boolean splitBrainAfter(
             Violation violation, History history, Predicate<Injected> one, Predicate<Injected> other) {
         return violation.kind() == Violation.Kind.SPLIT_BRAIN
-                && faultsBefore(violation, history).filter(one).anyMatch(first -> faultsBefore(violation, history)
-                        .filter(other)
-                        .anyMatch(second -> second.host().equals(first.host())));
+                && faultsBefore(violation, history)
+                        .filter(one)
+                        .anyMatch(first -> faultsBefore(violation, history)
+                                .filter(other)
+                                .anyMatch(second -> second.host().equals(first.host())));
     }
 
     private static Stream<Injected> faultsBefore(Violation violation, History history) {

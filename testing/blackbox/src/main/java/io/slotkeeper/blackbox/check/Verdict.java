@@ -27,11 +27,12 @@ public record Verdict(List<Violation> violations, Set<KnownException> exceptions
     public static Verdict of(History history) {
         List<Violation> violations = new ArrayList<>();
         Set<KnownException> exceptions = EnumSet.noneOf(KnownException.class);
-        CHECKERS.stream().flatMap(checker -> checker.apply(history).stream()).forEach(violation -> Stream.of(
-                        KnownException.values())
-                .filter(exception -> exception.excuses(violation, history))
-                .findFirst()
-                .ifPresentOrElse(exceptions::add, () -> violations.add(violation)));
+        CHECKERS.stream()
+                .flatMap(checker -> checker.apply(history).stream())
+                .forEach(violation -> Stream.of(KnownException.values())
+                        .filter(exception -> exception.excuses(violation, history))
+                        .findFirst()
+                        .ifPresentOrElse(exceptions::add, () -> violations.add(violation)));
         return new Verdict(violations, exceptions);
     }
 }

@@ -229,8 +229,9 @@ record Action(String text, Effect effect) {
 
     /** {@code REPLICAOF NO ONE} and new keys on the replica. They count as lost only if no server has them in the end. */
     static Action divergeReplica(int keys) {
-        return new Action("detach the replica and write to it", scene -> scene.application()
-                .detachAndStore(scene.host(Role.REPLICA), keys));
+        return new Action(
+                "detach the replica and write to it",
+                scene -> scene.application().detachAndStore(scene.host(Role.REPLICA), keys));
     }
 
     // The application
@@ -268,13 +269,15 @@ record Action(String text, Effect effect) {
 
     /** {@code DEBUG SLEEP} stands for {@code KEYS} on much data. It is repeated after an error, as job queues do. */
     static Action blockingCommand(int seconds) {
-        return new Action("run a command of " + seconds + " s", scene -> scene.application()
-                .callWithRetries("DEBUG", "SLEEP", Integer.toString(seconds)));
+        return new Action(
+                "run a command of " + seconds + " s",
+                scene -> scene.application().callWithRetries("DEBUG", "SLEEP", Integer.toString(seconds)));
     }
 
     static Action longScript(int seconds) {
-        return new Action("run a script of " + seconds + " s", scene -> scene.application()
-                .compute(seconds * 1_000));
+        return new Action(
+                "run a script of " + seconds + " s",
+                scene -> scene.application().compute(seconds * 1_000));
     }
 
     /** Runs scripts of 0.3 s in the background. */
@@ -283,8 +286,9 @@ record Action(String text, Effect effect) {
     }
 
     static Action oversizedPool(int connections, int seconds) {
-        return new Action("hold " + connections + " connections for " + seconds + " s", scene -> scene.application()
-                .holdConnections(connections, seconds));
+        return new Action(
+                "hold " + connections + " connections for " + seconds + " s",
+                scene -> scene.application().holdConnections(connections, seconds));
     }
 
     private static void block(Scene scene, int port) {

@@ -92,12 +92,11 @@ public final class IncidentRunner {
     }
 
     private Scene setUp(Site site) throws IOException {
-        Manager manager =
-                switch (run.manager()) {
-                    case SLOTKEEPER -> new SlotkeeperManager(site);
-                    case NATIVE -> site.isCluster() ? new RedisClusterManager(site) : new SentinelManager(site);
-                    case NONE -> new NoManager(site);
-                };
+        Manager manager = switch (run.manager()) {
+            case SLOTKEEPER -> new SlotkeeperManager(site);
+            case NATIVE -> site.isCluster() ? new RedisClusterManager(site) : new SentinelManager(site);
+            case NONE -> new NoManager(site);
+        };
         Application application = new Application(site, manager.discovery(), recorder);
         Site.await(
                 "a primary",

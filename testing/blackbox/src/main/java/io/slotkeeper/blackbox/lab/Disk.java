@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 /** A host's ext4 file system on a loop device. */
 final class Disk {
-    /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH, as xfstests uses it. Java 17 cannot call ioctl. */
+    /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH, as xfstests uses it. */
     private static final String SHUT_DOWN =
             "open(my $dir, '<', $ARGV[0]) or die $!; my $flags = pack('L', 2); ioctl($dir, 0x8004587d, $flags) or die $!";
 

@@ -35,8 +35,9 @@ final class Roles {
     Host find(Injection injection, Set<Host> damaged) {
         Predicate<Host> running =
                 host -> !host.service(injection.target().part()).isHeld();
-        Wait.until(SUCCESSOR_MILLIS, () -> holders(injection.target(), damaged).stream()
-                .anyMatch(running));
+        Wait.until(
+                SUCCESSOR_MILLIS,
+                () -> holders(injection.target(), damaged).stream().anyMatch(running));
         List<Host> holders = holders(injection.target(), damaged);
         return preferring(running, holders, injection.pick());
     }

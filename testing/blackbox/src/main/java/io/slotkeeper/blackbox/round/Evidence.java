@@ -24,8 +24,9 @@ public final class Evidence {
     private Evidence() {}
 
     public static void save(Path directory, Installation installation, History history) throws IOException {
-        installation.coordinators().forEach(host -> host.service(Part.COORDINATOR)
-                .dumpThreads());
+        installation
+                .coordinators()
+                .forEach(host -> host.service(Part.COORDINATOR).dumpThreads());
         Files.createDirectories(directory);
         Files.writeString(
                 directory.resolve("status.txt"), installation.cli("status").output() + "\n");

@@ -10,10 +10,11 @@ import org.junit.jupiter.api.Test;
 class GeneratorTest {
     @Test
     void theMatrixHasEveryOrderedPairOnce() {
-        assertThat(matrix(7).stream().map(round -> round.injections().stream()
-                        .map(injection ->
-                                injection.target() + " " + injection.fault().faultClass())
-                        .toList()))
+        assertThat(matrix(7).stream()
+                        .map(round -> round.injections().stream()
+                                .map(injection -> injection.target() + " "
+                                        + injection.fault().faultClass())
+                                .toList()))
                 .hasSize(18 * 18)
                 .doesNotHaveDuplicates();
     }

@@ -196,10 +196,13 @@ public final class FakeRaft implements FakeConsensus {
         Round round = new Round(callback);
         round.onReply(self, self.term() <= term);
         for (RaftMember other : othersThan(self)) {
-            send(self, other, () -> other.coordinator().process().run(() -> {
-                boolean agrees = other.term() <= term;
-                send(other, self, () -> requester.process().run(() -> round.onReply(other, agrees)));
-            }));
+            send(
+                    self,
+                    other,
+                    () -> other.coordinator().process().run(() -> {
+                        boolean agrees = other.term() <= term;
+                        send(other, self, () -> requester.process().run(() -> round.onReply(other, agrees)));
+                    }));
         }
         requester.process().after(ROUND_TIMEOUT_MICROS, () -> round.end(false));
     }

@@ -46,8 +46,11 @@ public final class FakeSentinelClient {
         if (!asked.process().isUp() || asked.process().isPaused()) {
             return Optional.empty();
         }
-        Optional<NodeId> named = asked.loop().state().map().shard(group).map(shard -> shard.primary()
-                .id());
+        Optional<NodeId> named = asked.loop()
+                .state()
+                .map()
+                .shard(group)
+                .map(shard -> shard.primary().id());
 
         return named.map(cluster.redis()::node)
                 .filter(node -> node.up && !node.hung && node.isPrimary())

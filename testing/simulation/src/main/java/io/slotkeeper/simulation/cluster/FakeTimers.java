@@ -100,11 +100,17 @@ final class FakeTimers implements TimerConnections {
         /** A stream delivers nothing twice. */
         private void reply(Runnable action) {
             AtomicBoolean delivered = new AtomicBoolean();
-            cluster.network().send(host, agent.name(), () -> agent.process().run(() -> {
-                if (!closed && agent.process().incarnation() == incarnation && !delivered.getAndSet(true)) {
-                    action.run();
-                }
-            }));
+            cluster.network()
+                    .send(
+                            host,
+                            agent.name(),
+                            () -> agent.process().run(() -> {
+                                if (!closed
+                                        && agent.process().incarnation() == incarnation
+                                        && !delivered.getAndSet(true)) {
+                                    action.run();
+                                }
+                            }));
         }
 
         /** The next renewal repeats a cancellation, so only a partition loses it. */

@@ -65,8 +65,9 @@ public interface FaultInjection {
 
     /** Cuts an agent and its node off from all other hosts, in both directions. */
     default void isolate(FakeAgent agent) {
-        agents().stream().filter(other -> !other.equals(agent)).forEach(other -> network()
-                .cutBothWays(agent.name(), other.name()));
+        agents().stream()
+                .filter(other -> !other.equals(agent))
+                .forEach(other -> network().cutBothWays(agent.name(), other.name()));
         isolateFromCoordinators(agent);
     }
 

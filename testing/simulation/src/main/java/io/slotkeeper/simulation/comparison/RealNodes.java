@@ -29,9 +29,12 @@ abstract sealed class RealNodes implements Nodes permits RealClusterNodes, RealS
         UnaryOperator<RedisServerOptions> mode =
                 layout.isStandalone() ? RealStandaloneNodes.options(layout) : UnaryOperator.identity();
         // Only the schedule may advance the replication offsets, so replication pings are turned off in effect.
-        LocalRedisGroup group = LocalRedisGroup.start(binary, layout.nodes(), options -> mode.apply(options)
-                .withPersistence(layout.appendOnly())
-                .withLine("repl-ping-replica-period 3600"));
+        LocalRedisGroup group = LocalRedisGroup.start(
+                binary,
+                layout.nodes(),
+                options -> mode.apply(options)
+                        .withPersistence(layout.appendOnly())
+                        .withLine("repl-ping-replica-period 3600"));
         try {
             RealNodes nodes =
                     layout.isStandalone() ? new RealStandaloneNodes(group) : new RealClusterNodes(group, layout);

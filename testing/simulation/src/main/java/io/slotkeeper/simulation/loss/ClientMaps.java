@@ -34,8 +34,10 @@ final class ClientMaps {
             if (map.shard(shard.id())
                     .filter(next -> next.replicas().size() > shard.replicas().size())
                     .isPresent()) {
-                shard.nodes().forEach(node -> rulesOf(node.id())
-                        .replaceAll(rule -> new Rule(rule.acks, Math.min(rule.untilNanos, nanos + USABLE_NANOS))));
+                shard.nodes()
+                        .forEach(node -> rulesOf(node.id())
+                                .replaceAll(
+                                        rule -> new Rule(rule.acks, Math.min(rule.untilNanos, nanos + USABLE_NANOS))));
             }
         }
         current = map;

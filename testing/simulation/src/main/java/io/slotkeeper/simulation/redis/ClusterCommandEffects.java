@@ -27,8 +27,9 @@ public final class ClusterCommandEffects {
                         : Result.FAILED;
             case RELEASE -> release((AgentCommand.Release) command, node);
             case MEET ->
-                done(() -> ((AgentCommand.Meet) command).peers().forEach(peer -> redis.commands()
-                        .meet(node, peer.id())));
+                done(() -> ((AgentCommand.Meet) command)
+                        .peers()
+                        .forEach(peer -> redis.commands().meet(node, peer.id())));
             case ASSIGN_SLOTS -> assign((SlotCommand.AssignSlots) command, node, redis);
             case YIELD -> yieldSlots(node, redis);
             case FOLLOW -> follow((AgentCommand.Follow) command, node, redis);

@@ -159,9 +159,11 @@ final class ConfirmedRun {
                 >= WAIT_NANOS) {
             waitingSinceNanos.remove(shard.id());
             boolean again = waits.containsKey(shard.id());
-            waits.computeIfAbsent(shard.id(), id -> ShardWait.of(cluster, shard)
-                    .orElseThrow(() ->
-                            new InvariantViolation("a shard waits without a reason: " + describe(shard) + status)));
+            waits.computeIfAbsent(
+                    shard.id(),
+                    id -> ShardWait.of(cluster, shard)
+                            .orElseThrow(() -> new InvariantViolation(
+                                    "a shard waits without a reason: " + describe(shard) + status)));
             force(shard, again ? suggestedNode(shard, status) : Optional.empty());
         }
     }

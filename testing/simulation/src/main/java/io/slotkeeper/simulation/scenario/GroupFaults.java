@@ -26,8 +26,11 @@ final class GroupFaults {
         }
         storm.onAgentAbsent(storm.cluster().primaryOf(group), fault.durationMillis());
         storm.cluster().request(new ManagementRequest(ManagementAction.RELEASE, false, Optional.of(group)));
-        storm.scheduleEnd(fault.durationMillis(), "the operator adopts " + group, () -> storm.cluster()
-                .request(new ManagementRequest(ManagementAction.ADOPT, false, Optional.of(group))));
+        storm.scheduleEnd(
+                fault.durationMillis(),
+                "the operator adopts " + group,
+                () -> storm.cluster()
+                        .request(new ManagementRequest(ManagementAction.ADOPT, false, Optional.of(group))));
         return "the operator releases " + group;
     }
 

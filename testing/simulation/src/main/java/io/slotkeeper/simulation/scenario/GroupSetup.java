@@ -34,12 +34,11 @@ record GroupSetup(ConfigFiles configFiles, boolean bystander) {
     /** Writes the {@code replicaof} lines of a group's nodes, of which the first is the primary. */
     void configure(List<FakeNode> nodes, Random random) {
         for (FakeNode node : nodes) {
-            FakeNode named =
-                    switch (configFiles) {
-                        case NO_REPLICAOF -> node;
-                        case REPLICAOF_FIRST_PRIMARY -> nodes.get(0);
-                        case REPLICAOF_ANY -> nodes.get(random.nextInt(nodes.size()));
-                    };
+            FakeNode named = switch (configFiles) {
+                case NO_REPLICAOF -> node;
+                case REPLICAOF_FIRST_PRIMARY -> nodes.get(0);
+                case REPLICAOF_ANY -> nodes.get(random.nextInt(nodes.size()));
+            };
             node.standalone().configuredPrimary = Optional.of(named).filter(other -> other != node);
         }
     }

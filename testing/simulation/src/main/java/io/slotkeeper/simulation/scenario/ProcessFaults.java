@@ -137,8 +137,9 @@ final class ProcessFaults {
         long micros = 1000 + fault.second() % SLOWEST_DISK_MICROS;
         storm.raft().setDiskLatency(coordinator, micros);
         storm.scheduleEnd(
-                fault.durationMillis(), "the disk of " + coordinator.name() + " is fast again", () -> storm.raft()
-                        .setDiskLatency(coordinator, FakeRaft.DISK_MICROS));
+                fault.durationMillis(),
+                "the disk of " + coordinator.name() + " is fast again",
+                () -> storm.raft().setDiskLatency(coordinator, FakeRaft.DISK_MICROS));
         return "the disk of " + coordinator.name() + " takes " + micros / 1000 + " ms for a write";
     }
 

@@ -45,12 +45,11 @@ final class ReplicaFaults {
     /** Cuts a replica off from its primary, from the coordinators, or from all hosts. */
     static String cutOff(Storm storm, Fault fault) {
         String host = replica(storm, fault).name();
-        List<String> others =
-                switch ((int) (fault.durationMillis() % 3)) {
-                    case 0 -> List.of(storm.primary(fault.first()).name());
-                    case 1 -> storm.coordinatorHosts();
-                    default -> storm.hosts();
-                };
+        List<String> others = switch ((int) (fault.durationMillis() % 3)) {
+            case 0 -> List.of(storm.primary(fault.first()).name());
+            case 1 -> storm.coordinatorHosts();
+            default -> storm.hosts();
+        };
         return NetworkFaults.cut(storm, List.of(host), others, true, fault);
     }
 

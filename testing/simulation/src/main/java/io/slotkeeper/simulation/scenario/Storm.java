@@ -237,12 +237,15 @@ public final class Storm {
 
     /** Registers a fault that hits an agent some time after the next such event, unless the storm is over by then. */
     void onEvent(FaultTriggers.Event event, long micros, Function<FakeAgent, String> action) {
-        cluster.faultTriggers().register(event, agent -> cluster.time().after(micros, () -> {
-            String text = calm || !agents.contains(agent) ? "" : action.apply(agent);
-            if (!text.isEmpty()) {
-                cluster.trace(() -> "FAULT after a " + event + ": " + text);
-            }
-        }));
+        cluster.faultTriggers()
+                .register(
+                        event,
+                        agent -> cluster.time().after(micros, () -> {
+                            String text = calm || !agents.contains(agent) ? "" : action.apply(agent);
+                            if (!text.isEmpty()) {
+                                cluster.trace(() -> "FAULT after a " + event + ": " + text);
+                            }
+                        }));
     }
 
     /** Records that an agent is unable to fence for this long. */

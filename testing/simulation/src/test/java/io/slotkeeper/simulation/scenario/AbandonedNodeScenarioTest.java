@@ -80,8 +80,9 @@ class AbandonedNodeScenarioTest {
         cluster.run(10_000);
 
         assertThat(cluster.answer(request).orElseThrow())
-                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                        .contains("no agent enforces its lease"));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.text()).contains("no agent enforces its lease"));
         assertThat(replicas).noneMatch(cluster::acceptsWrites);
     }
 

@@ -143,7 +143,8 @@ class ConfigEpochScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.answer(request).isPresent(), 2000))
                 .isTrue();
         assertThat(cluster.answer(request).orElseThrow())
-                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                        .contains("forgotten"));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.text()).contains("forgotten"));
     }
 }

@@ -40,9 +40,11 @@ final class ConfirmedCluster {
         cluster = ReadyCluster.of(setup, groups, confirmed::applyTo, new Random(0), flaws, true);
         cluster.readableLevel(level);
         shard = ReadyCluster.shardId(0, standalone);
-        cluster.time().every(WRITE_MICROS, WRITE_MICROS, () -> cluster.redis()
-                .nodes()
-                .forEach(cluster.redis()::clientWrites));
+        cluster.time()
+                .every(
+                        WRITE_MICROS,
+                        WRITE_MICROS,
+                        () -> cluster.redis().nodes().forEach(cluster.redis()::clientWrites));
         new ConfirmedRun(cluster, confirmed).begin();
     }
 
@@ -101,9 +103,10 @@ final class ConfirmedCluster {
     }
 
     void awaitAcks(int acks) {
-        FlawFixture.await(cluster, "acks is " + acks, () -> cluster.map()
-                .acksOf(cluster.shard(shard))
-                .equals(OptionalInt.of(acks)));
+        FlawFixture.await(
+                cluster,
+                "acks is " + acks,
+                () -> cluster.map().acksOf(cluster.shard(shard)).equals(OptionalInt.of(acks)));
     }
 
     boolean isServing() {

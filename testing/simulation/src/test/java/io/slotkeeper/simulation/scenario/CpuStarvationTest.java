@@ -34,13 +34,15 @@ class CpuStarvationTest {
             Random random = new Random(seed);
             StagedCluster cluster = StagedCluster.formed(3, 1);
             List<String> runIds = runIds(cluster);
-            cluster.agents().forEach(agent -> new CpuStarvation(cluster, random, agentMillis, DURATION_MILLIS)
-                    .applyTo(agent.process()));
+            cluster.agents()
+                    .forEach(agent ->
+                            new CpuStarvation(cluster, random, agentMillis, DURATION_MILLIS).applyTo(agent.process()));
             cluster.coordinators()
                     .forEach(coordinator -> new CpuStarvation(cluster, random, leaderMillis, DURATION_MILLIS)
                             .applyTo(coordinator.process()));
-            cluster.agents().forEach(agent -> new CpuStarvation(cluster, random, nodeMillis, DURATION_MILLIS)
-                    .applyTo(agent.node()));
+            cluster.agents()
+                    .forEach(agent ->
+                            new CpuStarvation(cluster, random, nodeMillis, DURATION_MILLIS).applyTo(agent.node()));
             long before = refused;
             for (int i = 0; i < DURATION_MILLIS / POLL_MILLIS; i++) {
                 cluster.run(POLL_MILLIS);

@@ -185,8 +185,9 @@ class DataBoundsScenarioTest {
         long refused = cluster.request(promoteReplica(false));
         await(() -> cluster.answer(refused).isPresent());
         assertThat(cluster.answer(refused).orElseThrow())
-                .isInstanceOfSatisfying(Result.Refused.class, answer -> assertThat(answer.text())
-                        .contains("has diverged", "--force"));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        answer -> assertThat(answer.text()).contains("has diverged", "--force"));
         cluster.request(promoteReplica(true));
 
         await(() -> cluster.primaryOf(SHARD) == replica && cluster.acceptsWrites(replica));

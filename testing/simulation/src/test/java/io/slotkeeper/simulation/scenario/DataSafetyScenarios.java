@@ -47,9 +47,10 @@ final class DataSafetyScenarios {
         primary.node().disk.backUp(primary.node());
         ReplicationHistory ofBackup = primary.node().history;
         assertThat(cluster.redis().flush(primary.node())).isTrue();
-        await(cluster, "the replica has a newer history", () -> !replica.node()
-                .history
-                .equals(ofBackup));
+        await(
+                cluster,
+                "the replica has a newer history",
+                () -> !replica.node().history.equals(ofBackup));
 
         cluster.crashTogether(List.of(primary, replica));
         // Otherwise the leader remembers that the agents used to report the history, and waits for it.
@@ -117,11 +118,14 @@ final class DataSafetyScenarios {
         replica.link.authFails = true;
         replica.link.disconnect();
 
-        await(cluster, "the status reports the broken link", () -> cluster.leader()
-                .loop()
-                .overview(cluster.now())
-                .text()
-                .contains("has received no replication data"));
+        await(
+                cluster,
+                "the status reports the broken link",
+                () -> cluster.leader()
+                        .loop()
+                        .overview(cluster.now())
+                        .text()
+                        .contains("has received no replication data"));
     }
 
     /** The target crashes as soon as it owns the slots. Its replica lags, and is promoted before the source deletes its leftover keys. */
@@ -143,8 +147,10 @@ final class DataSafetyScenarios {
         cluster.primaryOf("s2").node().memoryFull = true;
 
         migrateSlotsTo(cluster, "s2");
-        await(cluster, "the migration starts", () -> !cluster.sent(SlotCommand.CopySlots.class)
-                .isEmpty());
+        await(
+                cluster,
+                "the migration starts",
+                () -> !cluster.sent(SlotCommand.CopySlots.class).isEmpty());
         settle(cluster);
 
         assertThat(cluster.shard(SHARD).slots().containsAll(MIGRATED_SLOTS)).isTrue();

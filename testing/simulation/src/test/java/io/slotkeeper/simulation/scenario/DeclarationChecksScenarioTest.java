@@ -153,8 +153,9 @@ class DeclarationChecksScenarioTest {
     }
 
     private static void assertRefused(MaintenanceResult result, String... parts) {
-        assertThat(result).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                .contains(parts)
-                .doesNotContain("#"));
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.text()).contains(parts).doesNotContain("#"));
     }
 }

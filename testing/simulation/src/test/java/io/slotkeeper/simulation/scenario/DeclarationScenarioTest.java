@@ -69,8 +69,10 @@ class DeclarationScenarioTest {
         submit(new MaintenanceRequest.Declare(name, Optional.of("replica 2gb 1gb 120"), false));
 
         assertThat(submit(new MaintenanceRequest.Declare(name, Optional.of("pubsub 64mb 16mb 60"), false)))
-                .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
-                        .endsWith("The managed value is now 'replica 2gb 1gb 120 pubsub 64mb 16mb 60'."));
+                .isInstanceOfSatisfying(
+                        MaintenanceResult.Done.class,
+                        done -> assertThat(done.text())
+                                .endsWith("The managed value is now 'replica 2gb 1gb 120 pubsub 64mb 16mb 60'."));
         assertThat(declared().value(name)).contains("replica 2gb 1gb 120 pubsub 64mb 16mb 60");
 
         submit(new MaintenanceRequest.Declare(name, Optional.empty(), false));
@@ -80,8 +82,10 @@ class DeclarationScenarioTest {
     @Test
     void aSettingReachesAllNodesAndIsReappliedToOutdatedOrChangedOnes() {
         agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
-        assertThat(submit(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
-                .isEqualTo("Setting maxclients is applied on 2 nodes."));
+        assertThat(submit(CLIENTS))
+                .isInstanceOfSatisfying(
+                        MaintenanceResult.Done.class,
+                        done -> assertThat(done.text()).isEqualTo("Setting maxclients is applied on 2 nodes."));
         assertThat(declared().value("setting:maxclients")).contains("5000");
         assertThat(cluster.sent(AgentCommand.Declare.class))
                 .as("one trial, and one command per node")
@@ -184,11 +188,13 @@ class DeclarationScenarioTest {
         agents().forEach(agent -> reportRevision(agent, 0, Map.of()));
         String code = "#!lua name=mylib\nredis.register_function('f', function() return 1 end)";
         assertThat(submit(new MaintenanceRequest.Declare("function:other", Optional.of(code), false)))
-                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                        .contains("#!lua name=other"));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.text()).contains("#!lua name=other"));
         assertThat(submit(new MaintenanceRequest.Declare("function:mylib", Optional.of(code), false)))
-                .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
-                        .isEqualTo("Function library 'mylib' is applied on 2 nodes."));
+                .isInstanceOfSatisfying(
+                        MaintenanceResult.Done.class,
+                        done -> assertThat(done.text()).isEqualTo("Function library 'mylib' is applied on 2 nodes."));
         assertThat(submit(new MaintenanceRequest.Declare("function:mylib", Optional.empty(), false)))
                 .isInstanceOf(MaintenanceResult.Done.class);
         assertThat(declared().value("function:mylib")).contains("");
@@ -201,8 +207,10 @@ class DeclarationScenarioTest {
             reportRevision(agent, 0, Map.of());
             agent.scheduleReaction(CommandType.DECLARE, Reaction.FAIL);
         });
-        assertThat(submit(CLIENTS)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.code())
-                .isEqualTo(RefusalCode.DECLARATION_REFUSED));
+        assertThat(submit(CLIENTS))
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.code()).isEqualTo(RefusalCode.DECLARATION_REFUSED));
         assertThat(declared()).isEqualTo(Declared.NONE);
     }
 
@@ -216,8 +224,10 @@ class DeclarationScenarioTest {
     }
 
     private void assertRefusedForAStartingAgent() {
-        assertThat(submit(CLIENTS)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                .contains("has just started"));
+        assertThat(submit(CLIENTS))
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.text()).contains("has just started"));
     }
 
     @Test
@@ -226,8 +236,10 @@ class DeclarationScenarioTest {
         FakeAgent replica = cluster.replicasOf("s1").get(0);
         cluster.crash(replica);
         cluster.run(1000);
-        assertThat(submit(CLIENTS)).isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
-                .contains("applied on 1 nodes. Pending: " + replica.name()));
+        assertThat(submit(CLIENTS))
+                .isInstanceOfSatisfying(
+                        MaintenanceResult.Done.class,
+                        done -> assertThat(done.text()).contains("applied on 1 nodes. Pending: " + replica.name()));
         int before = cluster.sent(AgentCommand.Declare.class).size();
         cluster.start(replica, false);
         cluster.run(5000);
@@ -248,8 +260,9 @@ class DeclarationScenarioTest {
                 "slave-announce-ip")) {
             MaintenanceRequest request = new MaintenanceRequest.Declare("setting:" + name, Optional.of("1"), false);
             assertThat(submit(request))
-                    .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                            .contains(name, "cannot be managed: "));
+                    .isInstanceOfSatisfying(
+                            Result.Refused.class,
+                            refused -> assertThat(refused.text()).contains(name, "cannot be managed: "));
         }
     }
 
@@ -266,10 +279,11 @@ class DeclarationScenarioTest {
 
         assertThat(running.runUntil(() -> declaredIn(running).value("user:app").isPresent(), 5000))
                 .isTrue();
-        assertThat(running.managementAnswer(id)).hasValueSatisfying(answer -> assertThat(answer.toString())
-                .contains(
-                        "managed for all current and future nodes: ACL user 'app'",
-                        "Left unmanaged (different between nodes, or not manageable): setting maxmemory"));
+        assertThat(running.managementAnswer(id))
+                .hasValueSatisfying(answer -> assertThat(answer.toString())
+                        .contains(
+                                "managed for all current and future nodes: ACL user 'app'",
+                                "Left unmanaged (different between nodes, or not manageable): setting maxmemory"));
         running.run(5000);
         assertThat(declaredIn(running).values()).containsOnlyKeys("user:app");
     }

@@ -86,12 +86,11 @@ class DrillScenarioTest {
     @ParameterizedTest
     @EnumSource
     void aDryRunDoesNothing(DrillFault fault) {
-        String target =
-                switch (fault.target()) {
-                    case NODE -> primary.name();
-                    case SHARD -> "s1";
-                    case LEADER -> "";
-                };
+        String target = switch (fault.target()) {
+            case NODE -> primary.name();
+            case SHARD -> "s1";
+            case LEADER -> "";
+        };
         assertThat(started(new DrillRequest(fault, target, 1000, true)).dryRun())
                 .isTrue();
 

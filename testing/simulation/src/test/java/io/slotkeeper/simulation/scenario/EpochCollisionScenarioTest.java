@@ -66,8 +66,9 @@ class EpochCollisionScenarioTest {
     void anAbandonedCandidateDoesNotWinWhenItReturns() {
         FakeAgent abandoned = cluster.replicasOf("s1").get(0);
         FakeAgent successor = cluster.replicasOf("s1").get(1);
-        cluster.agents().stream().filter(other -> other != abandoned).forEach(other -> cluster.network()
-                .cutBothWays(abandoned.name(), other.name()));
+        cluster.agents().stream()
+                .filter(other -> other != abandoned)
+                .forEach(other -> cluster.network().cutBothWays(abandoned.name(), other.name()));
         abandoned.node().currentEpoch += 10;
         cluster.faultTriggers().register(FaultTriggers.Event.PROMOTION, cluster::isolate);
         cluster.crash(former);

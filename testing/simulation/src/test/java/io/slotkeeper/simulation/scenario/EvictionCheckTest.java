@@ -20,8 +20,12 @@ class EvictionCheckTest {
     private static StagedCluster evictBetweenSteps(Flaw... flaws) {
         StagedCluster cluster = new FlawFixture(Set.of(flaws)).staged(2, 1);
         OperationHelpers.accepted(cluster, OperationHelpers.request(OperationKind.MOVE, "s2"));
-        await(cluster, "the final step is sent", () -> cluster.sent(SlotCommand.CopySlots.class).stream()
-                .anyMatch(send -> ((SlotCommand.CopySlots) send.command().command()).step() == CopyStep.FINISH));
+        await(
+                cluster,
+                "the final step is sent",
+                () -> cluster.sent(SlotCommand.CopySlots.class).stream()
+                        .anyMatch(
+                                send -> ((SlotCommand.CopySlots) send.command().command()).step() == CopyStep.FINISH));
         cluster.primaryOf("s2").node().evictedKeys++;
         settle(cluster);
         return cluster;

@@ -33,8 +33,9 @@ class FailoverFaultsScenarioTest {
         cluster.crash(first);
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 3), 1500)).isTrue();
 
-        assertThat(aborts(cluster)).singleElement().satisfies(a -> assertThat(a.code())
-                .isEqualTo("CANDIDATE_GONE"));
+        assertThat(aborts(cluster))
+                .singleElement()
+                .satisfies(a -> assertThat(a.code()).isEqualTo("CANDIDATE_GONE"));
         assertThat(cluster.shard("s1").epoch()).isEqualTo(3);
     }
 
@@ -73,8 +74,9 @@ class FailoverFaultsScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.isActive("s1", 3), 100)).isTrue();
 
         assertThat(cluster.primaryOf("s1")).isEqualTo(replicas.get(1));
-        assertThat(aborts(cluster)).singleElement().satisfies(a -> assertThat(a.code())
-                .isEqualTo("PROMOTION_FAILED"));
+        assertThat(aborts(cluster))
+                .singleElement()
+                .satisfies(a -> assertThat(a.code()).isEqualTo("PROMOTION_FAILED"));
     }
 
     @ParameterizedTest
@@ -90,8 +92,9 @@ class FailoverFaultsScenarioTest {
 
         assertThat(cluster.primaryOf("s1")).isEqualTo(replicas.get(0));
         assertThat(aborts(cluster)).isEmpty();
-        assertThat(cluster.sent(AgentCommand.Promote.class)).allSatisfy(sent -> assertThat(sent.agent())
-                .isEqualTo(replicas.get(0).name()));
+        assertThat(cluster.sent(AgentCommand.Promote.class))
+                .allSatisfy(sent ->
+                        assertThat(sent.agent()).isEqualTo(replicas.get(0).name()));
     }
 
     @Test

@@ -119,10 +119,15 @@ final class FlawFixture {
                 false,
                 Optional.empty(),
                 true);
-        cluster.time().every(REQUEST_MICROS, REQUEST_MICROS, () -> cluster.coordinators().stream()
-                .filter(coordinator -> cluster.primaryOf(SHARD).equals(old)
-                        && !cluster.network().connects(old.name(), coordinator.name()))
-                .forEach(coordinator -> coordinator.step(new ControlEvent.Requested(-cluster.nanos(), request))));
+        cluster.time()
+                .every(
+                        REQUEST_MICROS,
+                        REQUEST_MICROS,
+                        () -> cluster.coordinators().stream()
+                                .filter(coordinator -> cluster.primaryOf(SHARD).equals(old)
+                                        && !cluster.network().connects(old.name(), coordinator.name()))
+                                .forEach(coordinator ->
+                                        coordinator.step(new ControlEvent.Requested(-cluster.nanos(), request))));
     }
 
     /** Waits until a leader sends the next command of this type. The command is still in flight afterwards. */

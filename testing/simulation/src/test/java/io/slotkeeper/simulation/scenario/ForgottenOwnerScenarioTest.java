@@ -216,8 +216,9 @@ class ForgottenOwnerScenarioTest {
     }
 
     private void failAllMeetCommands() {
-        cluster.agents().forEach(agent -> IntStream.range(0, 100)
-                .forEach(i -> agent.scheduleReaction(CommandType.MEET, Reaction.FAIL)));
+        cluster.agents()
+                .forEach(agent ->
+                        IntStream.range(0, 100).forEach(i -> agent.scheduleReaction(CommandType.MEET, Reaction.FAIL)));
         cluster.run(1000);
     }
 

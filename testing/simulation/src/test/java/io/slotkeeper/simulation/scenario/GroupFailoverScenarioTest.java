@@ -167,8 +167,10 @@ class GroupFailoverScenarioTest {
     void aFailoverWhoseCandidateRestartsWithoutAReplyReportsAPossibleLoss() {
         cluster.request(new PromotionRequest(ElectionKind.FAILOVER, GROUP, Optional.of("a2"), 1000));
         second.scheduleReaction(CommandType.PROMOTE, Reaction.LOST);
-        await(cluster, "the promotion is sent", () -> !cluster.sent(AgentCommand.Promote.class)
-                .isEmpty());
+        await(
+                cluster,
+                "the promotion is sent",
+                () -> !cluster.sent(AgentCommand.Promote.class).isEmpty());
 
         cluster.restartUnnoticed(second, false);
 

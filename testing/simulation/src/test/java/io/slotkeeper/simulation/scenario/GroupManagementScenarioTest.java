@@ -94,9 +94,10 @@ class GroupManagementScenarioTest {
                 .standalone()
                 .replicaOf(cluster.agent("a1").node(), cluster.agent("a2").node());
 
-        await(cluster, "the new primary is published", () -> cluster.primaryOf(GROUP)
-                .name()
-                .equals("a2"));
+        await(
+                cluster,
+                "the new primary is published",
+                () -> cluster.primaryOf(GROUP).name().equals("a2"));
         assertThat(cluster.shard(GROUP).state()).isEqualTo(ShardState.OBSERVED);
         assertThat(cluster.shard(GROUP).epoch()).isEqualTo(2);
         assertNodesUntouched(cluster);
@@ -223,8 +224,10 @@ class GroupManagementScenarioTest {
 
     private static ManagementResult request(StagedCluster cluster, ManagementAction action) {
         long id = cluster.request(new ManagementRequest(action, false, Optional.of(GROUP)));
-        await(cluster, "the request is answered", () -> cluster.managementAnswer(id)
-                .isPresent());
+        await(
+                cluster,
+                "the request is answered",
+                () -> cluster.managementAnswer(id).isPresent());
         return cluster.managementAnswer(id).orElseThrow();
     }
 

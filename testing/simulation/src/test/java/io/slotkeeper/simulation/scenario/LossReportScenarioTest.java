@@ -46,8 +46,10 @@ class LossReportScenarioTest {
         StagedCluster cluster = withLossChecker(1);
         cluster.crash(cluster.replicasOf("s1").get(0));
         cluster.restartUnnoticed(cluster.primaryOf("s1"), true);
-        await(cluster, "the restart is reported", () -> !entries(cluster, RESTARTED)
-                .isEmpty());
+        await(
+                cluster,
+                "the restart is reported",
+                () -> !entries(cluster, RESTARTED).isEmpty());
 
         cluster.changeLeader();
         cluster.run(3000);
@@ -93,8 +95,9 @@ class LossReportScenarioTest {
         cluster.crash(primary);
         await(cluster, "the replica is the primary", () -> cluster.primaryOf("s1") == replica);
 
-        assertThat(entries(cluster, "PRIMARY_CRASHED")).last().satisfies(entry -> assertThat(entry.stats())
-                .containsEntry("estimatedLossBytes", -1L));
+        assertThat(entries(cluster, "PRIMARY_CRASHED"))
+                .last()
+                .satisfies(entry -> assertThat(entry.stats()).containsEntry("estimatedLossBytes", -1L));
         cluster.dataInvariants().checkEnd();
     }
 
@@ -105,9 +108,11 @@ class LossReportScenarioTest {
 
         long request = cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 1000));
 
-        assertThat(cluster.answer(request)).get().isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(
-                        refused.code())
-                .isEqualTo(RefusalCode.OPERATION_IN_PROGRESS));
+        assertThat(cluster.answer(request))
+                .get()
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.code()).isEqualTo(RefusalCode.OPERATION_IN_PROGRESS));
     }
 
     @Test
@@ -143,8 +148,10 @@ class LossReportScenarioTest {
         cluster.restartUnnoticed(primary, false);
         await(cluster, "the primary accepts writes", () -> cluster.write(primary, 50));
         primary.restart();
-        await(cluster, "the operator is asked", () -> !entries(cluster, "COPY_WITHHELD")
-                .isEmpty());
+        await(
+                cluster,
+                "the operator is asked",
+                () -> !entries(cluster, "COPY_WITHHELD").isEmpty());
 
         assertThat(replica.node().data).isSameAs(onlyOnReplica);
     }

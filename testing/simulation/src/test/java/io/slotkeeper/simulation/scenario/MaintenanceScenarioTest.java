@@ -228,9 +228,11 @@ class MaintenanceScenarioTest {
         cluster.run(2000);
         long back =
                 cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.of(old.name()), TIMEOUT));
-        assertThat(cluster.answer(back)).get().isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(
-                        refused.code())
-                .isEqualTo(RefusalCode.NODE_DRAINED));
+        assertThat(cluster.answer(back))
+                .get()
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.code()).isEqualTo(RefusalCode.NODE_DRAINED));
         cluster.crash(successor);
         cluster.run(3000);
         assertThat(cluster.primaryOf("s1")).as("no replica is promoted").isEqualTo(successor);
@@ -328,8 +330,9 @@ class MaintenanceScenarioTest {
         cluster.changeLeader();
         assertThat(cluster.maintenanceAnswer(id))
                 .get()
-                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.code())
-                        .isEqualTo(RefusalCode.OUTCOME_UNKNOWN));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.code()).isEqualTo(RefusalCode.OUTCOME_UNKNOWN));
         cluster.run(5000);
         done(cluster, drain(primary));
         assertThat(cluster.primaryOf("s1")).isNotEqualTo(primary);

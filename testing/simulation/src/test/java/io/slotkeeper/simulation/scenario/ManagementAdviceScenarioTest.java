@@ -24,14 +24,17 @@ class ManagementAdviceScenarioTest {
         reportBootGuard(cluster.agent("a1"), BootGuard.PRESENT);
         reportBootGuard(cluster.agent("a2"), BootGuard.MISSING);
         assertThat(plannedAdoption(cluster))
-                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                        .contains("(a2)", "`repl-diskless-sync-delay 999999999`")
-                        .doesNotContain("(a1)", "replicaof"));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.text())
+                                .contains("(a2)", "`repl-diskless-sync-delay 999999999`")
+                                .doesNotContain("(a1)", "replicaof"));
 
         reportBootGuard(cluster.agent("a2"), BootGuard.IN_CONFIG_FILE);
         assertThat(plannedAdoption(cluster))
-                .isInstanceOfSatisfying(ManagementResult.Accepted.class, accepted -> assertThat(accepted.text())
-                        .contains("config files"));
+                .isInstanceOfSatisfying(
+                        ManagementResult.Accepted.class,
+                        accepted -> assertThat(accepted.text()).contains("config files"));
     }
 
     @Test

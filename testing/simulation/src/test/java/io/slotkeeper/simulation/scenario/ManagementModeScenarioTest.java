@@ -65,10 +65,12 @@ class ManagementModeScenarioTest {
                 .isTrue();
         cluster.run(5000);
         assertThat(cluster.agents()).allMatch(agent -> agent.node().config.equals(NodeConfig.DEFAULTS));
-        assertThat(cluster.agents()).as("fenced").noneMatch(agent -> agent.node()
-                .isFenced());
-        cluster.map().shards().forEach(shard -> assertThat(cluster.write(shard.id(), 1))
-                .isTrue());
+        assertThat(cluster.agents())
+                .as("fenced")
+                .noneMatch(agent -> agent.node().isFenced());
+        cluster.map()
+                .shards()
+                .forEach(shard -> assertThat(cluster.write(shard.id(), 1)).isTrue());
     }
 
     /** The agents have seen higher terms from an earlier coordinator group, whose disks are lost. */

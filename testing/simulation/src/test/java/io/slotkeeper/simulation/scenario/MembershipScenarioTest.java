@@ -120,9 +120,10 @@ class MembershipScenarioTest {
 
         cluster.run(10_000);
 
-        assertThat(cluster.agents()).allSatisfy(agent -> assertThat(agent.node().known)
-                .contains(forgotten.node().id())
-                .doesNotContain(removed));
+        assertThat(cluster.agents())
+                .allSatisfy(agent -> assertThat(agent.node().known)
+                        .contains(forgotten.node().id())
+                        .doesNotContain(removed));
     }
 
     @Test

@@ -69,8 +69,11 @@ class NativeFailoverScenarioTest {
         FakeAgent winner = cluster.replicasOf("s1").get(0);
         FakeAgent former = cluster.primaryOf("s1");
 
-        promoteWithDelayedGossip(cluster, winner, 1, () -> former.node()
-                .own(former.node().slots().minus(SlotSet.parse("7"))));
+        promoteWithDelayedGossip(
+                cluster,
+                winner,
+                1,
+                () -> former.node().own(former.node().slots().minus(SlotSet.parse("7"))));
 
         assertHealthyWithAllKeys(cluster);
         assertThat(cluster.primaryOf("s1")).isEqualTo(winner);
@@ -105,8 +108,10 @@ class NativeFailoverScenarioTest {
         cluster.network().cutBothWays(former.name(), winner.name());
         assertThat(cluster.redis().write(former.node(), 1000)).isTrue();
 
-        takeOverAsThePrimaryExits(cluster, winner, () -> IntStream.range(0, 1000)
-                .forEach(own -> cluster.redis().write(winner.node(), 10)));
+        takeOverAsThePrimaryExits(
+                cluster,
+                winner,
+                () -> IntStream.range(0, 1000).forEach(own -> cluster.redis().write(winner.node(), 10)));
 
         assertThat(cluster.primaryOf("s1")).isEqualTo(former);
         assertThat(cluster.acceptsWrites(winner)).isFalse();
@@ -147,8 +152,9 @@ class NativeFailoverScenarioTest {
             StagedCluster cluster, FakeAgent winner, long millis, Runnable meanwhile) {
         cluster.run(5000);
         FakeAgent former = cluster.primaryOf("s1");
-        cluster.agents().stream().filter(other -> !other.equals(former)).forEach(other -> cluster.network()
-                .cutBothWays(former.name(), other.name()));
+        cluster.agents().stream()
+                .filter(other -> !other.equals(former))
+                .forEach(other -> cluster.network().cutBothWays(former.name(), other.name()));
         // Either command would end the race.
         winner.scheduleReaction(CommandType.FOLLOW, Reaction.LOST);
         IntStream.range(0, 10).forEach(attempt -> former.scheduleReaction(CommandType.BUMP_EPOCH, Reaction.LOST));

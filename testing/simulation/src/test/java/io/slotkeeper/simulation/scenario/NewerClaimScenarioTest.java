@@ -331,8 +331,9 @@ class NewerClaimScenarioTest {
     private static FakeAgent promoteWithoutGossip(StagedCluster cluster) {
         FakeAgent unseen = cluster.replicasOf("s1").get(0);
         cluster.redis().gossipEvery(100_000);
-        cluster.agents().stream().filter(other -> other != unseen).forEach(other -> cluster.network()
-                .cutBothWays(unseen.name(), other.name()));
+        cluster.agents().stream()
+                .filter(other -> other != unseen)
+                .forEach(other -> cluster.network().cutBothWays(unseen.name(), other.name()));
         String id = unseen.node().id().hex();
         cluster.request(new PromotionRequest(ElectionKind.FAILOVER, "s1", Optional.of(id), 1000));
         assertThat(cluster.runUntil(() -> cluster.primaryOf("s1") == unseen, 1000))

@@ -199,8 +199,9 @@ class OperationScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.managementAnswer(release).isPresent(), 1000))
                 .isTrue();
         assertThat(cluster.managementAnswer(release).orElseThrow())
-                .isInstanceOfSatisfying(Result.Refused.class, refusal -> assertThat(refusal.code())
-                        .isEqualTo(RefusalCode.OPERATION_IN_PROGRESS));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refusal -> assertThat(refusal.code()).isEqualTo(RefusalCode.OPERATION_IN_PROGRESS));
     }
 
     @Test

@@ -76,8 +76,9 @@ class OutdatedViewScenarioTest {
         cluster.run(100);
 
         assertThat(cluster.answer(request).orElseThrow())
-                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                        .contains("no cluster bus link to its primary"));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.text()).contains("no cluster bus link to its primary"));
         assertThat(cluster.sent(AgentCommand.PauseWrites.class)).isEmpty();
     }
 

@@ -62,12 +62,11 @@ class RequestsDuringFaultsTest {
             Host first = shard.primary();
             Host second = shard.replica();
             boolean unfenced = first.server() == Server.HUNG && first.agent() == Agent.STOPPED;
-            boolean replicaAbandoned =
-                    switch (kind) {
-                        case NONE_FOR_LONG, REMOVE_REPLICA, FORGET -> second.seemsDown();
-                        case RELEASE -> first.seemsDown() && second.seemsDown();
-                        default -> false;
-                    };
+            boolean replicaAbandoned = switch (kind) {
+                case NONE_FOR_LONG, REMOVE_REPLICA, FORGET -> second.seemsDown();
+                case RELEASE -> first.seemsDown() && second.seemsDown();
+                default -> false;
+            };
             return unfenced || (replicaAbandoned && !first.server().hasAllKeys());
         }
     }

@@ -52,8 +52,9 @@ class ServerConditionScenarioTest {
 
         assertThat(overview().warnings()).extracting(ShardStatus.Finding::code).containsExactly("MIXED_VERSIONS");
         assertThat(switchOver(Optional.of(first.name()), true))
-                .isInstanceOfSatisfying(PromotionResult.Planned.class, plan -> assertThat(plan.loss())
-                        .contains("runs Redis 8.8.0, a newer version than"));
+                .isInstanceOfSatisfying(
+                        PromotionResult.Planned.class,
+                        plan -> assertThat(plan.loss()).contains("runs Redis 8.8.0, a newer version than"));
         switchOver(Optional.empty(), false);
         assertThat(cluster.primaryOf("s1")).isEqualTo(second);
     }

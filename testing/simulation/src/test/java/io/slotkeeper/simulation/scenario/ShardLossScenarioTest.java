@@ -105,8 +105,9 @@ class ShardLossScenarioTest {
         assertThat(cluster.isReady()).isFalse();
 
         assertThat(reassign(cluster))
-                .isInstanceOfSatisfying(MaintenanceResult.Done.class, done -> assertThat(done.text())
-                        .contains("without their keys"));
+                .isInstanceOfSatisfying(
+                        MaintenanceResult.Done.class,
+                        done -> assertThat(done.text()).contains("without their keys"));
         assertThat(cluster.runUntil(() -> reportsExternalChange(cluster) || areSlotsClaimed(cluster), 3000))
                 .isTrue();
         assertThat(status(cluster))
@@ -155,8 +156,10 @@ class ShardLossScenarioTest {
         cluster.addAgent();
         cluster.run(3000);
         assertThat(status(cluster)).contains("`slotkeeper add-shard`", "`slotkeeper reassign s1`");
-        assertThat(reassign(cluster)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                .contains("`slotkeeper add-shard`"));
+        assertThat(reassign(cluster))
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.text()).contains("`slotkeeper add-shard`"));
 
         assertThat(runToEnd(cluster, OperationKind.ADD_SHARD, "", Map.of())).isEqualTo(OperationState.DONE);
         assertThat(status(cluster)).contains("`slotkeeper reassign s1`").doesNotContain("add-shard");
@@ -185,8 +188,10 @@ class ShardLossScenarioTest {
         cluster.crash(cluster.primaryOf("s1"));
         cluster.run(3000);
 
-        assertThat(reassign(cluster)).isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.code())
-                .isEqualTo(RefusalCode.NODE_ALIVE));
+        assertThat(reassign(cluster))
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.code()).isEqualTo(RefusalCode.NODE_ALIVE));
     }
 
     private static MaintenanceResult reassign(StagedCluster cluster) {

@@ -49,8 +49,9 @@ class ShardSweepScenarioTest {
         List<Long> inTurn = failoverMillis(1, leaseMillis, fault);
         List<Long> allAtOnce = failoverMillis(SHARDS, leaseMillis, fault);
 
-        assertThat(inTurn).as(name).zipSatisfy(allAtOnce, (millis, limit) -> assertThat(millis)
-                .isLessThanOrEqualTo(limit));
+        assertThat(inTurn)
+                .as(name)
+                .zipSatisfy(allAtOnce, (millis, limit) -> assertThat(millis).isLessThanOrEqualTo(limit));
     }
 
     /** Fails one shard after the other, at fixed times and at different distances from the shard's turn. */

@@ -159,9 +159,10 @@ class SlotsGivenAwayScenarioTest {
         cluster.redis()
                 .commands()
                 .forget(former.node(), cluster.primaryOf("s1").node().id());
-        cluster.redis().nodes().forEach(node -> cluster.redis()
-                .commands()
-                .forget(node, former.node().id()));
+        cluster.redis()
+                .nodes()
+                .forEach(node ->
+                        cluster.redis().commands().forget(node, former.node().id()));
         cluster.run(200);
         cluster.request(OperationHelpers.request(OperationKind.MOVE, "s2"));
 

@@ -83,8 +83,9 @@ class StaleDataScenarioTest {
 
         await(cluster, () -> cluster.answer(request).isPresent(), 5000);
         assertThat(cluster.answer(request).orElseThrow())
-                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.text())
-                        .contains("the primary has restarted"));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.text()).contains("the primary has restarted"));
         await(cluster, cluster::isHealthy, 20_000);
         assertThat(cluster.primaryOf("s1").node().keys()).isEqualTo(120);
         cluster.dataInvariants().checkEnd();

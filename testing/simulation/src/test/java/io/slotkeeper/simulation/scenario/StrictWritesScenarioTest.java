@@ -59,8 +59,9 @@ class StrictWritesScenarioTest {
         StagedCluster cluster = strict(3, 1);
         cluster.run(30_000);
 
-        assertThat(cluster.agents()).allSatisfy(agent -> assertThat(requiredReplicas(agent))
-                .isEqualTo(agent.node().role() == NodeRole.PRIMARY ? 1 : 0));
+        assertThat(cluster.agents())
+                .allSatisfy(agent -> assertThat(requiredReplicas(agent))
+                        .isEqualTo(agent.node().role() == NodeRole.PRIMARY ? 1 : 0));
         assertThat(codes(cluster, "s1")).containsExactly(NEEDED);
         assertThat(cluster.write("s1", 10)).isTrue();
     }

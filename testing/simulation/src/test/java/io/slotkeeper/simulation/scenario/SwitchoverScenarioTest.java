@@ -94,8 +94,9 @@ class SwitchoverScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.answer(request).isPresent(), 10_000))
                 .isTrue();
         assertThat(cluster.answer(request).orElseThrow())
-                .isInstanceOfSatisfying(PromotionResult.Promoted.class, promoted -> assertThat(promoted.blockedMicros())
-                        .isBetween(1L, 50_000L));
+                .isInstanceOfSatisfying(
+                        PromotionResult.Promoted.class,
+                        promoted -> assertThat(promoted.blockedMicros()).isBetween(1L, 50_000L));
     }
 
     /**
@@ -320,9 +321,11 @@ class SwitchoverScenarioTest {
         long request = cluster.request(SWITCHOVER);
         cluster.loseLeader();
 
-        assertThat(cluster.answer(request)).hasValueSatisfying(result -> assertThat(result)
-                .isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(refused.code())
-                        .isEqualTo(RefusalCode.OUTCOME_UNKNOWN)));
+        assertThat(cluster.answer(request))
+                .hasValueSatisfying(result -> assertThat(result)
+                        .isInstanceOfSatisfying(
+                                Result.Refused.class,
+                                refused -> assertThat(refused.code()).isEqualTo(RefusalCode.OUTCOME_UNKNOWN)));
     }
 
     @Test
@@ -353,9 +356,10 @@ class SwitchoverScenarioTest {
                         .filter(ElectionAborted.class::isInstance)
                         .map(record -> ((ElectionAborted) record).code()))
                 .containsExactly(abort);
-        assertThat(cluster.sent(AgentCommand.ResumeWrites.class)).last().satisfies(sent -> assertThat(
-                        sent.command().command())
-                .isEqualTo(new AgentCommand.ResumeWrites(false)));
+        assertThat(cluster.sent(AgentCommand.ResumeWrites.class))
+                .last()
+                .satisfies(
+                        sent -> assertThat(sent.command().command()).isEqualTo(new AgentCommand.ResumeWrites(false)));
         assertThat(cluster.primaryOf("s1")).isEqualTo(old);
         assertThat(cluster.allActive()).isTrue();
         assertThat(cluster.write("s1", 1)).as("writable again").isTrue();

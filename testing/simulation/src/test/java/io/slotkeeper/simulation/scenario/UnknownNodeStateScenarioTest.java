@@ -109,8 +109,9 @@ class UnknownNodeStateScenarioTest {
         assertThat(cluster.runUntil(() -> cluster.managementAnswer(id).isPresent(), 1000))
                 .isTrue();
         assertThat(cluster.managementAnswer(id).orElseThrow())
-                .isInstanceOfSatisfying(Result.Refused.class, refusal -> assertThat(refusal.text())
-                        .contains("is unknown"));
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refusal -> assertThat(refusal.text()).contains("is unknown"));
     }
 
     /** The coordinators restart too, so the new leader has no earlier heartbeat from the replica's agent. */

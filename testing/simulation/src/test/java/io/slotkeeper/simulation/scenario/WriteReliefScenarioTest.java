@@ -101,9 +101,11 @@ class WriteReliefScenarioTest {
         long request = cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, "s1", Optional.empty(), 5000));
         cluster.run(1000);
 
-        assertThat(cluster.answer(request)).get().isInstanceOfSatisfying(Result.Refused.class, refused -> assertThat(
-                        refused.text())
-                .contains("nodes.conf"));
+        assertThat(cluster.answer(request))
+                .get()
+                .isInstanceOfSatisfying(
+                        Result.Refused.class,
+                        refused -> assertThat(refused.text()).contains("nodes.conf"));
         assertThat(cluster.sent(AgentCommand.PauseWrites.class)).isEmpty();
     }
 

@@ -23,7 +23,7 @@ final class RelayMain {
             repeat(() -> {
                 byte[] frame = host.take();
                 if (ThreadLocalRandom.current().nextDouble(100) >= lossPercent) {
-                    var unused = delayed.schedule(() -> port.deliver(frame), delayNanos, TimeUnit.NANOSECONDS);
+                    var _ = delayed.schedule(() -> port.deliver(frame), delayNanos, TimeUnit.NANOSECONDS);
                 }
             });
         }

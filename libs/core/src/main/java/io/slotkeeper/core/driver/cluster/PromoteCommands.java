@@ -139,9 +139,10 @@ final class PromoteCommands {
         ShardView view = context.view(shard);
         List<FormerPrimary> formerPrimaries = new ArrayList<>();
         boolean importsSlots = election.kind() == ElectionKind.FAILOVER
-                && context.state().operations().batches().anyMatch(batch -> batch.move()
-                        .to()
-                        .equals(shard.id()));
+                && context.state()
+                        .operations()
+                        .batches()
+                        .anyMatch(batch -> batch.move().to().equals(shard.id()));
         boolean followsAbortedElection = election.epoch() > shard.epoch() + 1;
         view.nodes().filter(node -> !node.id().equals(candidate.id())).forEach(node -> {
             long claim =
