@@ -211,12 +211,12 @@ class ClientCommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    slots 16384                      | '16384' is not a slot: slots are 0 to 16383
-                    slots x                          | 'x' is not a slot
+                    slots 16384                      | '''16384'' is not a slot: slots are 0 to 16383'
+                    slots x                          | '''x'' is not a slot'
                     slots 1 --key k                  | SLOT 1 and --key cannot be combined
                     failover                         | Missing required parameter: 'SHARD'
                     switchover s1 --timeout 1ms      | --timeout is 1 ms; it must be 100ms to 60s
-                    status -o xml                    | 'xml' is not an output format: use human or json
+                    status -o xml                    | '''xml'' is not an output format: use human or json'
                     status --coordinator 127.0.0.1   | use http://HOST:PORT
                     status --colour                  | Unknown option: '--colour'
                     history --limit 0                | use 1 to 1000
@@ -224,8 +224,8 @@ class ClientCommandsTest {
                     quickstart --coordinators 2      | an even number adds no fault tolerance
                     quickstart --coordinators 7      | use 1, 3 (tolerates one failure) or 5 (tolerates two)
                     coordinator --data-dir d --peers c1=h:1,c1=h:2 | --peers lists c1 twice
-                    coordinator --data-dir d --peers c1=h:1,c2     | 'c2' is not a valid coordinator: use ID=HOST:PORT
-                    quickstart --restart-delay 3     | '3' is not a duration
+                    coordinator --data-dir d --peers c1=h:1,c2     | '''c2'' is not a valid coordinator: use ID=HOST:PORT'
+                    quickstart --restart-delay 3     | '''3'' is not a duration'
                     stauts                           | stauts
                     """)
     void wrongCommandLinesAreExitCodeTwo(String command, String expected) {

@@ -131,17 +131,17 @@ class ConfigurationTest {
     @CsvSource(delimiter = '|', textBlock = """
                     'htp-port: 1'             | :1: "htp-port" is not a setting of `slotkeeper coordinator`. Did you mean "http-port"?
                     'zzzzzzzz: 1'             | backup-max-age, bridge-port, cluster-ca-file
-                    'http-port: abc'          | 'abc' is not a port: use 1 to 65535 (from
-                    'http-port: 70000'        | '70000' is not a port
+                    'http-port: abc'          | '''abc'' is not a port: use 1 to 65535 (from'
+                    'http-port: 70000'        | '''70000'' is not a port'
                     'http-port: [1, {a: b}]'  | must be a string, number, boolean or list of those
                     'http-port: {a: b}'       | not a mapping
                     'http-port:'              | has no value
-                    'shards: 0'               | '0' is not a number of shards: use 1 to 500
+                    'shards: 0'               | '''0'' is not a number of shards: use 1 to 500'
                     'replicas: -1'            | use 0 to 5
-                    'failover-min-interval: 5'| '5' is not a duration: use a whole number with ms, s, m or h
-                    'failover-min-interval: 2h'| '2h' is too long: use 0 to 1h
-                    'seeds: nohost'           | 'nohost' is not an address: use HOST:PORT
-                    'seeds: a/b:1'            | 'a/b:1' is not an address: use HOST:PORT
+                    'failover-min-interval: 5'| '''5'' is not a duration: use a whole number with ms, s, m or h'
+                    'failover-min-interval: 2h'| '''2h'' is too long: use 0 to 1h'
+                    'seeds: nohost'           | '''nohost'' is not an address: use HOST:PORT'
+                    'seeds: a/b:1'            | '''a/b:1'' is not an address: use HOST:PORT'
                     'peers: c2=h:1'           | does not include this coordinator (--id c1)
                     '- a'                     | expected one "name: value" per line
                     '"unclosed'               | invalid YAML

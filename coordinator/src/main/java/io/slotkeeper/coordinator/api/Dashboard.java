@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  */
 final class Dashboard {
     private static final String FILES = "/io/slotkeeper/coordinator/dashboard/";
-    private static final String PREACT = "/META-INF/resources/webjars/preact/10.24.3/dist/preact.module.js";
+    private static final String PREACT = "/META-INF/resources/webjars/preact/10.28.0/dist/preact.module.js";
 
     /** A copy of {@code docs/troubleshooting.md}. The Maven build adds it; the dashboard also works without it. */
     private static final String TROUBLESHOOTING = "troubleshooting.md";

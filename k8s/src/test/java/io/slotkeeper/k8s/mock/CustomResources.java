@@ -89,8 +89,11 @@ public final class CustomResources {
     public List<String> problems(Optional<JsonNode> before, JsonNode resource) {
         List<String> problems = new ArrayList<>();
         checks.validate(resource.toString(), InputFormat.JSON)
-                .forEach(error -> problems.add(
-                        "$" + error.getInstanceLocation().toString().replace('/', '.') + ": " + error.getMessage()));
+                .forEach(error -> problems.add("$"
+                        + error.getInstanceLocation()
+                                .toString()
+                                .replaceAll("/([0-9]+)", "[$1]")
+                                .replace('/', '.') + ": " + error.getMessage()));
         if (problems.isEmpty()) {
             rules.check("$", schema, before, resource, problems);
         }

@@ -192,11 +192,11 @@ class ReconciliationTest extends ReconcilerFixture {
     @CsvSource(
             delimiter = '|',
             value = {
-                "'save 1': x           | 'save 1' is not a redis.conf directive",
-                "save: [60, 1]         | 'save' must be a single-line string",
-                "save: \"60 1\\nport 1\" | 'save' must be a single-line string",
-                "save: null            | 'save' must be a single-line string",
-                "cluster-of-tomorrow: 1 | 'cluster-of-tomorrow' is set by Slotkeeper: remove it"
+                "'''save 1'': x'           | '''save 1'' is not a redis.conf directive'",
+                "save: [60, 1]         | '''save'' must be a single-line string'",
+                "save: \"60 1\\nport 1\" | '''save'' must be a single-line string'",
+                "save: null            | '''save'' must be a single-line string'",
+                "cluster-of-tomorrow: 1 | '''cluster-of-tomorrow'' is set by Slotkeeper: remove it'"
             })
     void anInvalidSpecIsRefusedEntirely(String config, String reason) {
         applySpec("redis: {config: {" + config + "}}");

@@ -70,7 +70,7 @@ class SlotSetTest {
     @CsvSource({
         "16384, slot 16384 does not exist; slots are 0 to 16383",
         "-1, 'is not a slot or slot range; write a number from 0 to 16383, or FIRST-LAST'",
-        "x, 'x' is not a slot or slot range",
+        "x, '''x'' is not a slot or slot range'",
         "5-3, slot range 5-3 ends before it starts; write it as 3-5",
         "1-2-3, is not a slot or slot range",
         "99999999999, is not a slot or slot range"
