@@ -19,7 +19,12 @@ public final class Agent {
 
     /** Creates an agent with its own Prometheus registry. */
     public Agent(Vertx vertx, MessageTransport transport, AgentOptions options) {
-        this(vertx, transport, options, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+        this(vertx, transport, options, new AgentProcess(Optional.empty()));
+    }
+
+    /** Creates an agent that shares its process with others. */
+    public Agent(Vertx vertx, MessageTransport transport, AgentOptions options, AgentProcess process) {
+        this(vertx, transport, options, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), process);
     }
 
     /**
@@ -30,8 +35,22 @@ public final class Agent {
      * @param registry receives the agent's meters; {@code /metrics} needs a {@link PrometheusMeterRegistry}
      */
     public Agent(Vertx vertx, MessageTransport transport, AgentOptions options, MeterRegistry registry) {
+        this(vertx, transport, options, registry, new AgentProcess(Optional.empty()));
+    }
+
+    private Agent(
+            Vertx vertx,
+            MessageTransport transport,
+            AgentOptions options,
+            MeterRegistry registry,
+            AgentProcess process) {
         this.vertx = vertx;
-        this.verticle = new AgentVerticle(transport, options, registry, dismissed::tryComplete);
+        this.verticle = new AgentVerticle(transport, options, registry, process, dismissed::tryComplete);
+    }
+
+    /** Returns the name of the agent for which the current thread works, if any. */
+    public static Optional<String> current() {
+        return Optional.ofNullable(Vertx.currentContext()).map(context -> context.get(Agent.class));
     }
 
     /**

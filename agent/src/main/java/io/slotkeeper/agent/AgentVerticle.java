@@ -54,6 +54,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private final MessageTransport transport;
     private final AgentOptions options;
     private final MeterRegistry registry;
+    private final AgentProcess process;
     private final Consumer<Dismissal> dismissed;
     private volatile AgentIdentity identity;
     private volatile NodeState lastState;
@@ -82,7 +83,12 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     private Optional<HealthServer> health = Optional.empty();
 
     AgentVerticle(
-            MessageTransport transport, AgentOptions options, MeterRegistry registry, Consumer<Dismissal> dismissed) {
+            MessageTransport transport,
+            AgentOptions options,
+            MeterRegistry registry,
+            AgentProcess process,
+            Consumer<Dismissal> dismissed) {
+        this.process = process;
         this.transport = transport;
         this.options = options;
         this.registry = registry;
@@ -92,6 +98,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
 
     @Override
     public Future<?> start() {
+        context.put(Agent.class, options.name());
         NodeSettings settings = new NodeSettings();
         metrics = new AgentMetrics(registry, () -> notReadyReason().isEmpty());
         BuildInfo.current().bindTo(registry);
@@ -107,12 +114,20 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         data = new ReplicationHistoryWatch(vertx, options, node, settings, report -> heartbeats.onData(report));
         acks = new ReplicaAckRequester(new SideConnection(vertx, options), settings);
         firstAck = new InitialSyncAck(new SideConnection(vertx, options));
-        guard = new LeaseGuard(vertx, options, driver, settings, data.dataTracker(), () -> heartbeats.report());
+        guard = new LeaseGuard(
+                vertx,
+                options,
+                driver,
+                settings,
+                data.dataTracker(),
+                () -> process.minTimerMillis(options.name()),
+                () -> heartbeats.report());
         lostWrites = new LostWritesSaver(vertx, options, node, guard.decisions());
         metrics.trackLostWrites(lostWrites.records()::unreviewedWrites);
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guardStatus);
-        heartbeats = new HeartbeatSender(vertx, transport, driver, reporter, options, guard, this::onHeartbeatSent);
+        heartbeats = new HeartbeatSender(
+                vertx, transport, driver, reporter, options, process.member(), guard, this::onHeartbeatSent);
         // FUNCTION LOAD blocks while writes are paused, so it must not share the driver's connection.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredReconciler(client, new SideConnection(vertx, options), options.credentials());
@@ -151,6 +166,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         return startHealthServer()
                 .compose(served -> guard.start(transport, identity))
                 .compose(guarding -> options.group().isPresent() ? Future.<Void>succeededFuture() : gate.start())
+                .onFailure(_ -> guard.stop())
                 .onSuccess(listening -> {
                     executor.start(transport, identity.commandAddress());
                     shardHosts = transport.subscribe(
@@ -194,7 +210,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
                 .eventually(acks::stop)
                 .eventually(firstAck::stop)
                 .eventually(node::stop)
-                .eventually(() -> healthStopped);
+                .eventually(() -> healthStopped)
+                .onComplete(_ -> process.remove(options.name()));
     }
 
     @Override
@@ -204,6 +221,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         if (busPort != identity.busPort()) {
             identity = identity(identity.instance(), busPort);
         }
+        lastState.nodeState().ifPresent(state -> process.onOffset(options.name(), state.offset()));
         declared.onStateRead(lastState);
         data.onStateRead(lastState);
         guard.onStateRead();

@@ -45,6 +45,7 @@ final class HeartbeatSender {
     private final Vertx vertx;
     private final Heartbeats sender;
     private final AgentOptions options;
+    private final Optional<String> member;
     private final NodeDriver driver;
     private final NodeWatch node;
     private final Reporter reporter;
@@ -78,11 +79,13 @@ final class HeartbeatSender {
             NodeDriver driver,
             Reporter reporter,
             AgentOptions options,
+            Optional<String> member,
             LeaseGuard guard,
             Runnable onSent) {
         this.vertx = vertx;
         this.sender = new Heartbeats(transport);
         this.options = options;
+        this.member = member;
         this.driver = driver;
         this.node = driver.node();
         this.reporter = reporter;
@@ -127,7 +130,7 @@ final class HeartbeatSender {
     }
 
     void onCondition(NodeCondition next) {
-        condition = Optional.of(next);
+        condition = Optional.of(member.map(next::withMember).orElse(next));
     }
 
     void onShardSettings(ShardSettings held, String lacking) {

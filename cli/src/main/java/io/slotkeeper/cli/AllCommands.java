@@ -82,6 +82,7 @@ final class AllCommands {
                 new Entry(CoordinatorAddCommand.class, CoordinatorAddCommand::new),
                 new Entry(CoordinatorRemoveCommand.class, CoordinatorRemoveCommand::new),
                 Cli.agent(launcher),
+                Cli.hostAgent(launcher),
                 new Entry(StatusCommand.class, StatusCommand::new),
                 new Entry(SlotsCommand.class, SlotsCommand::new),
                 new Entry(NodesCommand.class, NodesCommand::new),

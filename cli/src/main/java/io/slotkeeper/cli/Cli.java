@@ -6,6 +6,7 @@ import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.quickstart.QuickstartCommand;
 import io.slotkeeper.cli.server.RunAgentCommand;
 import io.slotkeeper.cli.server.RunCoordinatorCommand;
+import io.slotkeeper.cli.server.RunHostAgentCommand;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.SubcommandProvider;
@@ -115,7 +116,7 @@ public final class Cli {
      */
     private static Optional<Entry> serverCommand(ProcessLauncher launcher, String... words) {
         boolean oneWord = words.length == 1 || (words.length > 1 && words[1].startsWith("-"));
-        return Stream.of(agent(launcher), coordinator(launcher), quickstart(launcher))
+        return Stream.of(agent(launcher), hostAgent(launcher), coordinator(launcher), quickstart(launcher))
                 .filter(serverCommand -> oneWord && serverCommand.name().equals(words[0]))
                 .findFirst();
     }
@@ -130,6 +131,10 @@ public final class Cli {
 
     static Entry agent(ProcessLauncher launcher) {
         return new Entry(RunAgentCommand.class, () -> new RunAgentCommand(launcher));
+    }
+
+    static Entry hostAgent(ProcessLauncher launcher) {
+        return new Entry(RunHostAgentCommand.class, () -> new RunHostAgentCommand(launcher));
     }
 
     private static CommandLine commandTree(List<Entry> commands, boolean all) {

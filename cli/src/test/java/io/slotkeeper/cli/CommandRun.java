@@ -2,6 +2,7 @@ package io.slotkeeper.cli;
 
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
+import io.slotkeeper.cli.process.HostAgentSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.StartingServer;
 import java.io.PrintWriter;
@@ -36,6 +37,11 @@ public record CommandRun(int code, String out, String err) {
 
     /** Fails every start with the settings as the exception message, so that tests can read the settings. */
     private static final class RefusingLauncher implements ProcessLauncher {
+        @Override
+        public StartingServer startHostAgent(HostAgentSettings settings) {
+            throw new AssertionError("no host agent may start");
+        }
+
         @Override
         public StartingServer startCoordinator(CoordinatorSettings settings) {
             return failed(settings);

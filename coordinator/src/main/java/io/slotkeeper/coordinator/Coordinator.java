@@ -215,7 +215,7 @@ public final class Coordinator {
                 new Notifications(options.notifications(), consensus::state, control::isLeader, registry);
         parts.addImmediate(notifications::close);
         KnownSeeds.saveOnJoin(bus, options.dataDir());
-        MemberStates memberStates = trackMembers(bus, consensus);
+        MemberStates memberStates = trackMembers(control.members(), bus, consensus);
         GroupReconfigurer reconfigurer = new GroupReconfigurer(options.id(), bus, consensus);
         return control.start(bus, consensus, publisher)
                 .onSuccess(started -> notifications.start())
@@ -259,8 +259,7 @@ public final class Coordinator {
         parts.addImmediate(() -> vertx.cancelTimer(timer));
     }
 
-    private MemberStates trackMembers(ClusterBus bus, ConsensusLog consensus) {
-        MemberStates states = new MemberStates(registry);
+    private MemberStates trackMembers(MemberStates states, ClusterBus bus, ConsensusLog consensus) {
         states.follow(bus, self());
         long timer = bus.vertx()
                 .setPeriodic(

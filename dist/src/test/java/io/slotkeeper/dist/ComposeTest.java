@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.cli.Cli;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
+import io.slotkeeper.cli.process.HostAgentSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.StartingServer;
 import java.io.IOException;
@@ -85,6 +86,11 @@ class ComposeTest {
         public StartingServer startAgent(AgentSettings settings) {
             agents.add(settings);
             return notStarted();
+        }
+
+        @Override
+        public StartingServer startHostAgent(HostAgentSettings settings) {
+            throw new AssertionError("the Compose file has no host agent");
         }
 
         @Override

@@ -20,6 +20,7 @@ import io.slotkeeper.core.protocol.ViewDigest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,12 +47,13 @@ public final class LeaseGuard {
             NodeDriver driver,
             NodeSettings settings,
             DataTracker data,
+            LongSupplier minTimerMillis,
             Runnable sendHeartbeat) {
         this.node = driver.node();
         this.peers = new PeerLeaseTransport(vertx, options.endpoints());
         this.guard = new NodeGuard(
                 new GuardedServer(driver, settings, peers, sendHeartbeat),
-                new PrimaryTimers(vertx, options),
+                new PrimaryTimers(vertx, options, minTimerMillis),
                 new EventLoopClock(vertx),
                 data,
                 System.nanoTime());

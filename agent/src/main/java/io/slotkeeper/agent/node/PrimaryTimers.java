@@ -2,7 +2,6 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.agent.process.CpuContention;
 import io.slotkeeper.core.agent.TimerConnections;
 import io.slotkeeper.core.protocol.TimerTarget;
 import io.vertx.core.AsyncResult;
@@ -12,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Arms lease timers on the primary of the agent's node. Each timer has its own connection, because only closing it cancels a timer, and because
@@ -24,7 +24,7 @@ public final class PrimaryTimers implements TimerConnections {
     private static final Request NO_PAUSE = NodeRequests.of("CLIENT", "PAUSE", "0", "WRITE");
 
     private final TimerSockets sockets;
-    private final CpuContention contention = new CpuContention();
+    private final LongSupplier processMinMillis;
 
     /** The client IDs of cancelled timers. The next renewal cancels them again, in case the reset was lost. */
     private final Set<String> cancelled = new LinkedHashSet<>();
@@ -36,13 +36,14 @@ public final class PrimaryTimers implements TimerConnections {
     /** An expired timer, whose connection can be used again. A server that has reached {@code maxclients} accepts no other. */
     private Optional<ServerTimer> expired = Optional.empty();
 
-    public PrimaryTimers(Vertx vertx, AgentOptions options) {
+    public PrimaryTimers(Vertx vertx, AgentOptions options, LongSupplier processMinMillis) {
+        this.processMinMillis = processMinMillis;
         this.sockets = new TimerSockets(vertx, options);
     }
 
     @Override
     public long minMillis() {
-        return Math.max(sockets.isEncrypted() ? MIN_TLS_MILLIS : 0, contention.minTimerMillis(System.nanoTime()));
+        return Math.max(sockets.isEncrypted() ? MIN_TLS_MILLIS : 0, processMinMillis.getAsLong());
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A private CA for the cluster. Its directory holds {@code ca.crt}, {@code ca.key} and the certificates that it has
@@ -72,22 +73,32 @@ public final class CertificateAuthority {
      * @param days the validity period
      */
     public ClusterFiles issue(String name, ClusterRole role, List<String> addresses, int days) {
-        return issue(name, "OU=" + role.unit(), addresses, days);
+        return issue(name, "CN=" + name + ",OU=" + role.unit(), addresses, days);
     }
 
     /** Issues a certificate that is valid only for the agent of this name, and only in one group. */
     public ClusterFiles issueInGroup(String name, String group, List<String> addresses, int days) {
-        return issue(name, "OU=" + ClusterRole.AGENT.unit() + ",OU=" + AgentScope.UNIT_PREFIX + group, addresses, days);
+        return issueForAgents(name, new AgentScope(name, Set.of(group)), addresses, days);
     }
 
-    private ClusterFiles issue(String name, String units, List<String> addresses, int days) {
+    /**
+     * Issues an agent's certificate whose files have another name than its subject.
+     *
+     * @param scope its name and its limits; without groups, it has none
+     */
+    public ClusterFiles issueForAgents(String file, AgentScope scope, List<String> addresses, int days) {
+        String groups = scope.groups().stream()
+                .sorted()
+                .map(group -> ",OU=" + AgentScope.UNIT_PREFIX + group)
+                .collect(Collectors.joining());
+        return issue(file, "CN=" + scope.name() + ",OU=" + ClusterRole.AGENT.unit() + groups, addresses, days);
+    }
+
+    private ClusterFiles issue(String name, String subject, List<String> addresses, int days) {
         Set<String> hosts = new LinkedHashSet<>(addresses);
         hosts.addAll(List.of("localhost", "127.0.0.1"));
         try {
-            return write(
-                    directory,
-                    name,
-                    authority.issue("CN=" + name + "," + units, hosts, Instant.now(), Duration.ofDays(days)));
+            return write(directory, name, authority.issue(subject, hosts, Instant.now(), Duration.ofDays(days)));
         } catch (IOException | GeneralSecurityException e) {
             throw failure(directory, e);
         }

@@ -1,10 +1,18 @@
 package io.slotkeeper.cli.process;
 
+import io.slotkeeper.agent.AgentEndpoints;
+import io.slotkeeper.agent.AgentOptions;
+import io.slotkeeper.agent.AgentTiming;
+import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.LostWritesOptions;
+import io.slotkeeper.agent.OutsideAddress;
+import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.RedisTls;
 import io.slotkeeper.agent.RenamedCommands;
 import io.slotkeeper.agent.RoleHook;
+import io.slotkeeper.agent.Secret;
 import io.slotkeeper.bus.access.AccessOptions;
+import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.core.protocol.DrillPermission;
 import java.nio.file.Path;
@@ -85,6 +93,51 @@ public record AgentSettings(
                 priority,
                 renamed,
                 lostWrites);
+    }
+
+    /**
+     * Returns the options for the agent.
+     *
+     * @throws IllegalArgumentException if a setting is invalid
+     */
+    AgentOptions options(Optional<ClusterIdentity> identity) {
+        AgentTiming timing = AgentTiming.defaults().withHangTimeouts(hangTimeouts.after(), hangTimeouts.busyAfter());
+        return new AgentOptions(
+                name,
+                RedisAddress.parse(node.redis()),
+                node.announce().map(AgentSettings::announce),
+                node.outsideFile()
+                        .map(OutsideAddress::from)
+                        .or(() -> node.outside().map(OutsideAddress::of))
+                        .orElse(OutsideAddress.NONE),
+                zone,
+                credentials(node.access()),
+                node.tls(),
+                timing,
+                new AgentEndpoints(
+                        membership.host(), ports.http(), ports.peerLease(), ports.migration(), access, identity),
+                drills,
+                group,
+                roleHook,
+                priority,
+                renamed,
+                lostWrites);
+    }
+
+    private static Optional<Credentials> credentials(RedisAccess access) {
+        return access.password().map(present -> new Credentials(access.user(), Secret.from(access::currentPassword)));
+    }
+
+    /** Parses {@code host:port} or {@code host:port@busport}. */
+    private static AgentOptions.Announce announce(String text) {
+        int at = text.lastIndexOf('@');
+        RedisAddress address = RedisAddress.parse(at < 0 ? text : text.substring(0, at));
+        String busPort = at < 0 ? "0" : text.substring(at + 1);
+        if (address.isUnix() || !busPort.matches("\\d{1,5}")) {
+            throw new IllegalArgumentException(
+                    "--announce '" + text + "' is not an address: use HOST:PORT or HOST:PORT@BUSPORT");
+        }
+        return new AgentOptions.Announce(address.host(), address.port(), Integer.parseInt(busPort));
     }
 
     /**

@@ -48,6 +48,15 @@ public final class DefaultLauncher implements ProcessLauncher {
         }
     }
 
+    @Override
+    public StartingServer startHostAgent(HostAgentSettings settings) {
+        try {
+            return new HostAgent(settings).start();
+        } catch (IllegalArgumentException e) {
+            return usageFailure(e);
+        }
+    }
+
     static CoordinatorOptions options(CoordinatorSettings settings) {
         CoordinatorSettings.ClusterSpec cluster = settings.cluster();
         ControlOptions sized = ControlOptions.of(new ClusterSettings(

@@ -1,5 +1,7 @@
 package io.slotkeeper.cli.process;
 
+import io.slotkeeper.bus.BusMember;
+import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.bus.access.ClusterFiles;
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.bus.access.ClusterRole;
@@ -27,5 +29,16 @@ public record JoinSettings(String host, int clusterPort, List<String> seeds, Opt
      */
     Optional<ClusterIdentity> identity(ClusterRole role) {
         return certificates.map(files -> ClusterIdentity.read(files, role));
+    }
+
+    BusOptions agentBus(String name, String zone, Optional<ClusterIdentity> identity) {
+        return new BusOptions(
+                new BusMember(name, BusMember.Role.AGENT, zone),
+                host,
+                clusterPort,
+                seeds,
+                Optional.empty(),
+                0,
+                identity);
     }
 }

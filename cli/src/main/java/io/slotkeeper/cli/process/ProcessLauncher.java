@@ -20,4 +20,7 @@ public interface ProcessLauncher {
      * Starts the agents of a quickstart, which may share one Hazelcast member. If one agent fails to start, all fail.
      */
     StartingServer startAgents(List<AgentSettings> settings);
+
+    /** Starts a host agent. The start completes before the agents of its servers have started. */
+    StartingServer startHostAgent(HostAgentSettings settings);
 }

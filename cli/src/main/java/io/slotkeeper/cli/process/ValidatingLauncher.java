@@ -22,6 +22,11 @@ public final class ValidatingLauncher implements ProcessLauncher {
         return checked(() -> new AgentGroup(settings));
     }
 
+    @Override
+    public StartingServer startHostAgent(HostAgentSettings settings) {
+        return checked(() -> new HostAgent(settings).checkServers());
+    }
+
     private static StartingServer checked(Runnable check) {
         try {
             check.run();

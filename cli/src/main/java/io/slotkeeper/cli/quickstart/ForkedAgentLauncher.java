@@ -4,6 +4,7 @@ import io.slotkeeper.cli.Main;
 import io.slotkeeper.cli.ServerClassPath;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
+import io.slotkeeper.cli.process.HostAgentSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.process.RunningServer;
 import io.slotkeeper.cli.process.StartingServer;
@@ -50,6 +51,11 @@ final class ForkedAgentLauncher implements ProcessLauncher {
     @Override
     public StartingServer startAgent(AgentSettings settings) {
         return delegate.startAgent(settings);
+    }
+
+    @Override
+    public StartingServer startHostAgent(HostAgentSettings settings) {
+        return delegate.startHostAgent(settings);
     }
 
     @Override

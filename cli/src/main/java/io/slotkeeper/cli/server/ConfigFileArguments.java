@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments of the {@code config} commands: a configuration file, and the command that it belongs to. */
 final class ConfigFileArguments {
-    private static final List<String> COMMANDS = List.of("coordinator", "agent", "quickstart");
+    private static final List<String> COMMANDS = List.of("coordinator", "agent", "host-agent", "quickstart");
 
     @Parameters(
             paramLabel = "FILE",
@@ -27,8 +27,9 @@ final class ConfigFileArguments {
     @Option(
             names = "--for",
             paramLabel = "COMMAND",
-            description = "Command that reads the file: coordinator, agent or quickstart. Default: the one that"
-                    + " matches most keys.")
+            description =
+                    "Command that reads the file: coordinator, agent, host-agent or quickstart. Default: the one that"
+                            + " matches most keys.")
     String command;
 
     /** A server command with its loaded configuration. */

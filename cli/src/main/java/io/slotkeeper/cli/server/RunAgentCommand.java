@@ -178,9 +178,14 @@ public final class RunAgentCommand extends ServerCommand {
     }
 
     private AgentSettings settings(String nodeZone) {
+        return settings(membership, clusterPort, nodeZone);
+    }
+
+    /** Returns the settings of the agent in a process that joins the coordinators in the given way. */
+    AgentSettings settings(MembershipOptions process, int processPort, String nodeZone) {
         AgentSettings settings = new AgentSettings(
                 name,
-                membership.joinSettings(clusterPort),
+                process.joinSettings(processPort),
                 new AgentSettings.Node(
                         redis,
                         Optional.ofNullable(announce),
@@ -199,7 +204,7 @@ public final class RunAgentCommand extends ServerCommand {
                 RenamedCommands.parse(renamed),
                 lostWrites.options());
         ListenPorts.requireDistinct(settings);
-        membership.requireClosed(
+        process.requireClosed(
                 "--for-agent " + name,
                 settings.membership().certificates().isEmpty() ? List.of("certificates") : List.of(),
                 Optional.of("the server requires a login")

@@ -7,6 +7,7 @@ import io.slotkeeper.coordinator.api.CoordinatorOperations;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.coordinator.load.ClusterLoad;
+import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.control.ControlLoop;
 import io.slotkeeper.core.loop.ControlEvent;
@@ -45,6 +46,7 @@ public final class Control implements CoordinatorOperations {
     private final ControlOptions options;
     private final ControlMetrics metrics;
     private final LeaderDrill leaderDrill;
+    private final MemberStates members;
     private final Inbox inbox = new Inbox();
     private final ClusterLoad load = new ClusterLoad();
     private final OperationEndListeners endListeners = new OperationEndListeners();
@@ -69,6 +71,12 @@ public final class Control implements CoordinatorOperations {
         this.options = options;
         this.leaderDrill = new LeaderDrill(id, () -> coordinators().size(), drills);
         this.metrics = new ControlMetrics(registry);
+        this.members = new MemberStates(registry);
+    }
+
+    /** Returns the members' states, which learn from heartbeats in which member each agent runs. */
+    public MemberStates members() {
+        return members;
     }
 
     /** Returns the listener for the log. It buffers events that arrive before the start. */
@@ -102,7 +110,7 @@ public final class Control implements CoordinatorOperations {
         diagnoses = new DiagnosisCalls(bus.transport());
         ControlPorts ports = new ControlPorts(
                 id, this::coordinators, bus.transport(), inbox, consensus, publisher, next -> state = next);
-        verticle = new ControlVerticle(new ControlLoop(options), ports, leaderDrill, metrics, load);
+        verticle = new ControlVerticle(new ControlLoop(options), ports, leaderDrill, metrics, load, members);
         bus.onLeft(this::memberLeft);
         coordinators().forEach(peer -> watch(bus, peer));
         bus.onJoined(member -> {
@@ -150,7 +158,8 @@ public final class Control implements CoordinatorOperations {
 
     private void memberLeft(BusMember member) {
         if (member.role() == BusMember.Role.AGENT) {
-            inbox.put(() -> verticle.step(new ControlEvent.AgentDeparted(member.name())));
+            inbox.put(() -> members.agentsIn(member.name())
+                    .forEach(agent -> verticle.step(new ControlEvent.AgentDeparted(agent))));
         }
     }
 

@@ -3,6 +3,7 @@ package io.slotkeeper.coordinator.control;
 import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.PeriodicTimer;
 import io.slotkeeper.coordinator.load.ClusterLoad;
+import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.core.control.ControlLoop;
 import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.loop.Effect;
@@ -67,6 +68,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private final LeaderDrill leaderDrill;
     private final ControlMetrics metrics;
     private final ClusterLoad load;
+    private final MemberStates members;
     private final ClusterSampler sampler;
     private final PendingResults requests = new PendingResults();
     private final Map<Long, PrimaryActivated> unpublished = new HashMap<>();
@@ -89,7 +91,13 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private volatile boolean leading;
 
     ControlVerticle(
-            ControlLoop loop, ControlPorts ports, LeaderDrill leaderDrill, ControlMetrics metrics, ClusterLoad load) {
+            ControlLoop loop,
+            ControlPorts ports,
+            LeaderDrill leaderDrill,
+            ControlMetrics metrics,
+            ClusterLoad load,
+            MemberStates members) {
+        this.members = members;
         this.loop = loop;
         this.ports = ports;
         this.leaderDrill = leaderDrill;
@@ -120,6 +128,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     private void onHeartbeat(Heartbeat heartbeat) {
         heartbeat.load().ifPresent(load::onReport);
+        heartbeat.condition().ifPresent(condition -> members.onAgentIn(condition.agent(), condition.member()));
         heartbeats.add(heartbeat);
         hosts.onReport(heartbeat.report(), loop.state().map(), leading);
     }

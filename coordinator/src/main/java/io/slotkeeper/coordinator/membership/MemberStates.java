@@ -4,11 +4,14 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.MemberRegistry;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The membership state of agents and coordinators as this coordinator sees it, for REST and the metrics. Thread-safe. */
 public final class MemberStates {
@@ -29,6 +32,8 @@ public final class MemberStates {
     private final MeterRegistry registry;
     private final Map<Key, Entry> entries = new ConcurrentHashMap<>();
 
+    private final Map<String, String> memberByAgent = new ConcurrentHashMap<>();
+
     public MemberStates(MeterRegistry registry) {
         this.registry = registry;
     }
@@ -42,17 +47,36 @@ public final class MemberStates {
 
     /** Returns the state of the agent with this name. */
     public State ofAgent(String name) {
-        Entry entry = entries.get(new Key(BusMember.Role.AGENT, name));
+        Entry entry = entries.get(new Key(BusMember.Role.AGENT, memberOf(name)));
         if (entry == null) {
             return State.UNKNOWN;
         }
         return entry.processes().get() > 0 ? State.JOINED : State.LEFT;
     }
 
+    /** Records in which member an agent runs. */
+    public void onAgentIn(String agent, String member) {
+        memberByAgent.put(agent, member);
+    }
+
+    /** Returns the agents that last ran in a member. */
+    public List<String> agentsIn(String member) {
+        return Stream.concat(Stream.of(member), memberByAgent.keySet().stream())
+                .distinct()
+                .filter(agent -> memberOf(agent).equals(member))
+                .toList();
+    }
+
+    private String memberOf(String agent) {
+        return memberByAgent.getOrDefault(agent, agent);
+    }
+
     /** Drops the members that have left and are no longer part of the cluster, so that their metrics raise no alert. */
     public synchronized void retain(Set<String> agents, Set<String> coordinators) {
+        memberByAgent.keySet().retainAll(agents);
+        Set<String> members = agents.stream().map(this::memberOf).collect(Collectors.toSet());
         entries.forEach((key, entry) -> {
-            Set<String> expected = key.role() == BusMember.Role.AGENT ? agents : coordinators;
+            Set<String> expected = key.role() == BusMember.Role.AGENT ? members : coordinators;
             if (entry.processes().get() == 0 && !expected.contains(key.name())) {
                 entries.remove(key);
                 registry.remove(entry.gauge());

@@ -63,7 +63,7 @@ final class BusStarter {
     }
 
     private ClusterBus startAgent() {
-        Vertx vertx = build(VertxConfiguration.ofAgent()).build();
+        Vertx vertx = VertxConfiguration.newAgentInstance();
         ConnectionManager connections = new ConnectionManager(vertx, options.identity());
         connections.dial(this::coordinatorAddresses);
         LiteMember member = LiteMember.start(options, membership);

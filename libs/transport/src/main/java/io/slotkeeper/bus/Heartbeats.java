@@ -8,6 +8,7 @@ import io.slotkeeper.core.protocol.AgentScope;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.HeartbeatReader;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -55,7 +56,7 @@ public final class Heartbeats {
                         "Ignoring the heartbeats of agent {}: its certificate is only for agent {} of group {}.",
                         heartbeat.report().identity().name(),
                         scope.name(),
-                        scope.group());
+                        String.join(", ", new TreeSet<>(scope.groups())));
             }
         };
     }

@@ -1,21 +1,32 @@
 package io.slotkeeper.bus;
 
+import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.metrics.MetricsOptions;
 import io.vertx.micrometer.MicrometerMetricsOptions;
+import java.util.concurrent.Executors;
 
 /**
  * Builds the Vert.x options: few threads for an agent, which shares its host with a Redis server, and more for a
  * coordinator.
  */
-final class VertxConfiguration {
+public final class VertxConfiguration {
     /** The blocked-thread check runs rarely, because it only logs a warning and each check wakes an idle process. */
     private static final long BLOCKED_CHECK_MILLIS = 5000;
 
     private VertxConfiguration() {}
 
-    static VertxOptions ofAgent() {
-        return small().setWorkerPoolSize(2).setInternalBlockingPoolSize(2);
+    /**
+     * Creates an instance with one event loop for agents. Its blocking tasks get as many threads as they need, because a task that hangs on
+     * one server's process or disk must not delay those of another.
+     */
+    public static Vertx newAgentInstance() {
+        return VertxBootstrap.create()
+                .options(small())
+                .executorServiceFactory((threads, _, _) -> Executors.newCachedThreadPool(threads))
+                .init()
+                .vertx();
     }
 
     /** Returns the options for the instance that runs the control connections and the control loop. */

@@ -17,6 +17,7 @@ import picocli.CommandLine.Spec;
             SwitchoverBenchCommand.class,
             SlotsBenchCommand.class,
             FootprintCommand.class,
+            FleetCommand.class,
             SimulateCommand.class,
             CompareCommand.class,
             FaultsCommand.class,

@@ -20,6 +20,13 @@ final class Bounded {
         }
     }
 
+    /** 4 to 500. */
+    static final class Groups extends CountConverter {
+        Groups() {
+            super("a number of groups to measure", 4, 500);
+        }
+    }
+
     /** 1 to 5. A failover needs at least one replica. */
     static final class Replicas extends CountConverter {
         Replicas() {

@@ -2,16 +2,17 @@ package io.slotkeeper.core.protocol;
 
 import io.slotkeeper.core.map.NodeId;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The limits of an agent certificate that names a group.
+ * The limits of an agent certificate that names groups.
  *
- * @param name the certificate is valid for the agent of this name, and for those that add a dash and a number, as pods do
- * @param group the only group that these agents may report
+ * @param name the certificate is valid for the agent of this name, and for those that add a dash and a number, as pods and the agents of a host do
+ * @param groups the only groups that these agents may report
  */
-public record AgentScope(String name, String group) {
-    /** The start of the organizational unit that names the group. The common name is the {@link #name}. */
+public record AgentScope(String name, Set<String> groups) {
+    /** The start of the organizational units that name the groups. The common name is the {@link #name}. */
     public static final String UNIT_PREFIX = "slotkeeper-group-";
 
     /** Returns whether an agent may receive commands or leases at this address. */
@@ -25,7 +26,10 @@ public record AgentScope(String name, String group) {
         Optional<ReportedNodeState> node = heartbeat.report().nodeState();
         return covers(agent)
                 && node.map(state -> state.id().equals(NodeId.ofAgent(agent))).orElse(true)
-                && heartbeat.group().map(report -> report.name().equals(group)).orElse(node.isEmpty())
+                && heartbeat
+                        .group()
+                        .map(report -> groups.contains(report.name()))
+                        .orElse(node.isEmpty())
                 && Stream.of(
                                 heartbeat.leaseStatus().map(AgentLeaseStatus::agent),
                                 heartbeat.data().map(DataReport::agent),

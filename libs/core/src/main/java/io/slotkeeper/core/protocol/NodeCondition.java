@@ -53,6 +53,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String ADVISED_BACKLOG = "advised-backlog-mb";
     private static final String FAILED_CHECK = "failed-check:";
     private static final String AGENT_HOST = "agent-host";
+    private static final String MEMBER = "member";
     private static final String KNOWN_NODES = "known-nodes";
     private static final String OWNER_ADDRESSES = "owner-addresses";
     private static final String START_FAILURE = "start-failure";
@@ -362,6 +363,18 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
 
     public Optional<String> agentHost() {
         return Optional.ofNullable(facts.get(AGENT_HOST));
+    }
+
+    /** Returns a copy that names the Hazelcast member of an agent that shares its process with others. */
+    public NodeCondition withMember(String name) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(MEMBER, name);
+        return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns the name of the agent's Hazelcast member. */
+    public String member() {
+        return facts.getOrDefault(MEMBER, agent);
     }
 
     private OptionalInt count(String name) {

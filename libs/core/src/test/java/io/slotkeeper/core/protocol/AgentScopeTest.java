@@ -3,12 +3,13 @@ package io.slotkeeper.core.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AgentScopeTest {
-    private final AgentScope scope = new AgentScope("jobs-group", "jobs");
+    private final AgentScope scope = new AgentScope("jobs-group", Set.of("jobs"));
 
     @ParameterizedTest
     @CsvSource({

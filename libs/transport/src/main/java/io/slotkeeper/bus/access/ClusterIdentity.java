@@ -20,6 +20,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -54,7 +55,7 @@ public final class ClusterIdentity implements AutoCloseable {
     private final ReloadableKeyManager own;
     private volatile X509TrustManager caTrust;
     private volatile Instant expiresAt;
-    private volatile Optional<String> group;
+    private volatile Optional<AgentScope> scope;
     private volatile boolean closed;
     /** The modification times of the files at the last load. Only one thread accesses this field at a time. */
     private List<FileTime> loadedTimes;
@@ -67,6 +68,7 @@ public final class ClusterIdentity implements AutoCloseable {
         this.loadedTimes = modificationTimes();
         PemPair pair = read();
         this.own = new ReloadableKeyManager(pair.keys());
+        this.scope = ClusterRole.scopeOf(pair.chain().get(0));
     }
 
     /**
@@ -113,7 +115,6 @@ public final class ClusterIdentity implements AutoCloseable {
                     e);
         }
         caTrust = trusted;
-        group = ClusterRole.scopeOf(chain[0]).map(AgentScope::group);
         expiresAt = chain[0].getNotAfter().toInstant();
         return pair;
     }
@@ -138,7 +139,9 @@ public final class ClusterIdentity implements AutoCloseable {
         try {
             List<FileTime> now = modificationTimes();
             if (!now.equals(loadedTimes)) {
-                own.replace(read().keys());
+                PemPair pair = read();
+                own.replace(pair.keys());
+                scope = ClusterRole.scopeOf(pair.chain().get(0));
                 loadedTimes = now;
                 lastProblem = "";
                 LOG.info("Reloaded {} and {}.", files.certificate(), files.ca());
@@ -162,6 +165,11 @@ public final class ClusterIdentity implements AutoCloseable {
     /** Returns the expiry time of this process's certificate. */
     public Instant expiresAt() {
         return expiresAt;
+    }
+
+    /** Returns the limits of this process's certificate, if it names groups. */
+    public Optional<AgentScope> scope() {
+        return scope;
     }
 
     /** Registers a gauge for the remaining validity of this process's certificate. */
@@ -229,12 +237,12 @@ public final class ClusterIdentity implements AutoCloseable {
         return ClusterRole.scopeOf((X509Certificate) client.peerCertificates().get(0));
     }
 
-    /** Returns whether a client's certificate names a group, and this process's certificate names another. */
+    /** Returns whether a client's certificate names groups, and this process's certificate names only others. */
     public boolean isOfOtherGroup(NetSocket client) {
         try {
             return scopeOf(client)
-                    .filter(other ->
-                            group.filter(name -> !name.equals(other.group())).isPresent())
+                    .filter(other -> scope.filter(mine -> Collections.disjoint(mine.groups(), other.groups()))
+                            .isPresent())
                     .isPresent();
         } catch (SSLException unverified) {
             return true;

@@ -5,6 +5,8 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.NamingException;
@@ -58,13 +60,15 @@ public enum ClusterRole {
     }
 
     /** Returns the limits of an agent certificate that has {@code OU=slotkeeper-group-NAME}. */
-    static Optional<AgentScope> scopeOf(X509Certificate certificate) {
-        return subject(certificate, UNIT)
+    public static Optional<AgentScope> scopeOf(X509Certificate certificate) {
+        Set<String> groups = subject(certificate, UNIT)
                 .filter(unit -> unit.startsWith(AgentScope.UNIT_PREFIX))
-                .findFirst()
-                .map(unit -> new AgentScope(
-                        subject(certificate, "CN").findFirst().orElse(""),
-                        unit.substring(AgentScope.UNIT_PREFIX.length())));
+                .map(unit -> unit.substring(AgentScope.UNIT_PREFIX.length()))
+                .collect(Collectors.toUnmodifiableSet());
+        return groups.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new AgentScope(subject(certificate, "CN").findFirst().orElse(""), groups));
     }
 
     private static Stream<String> subject(X509Certificate certificate, String type) {

@@ -2,9 +2,11 @@ package io.slotkeeper.bus.line;
 
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.bus.access.ClusterRole;
+import io.slotkeeper.core.protocol.AgentScope;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,6 +68,11 @@ final class Dialer {
 
         private String processId = "";
         private int failedGreetings;
+
+        private Optional<NetSocket> socket = Optional.empty();
+
+        /** The limits of the certificate with which the connection was opened. */
+        private Optional<AgentScope> scope = Optional.empty();
     }
 
     /**
@@ -110,6 +117,11 @@ final class Dialer {
         allConnected = true;
         for (SocketAddress address : coordinators.get()) {
             Attempt attempt = attempts.computeIfAbsent(address, a -> new Attempt());
+            if (!attempt.scope.equals(scope())) {
+                // A coordinator applies the limits of a certificate for as long as the connection lasts.
+                attempt.socket.ifPresent(NetSocket::close);
+                attempt.socket = Optional.empty();
+            }
             if (attempt.open || connectedProcesses.contains(attempt.processId)) {
                 allConnected = allConnected && !attempt.processId.isEmpty();
                 continue;
@@ -123,12 +135,18 @@ final class Dialer {
         }
     }
 
+    private Optional<AgentScope> scope() {
+        return identity.flatMap(ClusterIdentity::scope);
+    }
+
     private void dial(SocketAddress address, Attempt attempt) {
+        attempt.scope = scope();
         attempt.open = true;
         attempt.processId = "";
         int idleTimeoutTicks = attempt.silent ? SLOW_IDLE_TIMEOUT_TICKS : IDLE_TIMEOUT_TICKS;
         client.connect(address)
                 .onSuccess(socket -> {
+                    attempt.socket = Optional.of(socket);
                     Optional<SSLSession> session = Optional.ofNullable(socket.sslSession());
                     router.addConnection(
                             socket,

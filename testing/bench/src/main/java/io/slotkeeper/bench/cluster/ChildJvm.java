@@ -43,10 +43,11 @@ record ChildJvm(String name, Process process, Path output, Path errors) implemen
         List<String> command = new ArrayList<>(commandPrefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(LauncherOptions.arguments(options));
-        command.addAll(archive(args.get(0)));
+        String part = args.get(0).replace("host-agent", "agent");
+        command.addAll(archive(part));
         command.add("-Djava.io.tmpdir=" + directory);
         Optional<ServerClassPath> server = Stream.of(ServerClassPath.values())
-                .filter(each -> each.name().equalsIgnoreCase(args.get(0)))
+                .filter(each -> each.name().equalsIgnoreCase(part))
                 .findFirst();
 
         command.addAll(List.of(

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  */
 final class LauncherOptions {
     static final List<String> AGENT = List.of("agent");
+    static final List<String> HOST_AGENT = List.of("host-agent");
     static final List<String> COORDINATOR = List.of("coordinator");
     static final List<String> QUICKSTART = List.of("quickstart");
 

@@ -161,6 +161,11 @@ public final class SentinelGroup implements AutoCloseable {
         return sentinels.stream().map(sentinel -> sentinel.address).collect(Collectors.toSet());
     }
 
+    /** Returns the process IDs of the Sentinels. */
+    public List<Long> pids() {
+        return sentinels.stream().map(sentinel -> sentinel.process.pid()).toList();
+    }
+
     /** Returns the nodes by shard. */
     public StandaloneNodes nodes() {
         return new StandaloneNodes(servers.stream().map(RedisServer::address).toList(), layout.shards());

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -28,7 +29,15 @@ public final class Site implements Disposable {
     private final int shards;
     private final int nodes;
 
+    /** The name of each node's host. */
+    private final IntFunction<String> hostNames;
+
     private Site(Optional<TestNetwork> network, int shards, int nodes) {
+        this(network, shards, nodes, node -> "n" + node);
+    }
+
+    private Site(Optional<TestNetwork> network, int shards, int nodes, IntFunction<String> hostNames) {
+        this.hostNames = hostNames;
         this.network = network;
         this.shards = shards;
         this.nodes = nodes;
@@ -64,6 +73,20 @@ public final class Site implements Disposable {
         return new Site(Optional.of(TestNetwork.create(names, impairment)), layout.shards(), layout.nodes());
     }
 
+    /** Returns a site whose nodes run on the three control hosts, as {@link #sharedHostOf} places them. */
+    public static Site ofSharedHosts(BenchSetup layout) {
+        return new Site(
+                Optional.of(TestNetwork.create(List.of("w1", "w2", "w3"))),
+                layout.shards(),
+                layout.nodes(),
+                node -> "w" + sharedHostOf(node, layout.shards()));
+    }
+
+    /** Returns the number of a node's host, counted from 1. The shards' first nodes take turns, and each further node is on the next host. */
+    static int sharedHostOf(int node, int shards) {
+        return (node % shards + node / shards) % CONTROL_HOSTS + 1;
+    }
+
     /** Returns why network cuts are not available here; empty if they are. */
     public static Optional<String> missing() {
         return TestNetwork.missing();
@@ -76,7 +99,7 @@ public final class Site implements Disposable {
 
     /** Returns the address of a node. */
     public String node(int index) {
-        return address("n" + index);
+        return address(hostNames.apply(index));
     }
 
     /** Returns the address of a coordinator or Sentinel, counted from 1. */
@@ -90,7 +113,7 @@ public final class Site implements Disposable {
 
     /** Returns the command prefix that runs a process on a node's host. */
     public List<String> enterNode(int index) {
-        return enter("n" + index);
+        return enter(hostNames.apply(index));
     }
 
     /** Returns the command prefix that runs a process on the host of a coordinator or Sentinel. */
@@ -104,12 +127,13 @@ public final class Site implements Disposable {
 
     /** Returns the host of a node. The site must have a network. */
     public Host hostOf(int node) {
-        return network.orElseThrow().host("n" + node);
+        return network.orElseThrow().host(hostNames.apply(node));
     }
 
     /** Returns the options that run a node on its host. */
     RedisServerOptions place(RedisServerOptions options, int index) {
-        return network.map(hosts -> options.withHost(hosts.host("n" + index))).orElse(options);
+        return network.map(hosts -> options.withHost(hosts.host(hostNames.apply(index))))
+                .orElse(options);
     }
 
     /**
@@ -119,7 +143,7 @@ public final class Site implements Disposable {
      */
     public long cutNode(int index) {
         TestNetwork hosts = network.orElseThrow();
-        return hosts.cut(hosts.host("n" + index));
+        return hosts.cut(hosts.host(hostNames.apply(index)));
     }
 
     /**
@@ -132,7 +156,7 @@ public final class Site implements Disposable {
         Collection<Host> together = new ArrayList<>();
         IntStream.range(0, nodes)
                 .filter(node -> zone(node).equals(zone))
-                .forEach(node -> together.add(hosts.host("n" + node)));
+                .forEach(node -> together.add(hosts.host(hostNames.apply(node))));
         together.add(hosts.host(zone.equals("a") ? "w1" : "w2"));
         return hosts.island(together);
     }

@@ -1,0 +1,61 @@
+package io.slotkeeper.core.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class TimerBudgetTest {
+    private static final long SECOND = 1_000_000_000;
+
+    private final TimerBudget budget = new TimerBudget();
+
+    @Test
+    void aHostWithFewServersKeepsTheDefaultLease() {
+        report(6, 0, 0);
+
+        assertThat(budget.minMillis("a0")).isLessThanOrEqualTo(150);
+    }
+
+    @Test
+    void aBusyServerAmongIdleOnesKeepsAShortTimer() {
+        report(200, 0, 0);
+        report(10, 40, SECOND);
+
+        assertThat(budget.minMillis("a0")).isEqualTo(60);
+        assertThat(budget.minMillis("a10")).isEqualTo(4000);
+    }
+
+    @Test
+    void theTimersOfManyBusyServersStayBelowASecond() {
+        report(200, 0, 0);
+        report(200, 40, SECOND);
+
+        assertThat(budget.minMillis("a0")).isEqualTo(800);
+    }
+
+    @Test
+    void replicationPingsDoNotKeepAServerBusy() {
+        report(100, 0, 0);
+        report(100, 40, SECOND);
+        report(100, 54, 30 * SECOND);
+        assertThat(budget.minMillis("a0")).isEqualTo(600);
+
+        report(100, 68, 32 * SECOND);
+        assertThat(budget.minMillis("a0")).isEqualTo(2500);
+    }
+
+    @Test
+    void aRemovedServerNoLongerCounts() {
+        report(2, 0, 0);
+        report(2, 40, SECOND);
+
+        budget.remove("a1");
+
+        assertThat(budget.minMillis("a0")).isEqualTo(6);
+    }
+
+    private void report(int servers, long offset, long now) {
+        IntStream.range(0, servers).forEach(i -> budget.onOffset("a" + i, offset, now));
+    }
+}
