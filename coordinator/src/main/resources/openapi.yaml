@@ -797,6 +797,7 @@ paths:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/HistorySince'
         - {name: group, in: query, schema: {type: string}, description: Only the events of this group or shard}
+        - {name: fromMillis, in: query, schema: {type: integer, format: int64, minimum: 0}, description: 'Only the events from this Unix time on, in milliseconds'}
       responses:
         '200':
           description: The most recent events
@@ -1391,6 +1392,7 @@ components:
         drained: {type: boolean, description: 'The node is drained for a restart, and is not promoted until then'}
         removed: {type: boolean, description: 'The spare was removed from its shard, and is used again only by a request that names it'}
         serverVersion: {type: [string, 'null']}
+        engine: {type: string, enum: [redis, valkey], description: Absent until the agent has reported it}
         offset: {type: [integer, 'null'], format: int64}
         keys: {type: [integer, 'null'], format: int64}
         linkUp: {type: [boolean, 'null']}

@@ -99,6 +99,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     @Override
     public Future<?> start() {
         context.put(Agent.class, options.name());
+        process.nextPace().applyTo(context);
         NodeSettings settings = new NodeSettings();
         metrics = new AgentMetrics(registry, () -> notReadyReason().isEmpty());
         BuildInfo.current().bindTo(registry);

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.bus.line.Pace;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -42,6 +43,7 @@ import java.util.function.Supplier;
 final class HeartbeatSender {
     private static final long OUTSIDE_RELOAD_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
+    private final Pace pace = Pace.current();
     private final Vertx vertx;
     private final Heartbeats sender;
     private final AgentOptions options;
@@ -98,7 +100,7 @@ final class HeartbeatSender {
     void start() {
         ticker = Optional.of(PeriodicTimer.start(
                 vertx,
-                () -> schedule.intervalMillis(guard.decisions().timing(), System.nanoTime()),
+                () -> Math.max(shortestIntervalMillis(), schedule.intervalMillis(guard.decisions().timing(), System.nanoTime())),
                 this::probeAndSend));
         if (options.outside().canChange()) {
             outsideReload = Optional.of(PeriodicTimer.startAligned(
@@ -106,6 +108,11 @@ final class HeartbeatSender {
                     OUTSIDE_RELOAD_MILLIS,
                     () -> vertx.executeBlocking(Executors.callable(options.outside()::reload), false)));
         }
+    }
+
+    /** On a host with many servers, the faster heartbeats after a change would slow down the reaction to it. */
+    private long shortestIntervalMillis() {
+        return pace.slowdown().getAsInt() == 1 ? 0 : PeriodicTimer.IDLE_INTERVAL_MILLIS;
     }
 
     void stop() {

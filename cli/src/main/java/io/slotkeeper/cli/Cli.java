@@ -1,5 +1,6 @@
 package io.slotkeeper.cli;
 
+import io.slotkeeper.cli.config.InstallationSettings;
 import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
 import io.slotkeeper.cli.process.ProcessLauncher;
@@ -176,20 +177,37 @@ public final class Cli {
         return Arrays.stream(args).anyMatch(List.of("-h", "--help", "-V", "--version")::contains);
     }
 
-    /**
-     * Reads the file named by {@code --config}. The flag is parsed by hand, because picocli requests default values
-     * before it parses flags.
-     */
+    /** Reads the file that {@code --config} or {@code --installation} names. A flag overrides both variables. */
     private ConfigFile configFile(String... args) {
-        String file = environment.getOrDefault("SLOTKEEPER_CONFIG", "");
+        boolean selectable = subcommand(args).map(command -> command.getCommandSpec().findOption("--installation")).isPresent();
+        Optional<String> file = flag("--config", args);
+        Optional<String> installation = flag("--installation", args).filter(name -> selectable);
+        if (file.isPresent() && installation.isPresent()) {
+            throw new CommandFailure(ExitCode.USAGE, "--config and --installation cannot be combined. Use one of them.");
+        }
+        if (installation.isEmpty() && file.isEmpty()) {
+            installation = variable("SLOTKEEPER_INSTALLATION").filter(name -> selectable);
+            file = variable("SLOTKEEPER_CONFIG");
+        }
+        Optional<Path> given = file.filter(name -> !name.isEmpty()).map(Path::of);
+        return installation.map(name -> InstallationSettings.find(name, environment)).or(() -> given).map(ConfigFile::read).orElse(ConfigFile.none());
+    }
+
+    private Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    /** Parses a flag by hand, because picocli requests default values before it parses flags. */
+    private static Optional<String> flag(String name, String... args) {
+        Optional<String> value = Optional.empty();
         for (int i = 0; i < args.length; i++) {
-            if (args[i].startsWith("--config=")) {
-                file = args[i].substring("--config=".length());
-            } else if (args[i].equals("--config") && i + 1 < args.length) {
-                file = args[i + 1];
+            if (args[i].startsWith(name + "=")) {
+                value = Optional.of(args[i].substring(name.length() + 1));
+            } else if (args[i].equals(name) && i + 1 < args.length) {
+                value = Optional.of(args[i + 1]);
             }
         }
-        return file.isEmpty() ? ConfigFile.none() : ConfigFile.read(Path.of(file));
+        return value;
     }
 
     private Optional<CommandLine> subcommand(String... args) {

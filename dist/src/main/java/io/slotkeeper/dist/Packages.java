@@ -35,7 +35,7 @@ public final class Packages {
     private static final List<String> MONITORING = List.of("slotkeeper-alerts.yaml", "slotkeeper-dashboard.json");
 
     private static final List<String> UNITS =
-            List.of("slotkeeper-coordinator.service", "slotkeeper-agent@.service", "slotkeeper-agents.target");
+            List.of("slotkeeper-coordinator.service", "slotkeeper-host-agent.service", "slotkeeper-agent@.service", "slotkeeper-agents.target");
 
     private static final String TRAINING_TIMER = "slotkeeper-build-cds.timer";
     /** These units build the CDS archives after an installation, so that the package manager does not wait for them. */
@@ -105,7 +105,16 @@ public final class Packages {
                 Stream.concat(UNITS.stream(), TRAINING_UNITS.stream()).toList()) {
             files.copy(source("systemd/" + unit), unitDirectory + unit, FileTree.REGULAR_MODE);
         }
+        for (String service : List.of("slotkeeper-coordinator", "slotkeeper-host-agent")) {
+            files.add(unitDirectory + service + "@.service", forNamedInstallations(Files.readString(source("systemd/" + service + ".service"))));
+        }
         return files;
+    }
+
+    /** Turns a unit into a template whose instance is the name of an installation. The servers' drop-ins know only the target. */
+    private static String forNamedInstallations(String unit) {
+        return unit.replace("--config /etc/slotkeeper/", "--config /etc/slotkeeper/installations/%i/")
+                .replaceFirst("Description=.*", "$0 of %i\nBefore=slotkeeper-agents.target");
     }
 
     private FileTree program(LibDirectory shipped) throws IOException {

@@ -44,7 +44,7 @@ class LauncherArchiveTest {
         write("lib/jvm/common.args", "");
 
         run("bin/slotkeeper", "quickstart", false);
-        assertThat(run("bin/slotkeeper", "status", false)).doesNotContain("SharedArchiveFile");
+        assertThat(run("bin/slotkeeper", "status", false)).doesNotContain("/servers-");
         assertThat(root.resolve("cache")).isEmptyDirectory();
 
         run("bin/slotkeeper", "quickstart", true);

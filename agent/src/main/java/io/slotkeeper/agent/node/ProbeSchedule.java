@@ -1,5 +1,6 @@
 package io.slotkeeper.agent.node;
 
+import io.slotkeeper.bus.line.Pace;
 import io.slotkeeper.agent.AgentTiming;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Vertx;
@@ -12,6 +13,7 @@ import java.util.Optional;
 final class ProbeSchedule {
     private static final long FULL_PROBE_INTERVAL_NANOS = 1_000_000_000;
 
+    private final Pace pace = Pace.current();
     private final Vertx vertx;
     private final AgentTiming timing;
     private final Runnable sendProbe;
@@ -23,6 +25,9 @@ final class ProbeSchedule {
     private long viewChangedAt = System.nanoTime();
 
     private long earlyProbeTimer = -1;
+
+    /** Only a full probe shows that a fence was lifted, so a fenced node is never probed less often. */
+    private boolean fenced;
 
     ProbeSchedule(Vertx vertx, AgentTiming timing, Runnable sendProbe) {
         this.vertx = vertx;
@@ -37,6 +42,7 @@ final class ProbeSchedule {
 
     /** Records the result of a complete probe. */
     void onView(Optional<ReportedNodeState> previous, Optional<ReportedNodeState> nodeState) {
+        fenced = nodeState.filter(ReportedNodeState::fenced).isPresent();
         Optional<Long> digest = previous.map(ReportedNodeState::viewDigest);
         if (nodeState
                 .filter(now -> now.keys() == 0 && !digest.equals(Optional.of(now.viewDigest())))
@@ -51,8 +57,8 @@ final class ProbeSchedule {
     }
 
     NodeProbe.Depth depth(long now) {
-        boolean full =
-                now - fullProbeAt >= FULL_PROBE_INTERVAL_NANOS || now - viewChangedAt < FULL_PROBE_INTERVAL_NANOS;
+        long interval = fenced ? FULL_PROBE_INTERVAL_NANOS : pace.lengthen(FULL_PROBE_INTERVAL_NANOS);
+boolean full = now - fullProbeAt >= interval || now - viewChangedAt < FULL_PROBE_INTERVAL_NANOS;
         return full ? NodeProbe.Depth.FULL : NodeProbe.Depth.LIGHT;
     }
 

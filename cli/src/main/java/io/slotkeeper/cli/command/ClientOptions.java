@@ -35,6 +35,14 @@ final class ClientOptions {
             description = "CA certificates (PEM) for https. Default: Java's trust store.")
     Path apiCaFile;
 
+    /** Declared only for the help. {@link io.slotkeeper.cli.Cli} reads the settings before the command line is parsed. */
+    @Option(
+            names = "--installation",
+            paramLabel = "NAME",
+            description = "Takes these settings from NAME/client.yaml, in the working directory, ~/.config/slotkeeper or"
+                    + " /etc/slotkeeper/installations. Default: SLOTKEEPER_INSTALLATION, if set.")
+    String installation;
+
     CoordinatorClient client() {
         return new CoordinatorClient(
                 coordinators,

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.command;
 
+import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.roll.Roll;
@@ -45,7 +46,7 @@ public final class RollCommand extends ClientCommand {
     @Option(
             names = {"--shard", "--group"},
             paramLabel = "SHARD",
-            description = "Restarts only the nodes of this shard or group.")
+            description = "Restarts only the nodes of these shards or groups, separated by commas.")
     String shard;
 
     @Option(names = "--zone", paramLabel = "ZONE", description = "Restarts only the nodes in this zone.")
@@ -56,6 +57,18 @@ public final class RollCommand extends ClientCommand {
             fallbackValue = "true",
             description = "Drains all nodes of a host together and runs the command once, as a reboot needs.")
     boolean perHost;
+
+    @Option(
+            names = "--parallel",
+            paramLabel = "N",
+            defaultValue = "1",
+            converter = CountConverter.Shards.class,
+            description = "Restarts a node of up to this many shards or groups in each step. Their commands run one after another."
+                    + " Default: ${DEFAULT-VALUE}.")
+    int parallel;
+
+    @Option(names = "--yes", fallbackValue = "true", description = "Does not ask on a terminal before a primary changes from Redis to Valkey, or back.")
+    boolean yes;
 
     @Option(
             names = "--allow-downtime",
@@ -116,7 +129,7 @@ public final class RollCommand extends ClientCommand {
 
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
-        RollSettings settings = settings();
+        RollSettings settings = settings(terminal);
         Roll roll = output.call(terminal, () -> new Roll(client, settings, terminal));
         RollReport report = dryRun ? roll.dryRun() : roll.run(StopSignal.listen());
         if (output.json()) {
@@ -135,18 +148,21 @@ public final class RollCommand extends ClientCommand {
         }
     }
 
-    private RollSettings settings() {
+    private RollSettings settings(Terminal terminal) {
         require(command != null || resume, "--exec is missing. Give the command that restarts one node.");
         require(!resume || !startOver, "--resume and --start-over cannot be combined. Use only one of them.");
         require(timeout.compareTo(MIN_TIMEOUT) >= 0, "--timeout must be at least 1s.");
         require(restartTimeout.compareTo(MIN_TIMEOUT) >= 0, "--restart-timeout must be at least 1s.");
+        require(parallel == 1 || !perHost, "--parallel and --per-host cannot be combined. Use only one of them.");
         // An unset shell variable must not select all nodes.
-        require(!"".equals(shard) && !"".equals(zone), "--shard, --group and --zone must not be empty.");
+        require((shard == null || shard.matches("[^,]+(,[^,]+)*")) && !"".equals(zone), "--shard, --group and --zone must not be empty.");
         return new RollSettings(
                 Optional.ofNullable(command),
                 new Selection(shard == null ? "" : shard, zone == null ? "" : zone, perHost),
                 resume ? Start.RESUME : startOver ? Start.OVER : Start.AUTOMATIC,
                 allowDowntime,
+                parallel,
+                () -> yes || !Prompt.isInteractive() || Prompt.confirms(terminal, "Type yes to continue."),
                 new Timeouts(
                         timeout,
                         restartTimeout,

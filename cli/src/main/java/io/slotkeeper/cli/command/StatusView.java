@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.command;
 
+import java.util.Comparator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.output.Cell;
@@ -56,13 +57,14 @@ public final class StatusView {
         return isStandalone(answer.path("shards").path(0));
     }
 
-    /** Returns a table with one row per shard or group. */
+    /** Returns a table with one row per shard or group. The groups with problems come first. */
     public static Table shards(JsonNode status) {
         boolean groups = hasGroups(status);
         Table table = groups
                 ? new Table("GROUP", "STATE", "EPOCH>", "PRIMARY", "REPLICAS", "LAG>", "FINDINGS")
                 : new Table("SHARD", "STATE", "EPOCH>", "SLOTS>", "PRIMARY", "REPLICAS", "LAG>", "FINDINGS");
-        for (JsonNode shard : status.path("shards")) {
+        Comparator<JsonNode> order = Comparator.comparingInt(shard -> groups ? -urgency(shard) : 0);
+for (JsonNode shard : Json.elements(status.path("shards")).sorted(order).toList()) {
             List<Cell> cells = new ArrayList<>(List.of(
                     Cell.of(Json.text(shard.path("id"))), state(shard), Cell.of(Json.text(shard.path("epoch")))));
             if (!groups) {
@@ -76,6 +78,14 @@ public final class StatusView {
             table.row(cells.toArray(Cell[]::new));
         }
         return table;
+    }
+
+    /** Returns 2 for a shard that may not serve, 1 for one with another problem, and 0 for a healthy one. */
+    static int urgency(JsonNode shard) {
+        if (!Json.text(shard.path("state")).equals("active") || !Json.text(shard.path("refusal")).isEmpty()) {
+            return 2;
+        }
+        return shard.path("findings").isEmpty() ? 0 : 1;
     }
 
     static Cell state(JsonNode shard) {

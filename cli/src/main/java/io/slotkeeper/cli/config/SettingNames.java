@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * {@code SLOTKEEPER_HTTP_PORT}.
  */
 final class SettingNames {
-    private static final Set<String> COMMAND_LINE_ONLY = Set.of("--help", "--version", "--config");
+    private static final Set<String> COMMAND_LINE_ONLY = Set.of("--help", "--version", "--config", "--installation");
 
     private SettingNames() {}
 

@@ -145,6 +145,7 @@ final class HostAgent implements RunningServer {
             unlisted = true;
             return;
         }
+        process.setServers(versions.size());
         failures.keySet().retainAll(versions.keySet());
         for (String name : List.copyOf(running.keySet())) {
             if (!versions.containsKey(name)) {

@@ -37,6 +37,11 @@ record Preflight(RollStatus status, Progress progress, boolean allowDowntime) {
         if (status.nodes().stream().noneMatch(progress.selection()::includes)) {
             throw refused("No node is selected. Compare --shard, --group and --zone with `slotkeeper nodes`.");
         }
+        for (String shard : progress.selection().shards()) {
+            if (status.nodes().stream().noneMatch(node -> node.shard().equals(shard))) {
+                throw refused("There is no " + status.nameOf(shard) + ". See `slotkeeper status`.");
+            }
+        }
     }
 
     private void checkHost(Step step, CommandTemplate command) {

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.roll;
 
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.roll.RollSettings.Selection;
@@ -113,11 +114,11 @@ final class Progress {
     }
 
     /** Notes the processes that the command must replace. A node that is down keeps its last known run ID. */
-    void beginCommand(Step step) {
-        Map<String, String> before = new LinkedHashMap<>();
-        step.nodes().forEach(node -> before.put(node.id(), node.runId().isEmpty() ? oldRunId(node) : node.runId()));
-        runIds.clear();
-        runIds.putAll(before);
+    void beginCommand(List<RollNode> nodes) {
+        if (!commandRun) {
+            runIds.keySet().retainAll(nodes.stream().map(RollNode::id).toList());
+        }
+        nodes.forEach(node -> runIds.put(node.id(), node.runId().isEmpty() ? oldRunId(node) : node.runId()));
         commandRun = true;
     }
 

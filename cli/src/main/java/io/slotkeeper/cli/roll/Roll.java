@@ -28,6 +28,7 @@ public final class Roll {
     private final RollCluster cluster;
     private final StateFile stateFile;
     private final List<String> warnings = new ArrayList<>();
+    private boolean engineChangeConfirmed;
 
     /**
      * Checks the command and reads the status.
@@ -112,7 +113,6 @@ public final class Roll {
         warnings.addAll(preflight(roll));
         warnings.forEach(warning -> terminal.message("Warning: " + warning));
         List<RollNode> begun = Step.remaining(cluster.latest(), roll.progress()).stream()
-                .limit(1)
                 .filter(step -> step.isBegun(roll.progress()))
                 .flatMap(step -> step.nodes().stream())
                 .toList();
@@ -131,10 +131,11 @@ public final class Roll {
             for (List<Step> steps = Step.remaining(cluster.latest(), progress);
                     !steps.isEmpty();
                     steps = Step.remaining(cluster.latest(), progress)) {
-                Step step = steps.get(0);
+                Step step = Step.next(steps, settings.parallel(), progress);
                 place = " at " + step.label();
                 // Nodes may have joined or left since the first check.
                 preflight(roll);
+                confirmEngineChange(step);
                 int total = progress.doneCount()
                         + steps.stream().mapToInt(each -> each.nodes().size()).sum();
                 terminal.message("[" + (progress.doneCount() + 1) + "/" + total + "] Restarting " + step.label() + ".");
@@ -156,6 +157,24 @@ public final class Roll {
         }
         progress.finish();
         roll.save();
+    }
+
+    /** Until a primary is switched over, a replica can return to the former engine with a full sync. */
+    private void confirmEngineChange(Step step) {
+        for (RollNode node : step.nodes()) {
+            Optional<RollNode> successor = cluster.latest().successorWithOtherEngine(node);
+            if (successor.isPresent() && !engineChangeConfirmed) {
+                String warning = "The next step cannot be undone by another roll. It moves the primary of " + cluster.latest().nameOf(node.shard())
+                        + " from " + node.engine() + " to " + successor.get().engine() + ", whose files and full syncs " + node.engine()
+                        + " may be unable to read. The way back is then `slotkeeper import` into new servers; see docs/operations.md.";
+                warnings.add(warning);
+                terminal.message("Warning: " + warning);
+                if (!settings.consent().getAsBoolean()) {
+                    throw new CommandFailure(ExitCode.FAILED, "The change of the engine was not confirmed.");
+                }
+                engineChangeConfirmed = true;
+            }
+        }
     }
 
     private static Duration min(Duration one, Duration other) {

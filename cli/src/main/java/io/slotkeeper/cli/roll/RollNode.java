@@ -49,6 +49,10 @@ record RollNode(JsonNode json) {
         return text("serverVersion");
     }
 
+    String engine() {
+        return text("engine");
+    }
+
     String runId() {
         return text("runId");
     }

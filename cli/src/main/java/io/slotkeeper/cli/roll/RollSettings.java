@@ -1,5 +1,7 @@
 package io.slotkeeper.cli.roll;
 
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -11,6 +13,8 @@ import java.util.Optional;
  * @param command the shell command with its placeholders; absent to resume with the previous command
  * @param start what to do with an unfinished roll
  * @param allowDowntime whether to restart a primary that no replica can replace
+ * @param parallel how many shards or groups may have a node restarting at once
+ * @param consent asks whether to take a step that cannot be undone
  * @param stateFile where the progress is kept; absent for the default
  * @param environment the environment of this process
  */
@@ -19,6 +23,8 @@ public record RollSettings(
         Selection selection,
         Start start,
         boolean allowDowntime,
+        int parallel,
+        BooleanSupplier consent,
         Timeouts timeouts,
         Optional<Path> stateFile,
         Map<String, String> environment) {
@@ -33,15 +39,19 @@ public record RollSettings(
     /**
      * The nodes to restart.
      *
-     * @param shard a shard or group; empty for all, and the spares
+     * @param shard shards or groups, separated by commas; empty for all, and the spares
      * @param zone a zone; empty for all
      * @param perHost whether the command restarts all nodes of a host
      */
     public record Selection(String shard, String zone, boolean perHost) {
         static final Selection ALL = new Selection("", "", false);
 
+        List<String> shards() {
+            return shard.isEmpty() ? List.of() : List.of(shard.split(",", -1));
+        }
+
         boolean includes(RollNode node) {
-            return (shard.isEmpty() || shard.equals(node.shard())) && (zone.isEmpty() || zone.equals(node.zone()));
+            return (shard.isEmpty() || shards().contains(node.shard())) && (zone.isEmpty() || zone.equals(node.zone()));
         }
     }
 

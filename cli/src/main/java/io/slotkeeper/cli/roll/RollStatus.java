@@ -54,6 +54,14 @@ record RollStatus(JsonNode json) {
         return node.isPrimary() && promotable(node.shard()).isEmpty();
     }
 
+    /** Returns a replica to which a drain of the node would switch over, and that runs another engine. */
+    Optional<RollNode> successorWithOtherEngine(RollNode node) {
+        return promotable(node.shard()).stream()
+                .filter(replica -> node.isPrimary() && !node.engine().isEmpty() && !replica.engine().isEmpty())
+                .filter(replica -> !replica.engine().equals(node.engine()))
+                .findFirst();
+    }
+
     boolean isActive(String shard) {
         return Json.text(shard(shard).path("state")).equals("active");
     }
@@ -104,10 +112,10 @@ record RollStatus(JsonNode json) {
         return missing ? Optional.of(node.label() + " is not in the in-sync set") : Optional.empty();
     }
 
-    /** Returns the part that matters to a roll: one group if it selects one, because groups are independent. */
+    /** Returns the part that matters to a roll: the groups that it selects, because groups are independent. */
     RollStatus scopeOf(RollSettings.Selection selection) {
-        boolean oneGroup = hasGroups() && !selection.shard().isEmpty() && !selection.perHost();
-        return oneGroup ? onlyShards(selection.shard()::equals) : this;
+        boolean someGroups = hasGroups() && !selection.shard().isEmpty() && !selection.perHost();
+        return someGroups ? onlyShards(selection.shards()::contains) : this;
     }
 
     /** Returns the status without these nodes, and without the problems that their absence causes. */

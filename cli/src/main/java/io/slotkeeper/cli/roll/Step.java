@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.roll;
 
+import java.util.Map;
 import io.slotkeeper.cli.roll.RollSettings.Selection;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The nodes that one run of the command restarts: one node, or all nodes of a host. */
+/** The nodes that restart together: one node, all nodes of a host, or one node of each of several shards. */
 record Step(List<RollNode> nodes) {
     /**
      * Returns the remaining steps: first the one that an earlier run left unfinished, then spares, replicas and
@@ -30,6 +31,27 @@ record Step(List<RollNode> nodes) {
                                 step.nodes.stream().filter(RollNode::isPrimary).count())
                         .thenComparing(step -> step.nodes.stream().anyMatch(RollNode::isReplica)))
                 .toList();
+    }
+
+    /**
+     * Returns the next step, which merges some of the {@link #remaining} ones. Those that an earlier run has begun stay together. Others are
+     * merged only if their nodes have the same role, so that all replicas still come before all primaries.
+     */
+    static Step next(List<Step> remaining, int parallel, Progress progress) {
+        Step first = remaining.getFirst();
+        if (progress.selection().perHost()) {
+            return first;
+        }
+        Map<String, RollNode> byShard = new LinkedHashMap<>();
+        for (Step step : remaining) {
+            boolean fits = first.isBegun(progress)
+                    ? step.isBegun(progress)
+                    : byShard.size() < parallel && step.first().role().equals(first.first().role());
+            if (fits) {
+                byShard.putIfAbsent(step.first().shard(), step.first());
+            }
+        }
+        return new Step(List.copyOf(byShard.values()));
     }
 
     /** Returns whether a run has drained one of the nodes or started the command for it. */

@@ -42,8 +42,9 @@ final class StepRun {
     void run() {
         try {
             if (!isRestartedByEarlierRun()) {
-                drain();
-                runCommand();
+                List<RollNode> pending = pendingNodes();
+                drain(pending);
+                runCommands(pending);
             }
             awaitNewProcesses();
         } catch (CommandFailure e) {
@@ -67,29 +68,36 @@ final class StepRun {
                         .isEmpty();
     }
 
-    private void drain() {
-        for (RollNode node : step.nodes()) {
+    /** Returns the nodes that the command must restart. One for a whole host restarts all of them again. */
+    private List<RollNode> pendingNodes() {
+        return current().nodes().stream().filter(node -> progress.selection().perHost() || !progress.hasRestarted(node)).toList();
+    }
+
+    private void drain(List<RollNode> pending) {
+        for (RollNode node : pending) {
             drains.drain(node);
             if (node.isPrimary()) {
                 roll.health().expectChangeOf(node.shard());
             }
         }
         roll.health().pass(timeouts.settle(), current().nodes());
-        current().nodes().forEach(drains::verify);
     }
 
-    private void runCommand() {
-        Step current = current();
+    private void runCommands(List<RollNode> pending) {
+        List<RollNode> nodes = new Step(pending).in(roll.cluster().latest()).nodes();
+        nodes.forEach(drains::verify);
+        roll.poller().checkSignal();
+        progress.beginCommand(nodes);
+        roll.save();
+        (progress.selection().perHost() ? nodes.subList(0, 1) : nodes).forEach(this::runCommand);
+    }
+
+    private void runCommand(RollNode node) {
         ShellCommand command = new ShellCommand(
-                new CommandTemplate(progress.command()).render(current.first()),
-                CommandTemplate.environment(
-                        roll.settings().environment(),
-                        current.first(),
-                        progress.selection().perHost()),
+                new CommandTemplate(progress.command()).render(node),
+                CommandTemplate.environment(roll.settings().environment(), node, progress.selection().perHost()),
                 roll.stateFile().newOutputFile());
         roll.poller().checkSignal();
-        progress.beginCommand(current);
-        roll.save();
         command.run(roll.poller(), timeouts.node(), roll.terminal().err(), process -> {
             progress.setProcess(process);
             roll.save();

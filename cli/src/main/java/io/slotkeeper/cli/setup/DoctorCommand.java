@@ -34,7 +34,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "BUNDLE",
             arity = "0..1",
-            description = "This host's bundle, or - for standard input. Default: the installed one.")
+            description = "This host's bundle, or - for standard input. Default: all installed ones.")
     Path file;
 
     @Option(
@@ -49,12 +49,29 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Path installed = Path.of(InstallPlan.INSTALLED_BUNDLE);
-        if (file == null && !Files.exists(installed)) {
-            throw new CommandFailure(
-                    ExitCode.USAGE, "No bundle is installed on this host. Name its bundle from `slotkeeper setup`.");
+        List<Bundle> bundles;
+        try {
+            bundles = file == null ? InstallPlan.installedBundles(new LocalMachine()) : List.of(Bundle.read(file));
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "Cannot inspect this host (" + e + ").", e);
         }
-        Bundle bundle = Bundle.read(file == null ? installed : file);
+        if (bundles.isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, "No bundle is installed on this host. Name its bundle from `slotkeeper setup`.");
+        }
+        boolean failed = false;
+        for (Bundle bundle : bundles) {
+            if (bundles.size() > 1) {
+                Terminal.of(spec).line("The installation in " + bundle.namespace().file("") + ":");
+            }
+            failed |= Finding.anyFailed(examine(bundle));
+        }
+        if (failed) {
+            throw new CommandFailure(ExitCode.FAILED, "The checks marked FAIL have failed on " + bundles.getFirst().host().name() + ".");
+        }
+        return 0;
+    }
+
+    private List<Finding> examine(Bundle bundle) {
         List<Finding> findings;
         try {
             findings = new Doctor(new LocalMachine(), bundle).examine(wait);
@@ -65,11 +82,6 @@ public final class DoctorCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.INTERRUPTED, "Interrupted while waiting for the checks to pass.", e);
         }
         findings.forEach(finding -> finding.print(Terminal.of(spec)));
-        if (Finding.anyFailed(findings)) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "The checks marked FAIL have failed on " + bundle.host().name() + ".");
-        }
-        return 0;
+        return findings;
     }
 }

@@ -105,8 +105,8 @@ record Installation(Machine machine, Bundle bundle, Terminal terminal) {
     private void awaitServices() {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         try {
-            for (Port port : Port.of(bundle.inventory(), bundle.host())) {
-                if (port.number() == Port.API
+            for (Port port : Port.of(bundle, bundle.host())) {
+                if (port.number() == bundle.namespace().port(Port.API)
                         || bundle.nodes().stream().anyMatch(node -> node.httpPort() == port.number())) {
                     await(port, deadline);
                 }

@@ -39,7 +39,7 @@ class ResumptionTest {
                 Optional.of(command),
                 new Selection(shard, "", false),
                 start,
-                false,
+                false, 1, () -> true,
                 new Timeouts(any, any, any, any, any),
                 Optional.empty(),
                 Map.of());

@@ -38,6 +38,8 @@ class RollTest {
     private FakeCluster cluster;
     private Selection selection = Selection.ALL;
     private boolean allowDowntime;
+    private int parallel = 1;
+    private boolean consent = true;
     private Duration timeout = Duration.ofSeconds(30);
     private StopSignal signal = new StopSignal();
 
@@ -60,6 +62,8 @@ class RollTest {
                 selection,
                 start,
                 allowDowntime,
+                parallel,
+                () -> consent,
                 new Timeouts(timeout, brief, Duration.ofSeconds(2), brief, Duration.ZERO),
                 Optional.of(directory.resolve("state")),
                 Map.of("RESTARTS", directory.resolve("restarts").toString(), "PATH", System.getenv("PATH")));
@@ -85,6 +89,31 @@ class RollTest {
                 .isEqualTo("restart x, drain r1, restart r1, drain r2, restart r2, drain p1, restart p1, drain p2,"
                         + " restart p2");
         assertThat(messages.toString()).contains("restarted none", "restarted s2", "[5/5]");
+    }
+
+    @Test
+    void severalShardsRestartTogetherAndAResumeRepeatsNoRestart() {
+        parallel = 3;
+
+        failureOf("test {name} != p2 && " + RESTART);
+        assertThat(cluster.events()).startsWith("drain r1", "drain r2", "restart r1", "restart r2", "drain p1", "drain p2", "restart p1");
+        succeed(RESTART, Start.RESUME);
+
+        assertThat(cluster.restarted()).containsExactly("r1", "r2", "p1", "p2");
+    }
+
+    @Test
+    void aPrimaryMovesToAnotherEngineOnlyWithConsent() {
+        List.of("p1", "p2", "r1", "r2").forEach(name -> cluster.node(name).put("engine", "redis"));
+        cluster.afterRestart(name -> cluster.node(name).put("engine", "valkey"));
+        consent = false;
+
+        assertThat(failureOf(RESTART)).hasMessageContaining("not confirmed");
+        assertThat(messages.toString()).contains("cannot be undone", "from redis to valkey");
+        assertThat(cluster.events()).endsWith("restart r2");
+
+        consent = true;
+        succeed(RESTART, Start.RESUME);
     }
 
     @Test

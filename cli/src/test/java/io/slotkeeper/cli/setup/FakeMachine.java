@@ -1,5 +1,7 @@
 package io.slotkeeper.cli.setup;
 
+import io.slotkeeper.cli.setup.inventory.Namespace;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.setup.host.LocalMachine;
@@ -97,9 +99,16 @@ final class FakeMachine implements Machine {
     @Override
     public boolean isListening(String address, int port) {
         return foreignPorts.contains(port)
-                || (port == 8080 && running.contains("slotkeeper-coordinator.service"))
-                || (port == 8081 && running.contains("slotkeeper-agent@db1-6379.service"))
-                || (port == 14380 && running.contains("slotkeeper-agent@db1-6380.service"));
+                || Stream.of(Namespace.DEFAULT, new Namespace("orders", 100)).anyMatch(namespace -> isListening(namespace, port));
+    }
+
+    private boolean isListening(Namespace namespace, int port) {
+        boolean hostAgent = running.contains(namespace.hostAgentUnit());
+        String node = Map.of(8081, "db1-6379", 14380, "db1-6380", 15000, "db1-7000", 15001, "db1-7001").get(port);
+        return (port == namespace.port(8080) && running.contains(namespace.coordinatorUnit()))
+                || (port == namespace.port(5710) && hostAgent)
+                || running.contains("slotkeeper-agent@" + node + ".service")
+                || (hostAgent && Files.exists(path(namespace.serverDirectory() + "/" + node + ".yaml")));
     }
 
     @Override
@@ -124,6 +133,7 @@ final class FakeMachine implements Machine {
         actions.add(action);
         switch (command[1]) {
             case "enable" -> enabled.add(command[2]);
+            case "disable" -> enabled.remove(command[2]);
             case "stop" -> running.remove(command[2]);
             case "start", "restart" -> running.add(command[2]);
             default -> {}
@@ -178,10 +188,26 @@ final class FakeMachine implements Machine {
         Map<String, String> variables = new HashMap<>(environment);
         variables.replaceAll((name, value) -> value.replace("/etc/", root + "/etc/"));
         try {
-            write("/checked.yaml", read(file).replace("/etc/", root + "/etc/").replace("/var/", root + "/var/"));
+            write("/checked.yaml", inRoot(read(file).replaceFirst("servers: .*", "servers: " + copyOfServers(file))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return new LocalMachine().checkSettings(command, path("/checked.yaml").toString(), variables);
+    }
+
+    /** Returns a copy of the directory of servers beside a configuration file, whose paths lead into this machine. */
+    private Path copyOfServers(String file) throws IOException {
+        Path copy = Files.createTempDirectory(root, "servers");
+        Path servers = path(file).resolveSibling("servers");
+        try (Stream<Path> files = Files.exists(servers) ? Files.list(servers) : Stream.empty()) {
+            for (Path each : files.toList()) {
+                Files.writeString(copy.resolve(each.getFileName()), inRoot(Files.readString(each)));
+            }
+        }
+        return copy;
+    }
+
+    private String inRoot(String text) {
+        return text.replace("/etc/", root + "/etc/").replace("/var/", root + "/var/");
     }
 }

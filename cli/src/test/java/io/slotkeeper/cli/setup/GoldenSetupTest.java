@@ -61,6 +61,26 @@ class GoldenSetupTest {
 
     @Test
     void aRepeatedSetupKeepsAllSecrets() throws IOException {
+        Bundle before = Bundle.read(GOLDEN.resolve("groups/bundles/db1.bundle"));
+
+        assertThat(repeatSetup().secrets()).containsAllEntriesOf(before.secrets());
+    }
+
+    @Test
+    void theHostAgentReplacesTheSidecarsOfThatRelease() throws IOException {
+        FakeMachine machine = install(Bundle.read(GOLDEN.resolve("groups/bundles/db1.bundle")), "redis");
+        machine.actions.clear();
+
+        install(repeatSetup(), machine);
+
+        assertThat(machine.actions)
+                .containsSubsequence("restart slotkeeper-host-agent.service", "stop slotkeeper-agent@db1-6379.service")
+                .noneMatch(action -> action.contains("redis-server"));
+        assertThat(machine.path("/etc/slotkeeper/servers/db1-6379.yaml")).exists();
+        assertThat(machine.path("/etc/slotkeeper/agent-db1-6379.env")).doesNotExist();
+    }
+
+    private Bundle repeatSetup() throws IOException {
         SetupDirectory output = new SetupDirectory(directory.resolve("groups"));
         Path source = GOLDEN.resolve("groups");
         try (Stream<Path> files = Files.walk(source)) {
@@ -68,11 +88,8 @@ class GoldenSetupTest {
                 Files.copy(file, output.root().resolve(source.relativize(file)));
             }
         }
-        Bundle before = Bundle.read(source.resolve("bundles/db1.bundle"));
-
         output.update(inventory("groups.yaml"), SOON_AFTERWARDS, line -> {});
-
-        assertThat(Bundle.read(output.bundleOf(before.host())).secrets()).containsAllEntriesOf(before.secrets());
+        return Bundle.read(output.root().resolve("bundles/db1.bundle"));
     }
 
     /** That release kept no digests of its files. */
@@ -92,7 +109,10 @@ class GoldenSetupTest {
     }
 
     private FakeMachine install(Bundle bundle, String server) throws IOException {
-        FakeMachine machine = new FakeMachine(directory, server);
+        return install(bundle, new FakeMachine(directory, server));
+    }
+
+    private static FakeMachine install(Bundle bundle, FakeMachine machine) {
         PrintWriter output = new PrintWriter(Writer.nullWriter());
         new Installation(machine, bundle, new Terminal(output, output, Ansi.OFF)).run(false, false, false);
         return machine;

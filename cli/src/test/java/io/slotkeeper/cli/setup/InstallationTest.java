@@ -174,10 +174,10 @@ class InstallationTest {
 
         install(CLUSTER + "server: valkey", false, false);
 
-        assertThat(machine.running).contains("valkey-server@db1-6380.service", "slotkeeper-agent@db1-6380.service");
+        assertThat(machine.running).contains("valkey-server@db1-6380.service", "slotkeeper-host-agent.service");
         assertThat(machine.read("/etc/valkey/valkey-db1-6380.conf"))
                 .contains("port 6380", "dir /var/lib/valkey/db1-6380", "cluster-enabled yes");
-        assertThat(machine.read("/etc/systemd/system/slotkeeper-agent@db1-6380.service.d/user.conf"))
+        assertThat(machine.read("/etc/systemd/system/slotkeeper-host-agent.service.d/user.conf"))
                 .contains("User=valkey");
         assertThat(machine.ownerOf(machine.path("/etc/slotkeeper/db1-6380.key")))
                 .isEqualTo("valkey");
@@ -364,14 +364,71 @@ class InstallationTest {
 
         assertThat(machine.read(CONFIG))
                 .contains("user keeper on #", "masteruser keeper", "tls-port 6379", "port 0", "tls-replication yes");
-        assertThat(machine.read("/etc/slotkeeper/agent-db1-6379.env"))
+        assertThat(machine.read("/etc/slotkeeper/servers/db1-6379.yaml"))
                 .contains(
-                        "PRIORITY=7",
-                        "REDIS_USER=keeper",
-                        "REDIS_TLS=true",
-                        "PASSWORD_FILE=/etc/slotkeeper/my-password");
+                        "priority: \"7\"", "redis-user: \"keeper\"", "redis-tls: \"true\"", "password-file: \"/etc/slotkeeper/my-password\"");
         assertThat(machine.read("/etc/slotkeeper/tokens"))
                 .contains(bundle.secret("ci-token") + " name=ci group=mymaster");
+    }
+
+    @Test
+    void anotherGroupRestartsNoAgent() throws IOException {
+        install(GROUP, false, false);
+        machine.actions.clear();
+
+        install(GROUP + "  jobs: {hosts: [db1, db2, db3], port: 6380}", false, false);
+
+        assertThat(machine.actions).noneMatch(action -> action.contains("agent"));
+        assertThat(machine.read("/etc/slotkeeper/servers/db1-6380.yaml")).contains("group: \"jobs\"");
+        assertThat(machine.read("/etc/slotkeeper/db1-agent.crt")).isEqualTo(bundle.secret("db1-agent.crt") + "\n");
+        assertThatThrownBy(() -> install(GROUP, false, false)).hasMessageContaining("db1-6380.yaml runs an agent");
+    }
+
+    @Test
+    void aCustomizedSidecarStays() throws IOException {
+        machine.write("/etc/systemd/system/slotkeeper-agent@db1-6379.service.d/virtual-address.conf", "");
+
+        install(GROUP, false, false);
+
+        assertThat(machine.running).contains("slotkeeper-agent@db1-6379.service");
+        assertThat(machine.path("/etc/slotkeeper/servers")).isEmptyDirectory();
+    }
+
+    @Test
+    void aClusterSharesItsHostsWithGroups() throws IOException {
+        install(GROUP, false, false);
+        Bundle groups = bundle;
+        machine.actions.clear();
+        Path other = Files.createDirectories(directory.resolve("other"));
+        String orders = CLUSTER + "name: orders\nport-offset: 100\n";
+
+        assertThatThrownBy(() -> install(Inventories.firstBundle(other, orders), false, true, true))
+                .hasMessageContaining("Port 6379 (server of db1-6379) belongs to the installation in /etc/slotkeeper/.");
+        install(Inventories.firstBundle(other, orders.replace("6379, 6380", "7000, 7001")), false, false, false);
+
+        assertThat(machine.actions).filteredOn(action -> action.startsWith("restart"))
+                .containsExactly("restart slotkeeper-coordinator@orders.service", "restart slotkeeper-host-agent@orders.service");
+        assertThat(machine.read("/etc/slotkeeper/installations/orders/coordinator.yaml"))
+                .contains("8180", "192.0.2.2:5801", "db2=192.0.2.2:6801", "26479", "/var/lib/slotkeeper/coordinator@orders");
+        assertThat(machine.read("/etc/slotkeeper/installations/orders/client.yaml")).contains("https://192.0.2.1:8180");
+        assertThat(install(groups, false, false, false)).isEqualTo("db1 is up to date.\n");
+    }
+
+    @Test
+    void backupsRunOnATimerUntilTheyLeaveTheInventory() throws IOException {
+        install(GROUP + "backups: {to: /srv/backups, every: 6h, at: '14:30', keep-daily: 7, settings: {throttle: 50M}}", false, false);
+
+        assertThat(machine.running).contains("slotkeeper-backup.timer");
+        assertThat(machine.read("/etc/systemd/system/slotkeeper-backup.timer")).contains("OnCalendar=*-*-* 02/6:30:00");
+        assertThat(machine.read("/etc/slotkeeper/backups/group-mymaster.yaml"))
+                .contains("/srv/backups/mymaster", "keep-daily: \"7\"", "throttle: \"50M\"");
+        assertThat(machine.read("/etc/slotkeeper/coordinator.yaml")).contains("backup-max-age: \"8h\"");
+        assertThat(machine.ownerOf(machine.path("/srv/backups"))).isEqualTo("slotkeeper");
+
+        install(GROUP, false, false);
+
+        assertThat(machine.running).doesNotContain("slotkeeper-backup.timer");
+        assertThat(machine.path("/etc/slotkeeper/backups")).isEmptyDirectory();
     }
 
     private void runServer(String unit, String config) throws IOException {

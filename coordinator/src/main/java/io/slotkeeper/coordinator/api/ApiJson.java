@@ -108,6 +108,7 @@ public final class ApiJson {
                         .map(valkey -> valkey.major() + "." + valkey.minor() + "." + valkey.patch())
                         .or(() -> status.reportedState().map(nodeState -> nodeState.serverVersion()))
                         .orElse(null));
+        status.release().ifPresent(release -> json.put("engine", release.valkey() ? "valkey" : "redis"));
         json.put(
                 "offset",
                 status.reportedState().map(nodeState -> nodeState.offset()).orElse(null));

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.api;
 
+import io.slotkeeper.core.raftlog.HistoryEntry;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -105,9 +106,15 @@ final class ClusterEndpoints {
         if (shard != null) {
             requireShard(operations.state().map(), shard);
         }
-        List<ObjectNode> entries = HistoryJson.of(operations.state().history()).stream()
+        long fromMillis = QueryParameter.number(ctx, "fromMillis", 0, Long.MAX_VALUE).orElse(0);
+        List<HistoryEntry> events = operations.state().history().stream()
+                .filter(entry -> shard == null || entry.shard().equals(shard))
+                .toList();
+        // An event can correct an earlier one, so more are converted than requested.
+        int first = Math.max(0, events.size() - 2 * ClusterState.HISTORY_LIMIT);
+        List<ObjectNode> entries = HistoryJson.of(events.subList(first, events.size())).stream()
                 .filter(entry -> entry.path("sequence").asLong() > since)
-                .filter(entry -> shard == null || entry.path("shard").asText().equals(shard))
+                .filter(entry -> entry.path("atMillis").asLong() >= fromMillis)
                 .toList();
         ObjectNode json = ApiJson.object();
         ArrayNode array = json.putArray("history");

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.api;
 
+import io.vertx.core.net.SocketAddress;
 import io.slotkeeper.coordinator.publish.SubscriberGroup;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -42,16 +43,20 @@ final class HttpServerVerticle extends VerticleBase {
         server = vertx.createHttpServer(serverOptions());
         return server.requestHandler(
                         HttpRoutes.router(vertx, services, options.host(), HttpRoutes.endpoints(services, group)))
-                .listen()
+                .listen(address())
                 .onSuccess(s -> listening.accept(s.actualPort()))
                 .onFailure(e -> services.publisher().closeGroup(group));
     }
 
+    /** With port 0, each instance of this verticle would get its own. */
+    private SocketAddress address() {
+        return options.port() == 0
+                ? SocketAddress.sharedRandomPort(1, options.host())
+                : SocketAddress.inetSocketAddress(options.port(), options.host());
+    }
+
     private HttpServerOptions serverOptions() {
         HttpServerOptions http = new HttpServerOptions()
-                // With a negative port, all Vert.x instances share one free port. With 0, each instance gets its own.
-                .setPort(options.port() == 0 ? -1 : options.port())
-                .setHost(options.host())
                 .setHttp2ClearTextEnabled(false)
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false)

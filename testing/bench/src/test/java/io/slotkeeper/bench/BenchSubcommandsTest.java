@@ -19,7 +19,7 @@ class BenchSubcommandsTest {
                         "simulate",
                         "compare",
                         "slots",
-                        "footprint",
+                        "footprint", "fleet",
                         "scale",
                         "soak",
                         "faults",

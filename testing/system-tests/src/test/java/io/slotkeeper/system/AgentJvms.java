@@ -1,5 +1,8 @@
 package io.slotkeeper.system;
 
+import java.nio.file.Files;
+import java.io.UncheckedIOException;
+import java.io.IOException;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.LocalRedisGroup;
@@ -70,6 +73,38 @@ final class AgentJvms implements AutoCloseable {
     /** Starts all agents in one JVM, which {@code jvm} creates from their combined arguments. */
     void startIn(Function<List<String>, JavaProcess> jvm) {
         startIn(indexes().toList(), jvm);
+    }
+
+    /** Starts a host agent for each zone. */
+    void startHostAgents() {
+        indexes().collect(Collectors.groupingBy(options::zoneOf)).forEach((zone, members) -> {
+            Path directory = serverDirectory(zone);
+            JavaProcess process = JavaProcess.slotkeeper(
+                    logs.resolve(zone + ".log"),
+                    heapOf(members.size()),
+                    List.of("host-agent", "--name=" + zone, "--zone=" + zone, "--servers=" + directory, "--cluster-port=" + FreePorts.reserve(), "--seeds=" + seeds.get()));
+            for (int i : members) {
+                String name = register(i);
+                jvms.put(name, process);
+                writeServerFile(directory.resolve(name + ".yaml"), memberArguments(name, redis.server(i)));
+            }
+        });
+    }
+
+    /** Returns the directory with the files of a zone's host agent. */
+    Path serverDirectory(String zone) {
+        try {
+            return Files.createDirectories(redis.directory().resolve("servers-" + zone));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void writeServerFile(Path file, List<String> flags) {
+        String settings = flags.stream()
+                .map(flag -> flag.contains("=") ? flag.substring(2).replaceFirst("=", ": ") : flag.substring(2) + ": true")
+                .collect(Collectors.joining("\n"));
+        Security.write(file, settings);
     }
 
     private Stream<Integer> indexes() {

@@ -1,5 +1,9 @@
 package io.slotkeeper.system;
 
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.HostAndPort;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -20,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Upgrades a cluster to Redis 8 with {@code slotkeeper roll} while clients write. */
+/** Upgrades servers to Redis 8 and to Valkey with {@code slotkeeper roll} while clients write. */
 class RollIT {
     private static final Duration RUN_TIMEOUT = Duration.ofSeconds(90);
 
@@ -69,6 +73,55 @@ class RollIT {
             System.out.println(
                     "Roll: " + report + ", errors " + history.errors() + "\n" + failed.err() + resumed.err());
             assertThat(report.clean()).as(report.toString()).isTrue();
+        }
+    }
+
+    @Test
+    void aGroupReturnsFromValkeyToRedisWithAllItsWrites() {
+        Optional<RedisBinary> redis = RedisBinary.find(binary -> !binary.isValkey() && binary.major() < 8);
+        Optional<RedisBinary> valkey = RedisBinary.find(binary -> binary.isValkey() && binary.major() >= 9);
+        assumeTrue(redis.isPresent() && valkey.isPresent(), "requires Valkey 9 and Redis 7; add their paths to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        SystemOptions options = SystemOptions.ofGroups("engine", List.of("jobs", "jobs-redis"), 1)
+                .withBinary(redis.get())
+                .withSecurity(Security.password(Security.PASSWORD))
+                .inOneJvm();
+        try (SystemCluster cluster = SystemCluster.start(options)) {
+            ShardFixture jobs = new ShardFixture(cluster, "jobs");
+            ShardFixture back = new ShardFixture(cluster, "jobs-redis");
+            String primary = jobs.primary();
+            jobs.command(primary, "SADD", "set", "before");
+
+            CommandResult rolled = roll(cluster, valkey.get(), "true", "--group=jobs");
+            assertThat(rolled.code()).as(rolled.err()).isZero();
+            assertThat(rolled.err()).containsSubsequence("[1/2]", "cannot be undone", "from redis to valkey", "[2/2]");
+            jobs.command(jobs.primary(), "SADD", "set", "after");
+
+            long acknowledged = importWhileCounting(cluster, jobs);
+
+            assertThat(back.command(back.primary(), "GET", "counter")).isEqualTo(Long.toString(acknowledged));
+            assertThat(back.command(back.primary(), "SMEMBERS", "set").toString()).contains("before", "after");
+        }
+    }
+
+    /** Returns the last value that the source has acknowledged before the cutover fenced it. */
+    private static long importWhileCounting(SystemCluster cluster, ShardFixture source) {
+        HostAndPort address = cluster.server(source.primary()).address();
+        List<String> arguments = cluster.command("import", "redis://" + address, "--group=jobs-redis", "--source-password-file=" + cluster.agents().passwordFile());
+        try (Jedis writer = cluster.jedis(address);
+                JavaProcess importing = JavaProcess.slotkeeper(cluster.logs().resolve("import.log"), List.of(), arguments)) {
+            AtomicLong last = new AtomicLong(writer.incr("counter"));
+            importing.awaitOutput(ImportIT.INITIAL_COPY_DONE, SystemCluster.SOON);
+            importing.pressEnter();
+            Await.until(SystemCluster.SOON, () -> "the import to end", () -> {
+                try {
+                    last.set(writer.incr("counter"));
+                } catch (JedisDataException fenced) {
+                    assertThat(fenced).hasMessageContaining("NOREPLICAS");
+                }
+                return !importing.isAlive();
+            });
+            assertThat(importing.awaitExit(SystemCluster.SOON)).as(importing.output()).isZero();
+            return last.get();
         }
     }
 

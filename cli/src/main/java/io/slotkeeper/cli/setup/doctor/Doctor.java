@@ -27,11 +27,11 @@ public record Doctor(Machine machine, Bundle bundle) {
         if (prerequisites.get(0).level() == Finding.Level.FAIL) {
             return prerequisites;
         }
-        boolean installed = Files.exists(machine.path(InstallPlan.INSTALLED_BUNDLE));
+        boolean installed = Files.exists(machine.path(bundle.namespace().installedBundle()));
         boolean listen = !installed && !wait.isZero();
         OutboundCheck outbound = new OutboundCheck(machine, bundle, OutboundCheck.neededPorts(bundle));
         InboundCheck inbound = new InboundCheck(machine, bundle);
-        try (Listeners listeners = new Listeners(listen ? Port.of(bundle.inventory(), bundle.host()) : List.of())) {
+        try (Listeners listeners = new Listeners(listen ? Port.of(bundle, bundle.host()) : List.of())) {
             while (true) {
                 List<Finding> changing = new ArrayList<>(outbound.check(installed || listen));
                 if (installed) {

@@ -50,7 +50,7 @@ record InboundCheck(Machine machine, Bundle bundle) {
 
     /** Lists the hosts that are connected to this host's services. Either side may open a connection, so none is not a failure. */
     Finding ofServices() throws IOException {
-        Set<Integer> ports = Port.of(bundle.inventory(), bundle.host()).stream()
+        Set<Integer> ports = Port.of(bundle, bundle.host()).stream()
                 .map(Port::number)
                 .collect(Collectors.toSet());
         Set<InetAddress> connected = new HashSet<>();

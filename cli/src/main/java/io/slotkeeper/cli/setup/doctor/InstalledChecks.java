@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.setup.doctor;
 
+import java.nio.file.Files;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.ClientAccess;
 import io.slotkeeper.admin.CoordinatorClient;
@@ -46,10 +47,10 @@ record InstalledChecks(Machine machine, Bundle bundle) {
     }
 
     private List<Port> ports() throws IOException {
-        List<Port> ports = new ArrayList<>(Port.of(bundle.inventory(), bundle.host()));
+        List<Port> ports = new ArrayList<>(Port.of(bundle, bundle.host()));
         if (bundle.hasCoordinator() && bundle.inventory().topology().port().isEmpty()) {
-            int number = HostSettings.isBesideSentinel(machine, bundle) ? Port.TOPOLOGY_BESIDE_SENTINEL : Port.TOPOLOGY;
-            ports.add(new Port(bundle.host(), number, "topology port", Port.COORDINATOR_UNIT, other -> false));
+            int number = HostSettings.isBesideSentinel(machine, bundle) ? Port.TOPOLOGY_BESIDE_SENTINEL : bundle.namespace().port(Port.TOPOLOGY);
+            ports.add(new Port(bundle.host(), number, "topology port", bundle.namespace().coordinatorUnit(), other -> false));
         }
         return ports;
     }
@@ -69,7 +70,8 @@ record InstalledChecks(Machine machine, Bundle bundle) {
         String user = server.layout().inPlace()
                 ? server.layout().user()
                 : machine.property(server.layout().unit(), "User");
-        if (!machine.property(node.agentUnit(), "User").equals(user)) {
+        String unit = Files.exists(machine.path(bundle.namespace().serverFile(node))) ? bundle.namespace().hostAgentUnit() : node.agentUnit();
+        if (!machine.property(unit, "User").equals(user)) {
             return Finding.fail(
                     "rights",
                     "The agent of " + node.name()
@@ -88,7 +90,7 @@ record InstalledChecks(Machine machine, Bundle bundle) {
         JsonNode status;
         try {
             ClientAccess access =
-                    ClientAccess.read(null, bundle.secret(Bundle.READ_TOKEN), machine.path(InstallPlan.CA_FILE), urls);
+                    ClientAccess.read(null, bundle.secret(Bundle.READ_TOKEN), machine.path(bundle.namespace().caFile()), urls);
             status = Json.parse(new CoordinatorClient(urls, access).get("/v1/status"));
         } catch (CommandFailure e) {
             return Finding.fail("status", e.getMessage());

@@ -39,7 +39,7 @@ final class OutboundCheck {
     static List<Port> neededPorts(Bundle bundle) {
         return bundle.inventory().hosts().stream()
                 .filter(host -> !host.equals(bundle.host()))
-                .flatMap(host -> Port.of(bundle.inventory(), host).stream())
+                .flatMap(host -> Port.of(bundle, host).stream())
                 .filter(port -> port.neededBy().test(bundle.host()))
                 .toList();
     }

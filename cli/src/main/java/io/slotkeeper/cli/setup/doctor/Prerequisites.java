@@ -1,5 +1,7 @@
 package io.slotkeeper.cli.setup.doctor;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.slotkeeper.certs.Pem;
 import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.host.Machine;
@@ -47,7 +49,12 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         }
         List<Finding> findings = new ArrayList<>();
         findings.add(Finding.ok("host", "This is " + bundle.host().name() + ", and its packages are installed."));
-        findings.addAll(unlistedServices());
+        List<Bundle> others = InstallPlan.installedBundles(machine).stream()
+                .filter(other -> !other.namespace().name().equals(bundle.namespace().name()))
+                .toList();
+        others.forEach(other -> overlap(other).ifPresent(findings::add));
+        findings.addAll(unlistedServices(others));
+        findings.addAll(unlistedServerFiles());
         findings.addAll(ports(servers));
         findings.add(certificates(Instant.now()));
         for (ServerProbe server : servers) {
@@ -69,18 +76,18 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         if (!Files.isDirectory(machine.path("/run/systemd/system"))) {
             return Optional.of("This host does not run systemd.");
         }
-        if (!machine.isLoaded(Port.COORDINATOR_UNIT)
+        if (!machine.isLoaded(bundle.namespace().coordinatorUnit())
                 || !Files.isDirectory(machine.path("/usr/share/slotkeeper/systemd"))) {
             return Optional.of(
                     "Slotkeeper's units are missing or masked. Install Slotkeeper's package; the archive is not enough.");
         }
-        Path ca = machine.path(InstallPlan.CA_FILE);
+        Path ca = machine.path(bundle.namespace().caFile());
         if (Files.exists(ca)
                 && Collections.disjoint(authorities(Files.readString(ca)), authorities(bundle.secret(Bundle.CA)))) {
             return Optional.of(
                     "This host trusts another CA than the bundle's, so the bundle may belong to another installation. Run"
-                            + " `slotkeeper setup` with the original directory. To install it anyway, delete "
-                            + InstallPlan.CA_FILE + ".");
+                            + " `slotkeeper setup` with the original directory, or give this one a name and a port-offset. To install it anyway, delete "
+                            + bundle.namespace().caFile() + ".");
         }
         return Optional.empty();
     }
@@ -92,41 +99,78 @@ public record Prerequisites(Machine machine, Bundle bundle) {
                 .toList();
     }
 
-    /** Finds the services that the inventory no longer lists. */
-    private List<Finding> unlistedServices() throws IOException {
-        List<String> own = new ArrayList<>(Port.of(bundle.inventory(), bundle.host()).stream()
-                .map(Port::unit)
-                .toList());
-        // The installation removes a coordinator that has left the inventory.
-        InstallPlan.installedBundle(machine)
-                .filter(Bundle::hasCoordinator)
-                .ifPresent(before -> own.add(Port.COORDINATOR_UNIT));
-        List<Finding> findings = new ArrayList<>();
-        Path enabled = machine.path("/etc/systemd/system/multi-user.target.wants");
-        if (Files.isDirectory(enabled)) {
-            try (DirectoryStream<Path> links =
-                    Files.newDirectoryStream(enabled, "slotkeeper-{agent@*,coordinator}.service")) {
-                for (Path link : links) {
-                    if (!own.contains(link.getFileName().toString())) {
-                        findings.add(
-                                Finding.fail(
-                                        "host",
-                                        link.getFileName() + " is enabled, but the inventory does not list it."
-                                                + " Add it to the inventory, or take it out of service and run `systemctl disable --now` on it."));
-                    }
-                }
+    private Optional<Finding> overlap(Bundle other) {
+        Set<Integer> taken = Port.of(other, other.host()).stream().map(Port::number).collect(Collectors.toSet());
+        return Port.of(bundle, bundle.host()).stream()
+                .filter(port -> taken.contains(port.number()))
+                .findFirst()
+                .map(port -> Finding.fail(
+                        "ports",
+                        "Port " + port + " belongs to the installation in " + other.namespace().file("") + ". Installations that share a host need"
+                                + " their own port-offset and server ports. The name and port-offset of an installation cannot change."));
+    }
+
+    private List<Finding> unlistedServices(List<Bundle> others) throws IOException {
+        List<String> known = new ArrayList<>();
+        for (Bundle each : Stream.concat(Stream.of(bundle), others.stream()).toList()) {
+            each.nodes().forEach(node -> known.add(node.agentUnit()));
+            if (each.hasCoordinator()) {
+                known.add(each.namespace().coordinatorUnit());
             }
         }
-        return findings;
+        // The installation removes a coordinator that has left the inventory.
+        InstallPlan.installedBundle(machine, bundle.namespace())
+                .filter(Bundle::hasCoordinator)
+                .ifPresent(before -> known.add(before.namespace().coordinatorUnit()));
+        // A named installation may share the host with one that was installed by hand.
+        return !bundle.namespace().isDefault()
+                ? List.of()
+                : fileNames("/etc/systemd/system/multi-user.target.wants", "slotkeeper-{agent@*,coordinator}.service").stream()
+                        .filter(unit -> !known.contains(unit))
+                        .map(unit -> Finding.fail(
+                                "host",
+                                unit + " is enabled, but the inventory does not list it."
+                                        + " Add it to the inventory, or take it out of service and run `systemctl disable --now` on it."))
+                        .toList();
+    }
+
+    private List<Finding> unlistedServerFiles() throws IOException {
+        String directory = bundle.namespace().serverDirectory();
+        List<String> listed = bundle.nodes().stream().map(bundle.namespace()::serverFile).toList();
+        return fileNames(directory, "*.yaml").stream()
+                .map(name -> directory + "/" + name)
+                .filter(file -> !listed.contains(file))
+                .map(file -> Finding.fail(
+                        "host",
+                        file + " runs an agent, but the inventory does not list its server."
+                                + " Add it to the inventory, or take the server out of service and delete the file."))
+                .toList();
+    }
+
+    private List<String> fileNames(String directory, String glob) throws IOException {
+        List<String> names = new ArrayList<>();
+        if (Files.isDirectory(machine.path(directory))) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(machine.path(directory), glob)) {
+                files.forEach(file -> names.add(file.getFileName().toString()));
+            }
+        }
+        return names;
     }
 
     private List<Finding> ports(List<ServerProbe> servers) throws IOException {
-        List<Port> ports = Port.of(bundle.inventory(), bundle.host());
+        List<Port> ports = Port.of(bundle, bundle.host());
         String address = bundle.host().address();
         List<Port> taken = new ArrayList<>();
+        Set<Integer> ofRunningAgents = new HashSet<>();
+        Set<Integer> ofOtherAgents = new HashSet<>();
+        for (Node node : bundle.nodes()) {
+            boolean running = Files.exists(machine.path(bundle.namespace().serverFile(node))) || machine.isRunning(node.agentUnit());
+            Port.of(bundle, node).forEach(port -> (running ? ofRunningAgents : ofOtherAgents).add(port.number()));
+        }
         for (Port port : ports) {
             if (!port.unit().isEmpty()
-                    && !machine.isRunning(port.unit())
+                    && !ofRunningAgents.contains(port.number())
+                    && (ofOtherAgents.contains(port.number()) || !machine.isRunning(port.unit()))
                     && machine.isListening(address, port.number())) {
                 taken.add(port);
             }
@@ -134,7 +178,7 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         for (ServerProbe server : servers) {
             if (!server.layout().inPlace() && !server.isRunning()) {
                 // A server also listens on the loopback address.
-                Port.of(bundle.inventory(), server.node()).stream()
+                Port.of(bundle, server.node()).stream()
                         .filter(port -> port.unit().isEmpty())
                         .filter(port -> machine.isListening(address, port.number())
                                 || machine.isListening("127.0.0.1", port.number()))

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.setup.host;
 
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.setup.inventory.Bundle;
@@ -30,11 +31,6 @@ import java.util.stream.Stream;
  * <p>A former coordinator is removed by the first installation that finds all the inventory's coordinators in the group.
  */
 final class CoordinatorPlan {
-    static final String DATA_DIRECTORY = "/var/lib/slotkeeper/coordinator";
-
-    /** It ends with the next boot at the latest, because it is unsafe if the data directory's disk is missing only for a while. */
-    private static final String REPLACE = "/run/systemd/system/" + Port.COORDINATOR_UNIT + ".d/replace.conf";
-
     private static final String MEMBERS = "/v1/coordinators";
     private static final int MAX_MEMBERS = 5;
 
@@ -44,6 +40,11 @@ final class CoordinatorPlan {
 
     private final Machine machine;
     private final Bundle bundle;
+    private final Namespace namespace;
+
+    /** A drop-in that ends with the next boot at the latest, because it is unsafe if the data directory's disk is missing only for a while. */
+    private final String replaceFile;
+
     private final String id;
     private final String token;
 
@@ -54,6 +55,8 @@ final class CoordinatorPlan {
     CoordinatorPlan(Machine machine, Bundle bundle, Optional<Bundle> installed, boolean starts) throws IOException {
         this.machine = machine;
         this.bundle = bundle;
+        this.namespace = bundle.namespace();
+        this.replaceFile = "/run/systemd/system/" + namespace.coordinatorUnit() + ".d/replace.conf";
         this.id = bundle.host().name();
         boolean leaves = !bundle.hasCoordinator()
                 && installed.filter(Bundle::hasCoordinator).isPresent();
@@ -73,7 +76,7 @@ final class CoordinatorPlan {
     /** Returns the Raft addresses of the inventory's coordinators. */
     static Map<String, String> peers(Bundle bundle) {
         Map<String, String> peers = new TreeMap<>();
-        bundle.inventory().coordinators().forEach(host -> peers.put(host.name(), host.endpoint(Port.RAFT)));
+        bundle.inventory().coordinators().forEach(host -> peers.put(host.name(), host.endpoint(bundle.namespace().port(Port.RAFT))));
         return peers;
     }
 
@@ -91,10 +94,10 @@ final class CoordinatorPlan {
 
     private void join() throws IOException {
         String address = peers(bundle).get(id);
-        boolean empty = isEmpty(machine.path(DATA_DIRECTORY));
+        boolean empty = isEmpty(machine.path(namespace.dataDirectory()));
         if (empty && address.equals(members.get(id))) {
             HostFile dropIn = HostFile.settings(
-                    REPLACE, "[Service]\nEnvironment=SLOTKEEPER_REPLACE_WHEN_EMPTY=true", "rw-r--r--");
+                    replaceFile, "[Service]\nEnvironment=SLOTKEEPER_REPLACE_WHEN_EMPTY=true", "rw-r--r--");
             beforeStart.add(new Change(
                     "replace coordinator " + id + ", whose Raft log is lost", List.of(), () -> dropIn.write(machine)));
         } else if (!address.equals(members.get(id))) {
@@ -111,7 +114,7 @@ final class CoordinatorPlan {
         // The installation of the next host may restart another coordinator.
         afterStart.add(Change.repeated("wait until coordinator " + id + " has caught up", () -> {
             request(List.of(ownUrl()), "GET", MEMBERS, "");
-            if (Files.deleteIfExists(machine.path(REPLACE))) {
+            if (Files.deleteIfExists(machine.path(replaceFile))) {
                 Change.daemonReload(machine).action().run();
             }
         }));
@@ -127,17 +130,17 @@ final class CoordinatorPlan {
         } else if (members.containsKey(id)) {
             afterStart.add(remove(id));
         }
-        afterStart.add(Change.systemctl(machine, "disable", Port.COORDINATOR_UNIT));
-        afterStart.add(Change.systemctl(machine, "stop", Port.COORDINATOR_UNIT));
-        Path data = machine.path(DATA_DIRECTORY);
+        afterStart.add(Change.systemctl(machine, "disable", namespace.coordinatorUnit()));
+        afterStart.add(Change.systemctl(machine, "stop", namespace.coordinatorUnit()));
+        Path data = machine.path(namespace.dataDirectory());
         if (Files.exists(data)) {
             afterStart.add(new Change(
-                    "rename " + DATA_DIRECTORY,
+                    "rename " + namespace.dataDirectory(),
                     List.of(),
                     () -> Files.move(
                             data,
                             data.resolveSibling(
-                                    "coordinator-removed-" + Instant.now().getEpochSecond()))));
+                                    data.getFileName() + "-removed-" + Instant.now().getEpochSecond()))));
         }
     }
 
@@ -159,7 +162,7 @@ final class CoordinatorPlan {
     }
 
     private URI ownUrl() {
-        return URI.create("https://" + bundle.host().endpoint(Port.API));
+        return URI.create("https://" + bundle.host().endpoint(namespace.port(Port.API)));
     }
 
     /** Returns the URLs with this host's last, because it may not be serving. */

@@ -38,6 +38,10 @@ record HostFile(String path, String content, String owner, String mode, boolean 
         return new HostFile(path, bytes(text), "root", mode, true);
     }
 
+    HostFile ownedBy(String user) {
+        return new HostFile(path, content, user, mode, showLines);
+    }
+
     private static String bytes(String text) {
         return new String((text.stripTrailing() + "\n").getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
@@ -109,6 +113,7 @@ record HostFile(String path, String content, String owner, String mode, boolean 
     /** Creates a directory that all users can read, whatever the umask is. */
     static void createDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
+            createDirectory(directory.getParent());
             Files.setPosixFilePermissions(
                     Files.createDirectories(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
         }

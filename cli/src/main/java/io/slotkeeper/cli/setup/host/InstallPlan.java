@@ -1,7 +1,9 @@
 package io.slotkeeper.cli.setup.host;
 
-import static io.slotkeeper.cli.setup.host.HostSettings.ETC;
 
+import java.util.Map;
+import java.nio.file.Path;
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.cli.setup.inventory.Port;
@@ -19,12 +21,6 @@ import java.util.stream.Stream;
  * date is empty. The order is: secrets and settings, servers, coordinator, agents, and the copy of the bundle.
  */
 public final class InstallPlan {
-    /** The copy of the bundle, which shows that an installation has completed. */
-    public static final String INSTALLED_BUNDLE = ETC + "host.bundle";
-
-    /** The CA certificates on an installed host. */
-    public static final String CA_FILE = ETC + Bundle.CA;
-
     private final Machine machine;
     private final Bundle bundle;
     private final Optional<Bundle> installed;
@@ -39,12 +35,12 @@ public final class InstallPlan {
     public InstallPlan(Machine machine, Bundle bundle) throws IOException {
         this.machine = machine;
         this.bundle = bundle;
-        this.installed = installedBundle(machine);
+        this.installed = installedBundle(machine, bundle.namespace());
         List<ServerProbe> servers = servers(bundle);
         HostSettings settings = new HostSettings(machine, bundle, servers);
-        InstalledFiles record = new InstalledFiles(machine, this::installedFiles);
+        InstalledFiles record = new InstalledFiles(machine, bundle.namespace(), this::installedFiles);
         List<Service> starting = new ArrayList<>();
-        for (Service service : Stream.concat(settings.coordinator.stream(), settings.agents.stream())
+        for (Service service : Stream.of(settings.coordinator.stream(), settings.hostAgent.stream(), settings.sidecars.stream()).flatMap(services -> services)
                 .toList()) {
             if (service.needsStart(machine)) {
                 starting.add(service);
@@ -67,13 +63,11 @@ public final class InstallPlan {
             changes.addAll(settings.coordinator.get().changes(machine));
         }
         changes.addAll(coordinator.afterStart);
-        for (Service agent : settings.agents) {
-            changes.addAll(agent.changes(machine));
-        }
-        record.obsolete(settings.files)
-                .forEach(path -> finalChanges.add(new Change("delete " + path, List.of(), () -> record.delete(path))));
+        planAgents(settings, record);
+        changes.addAll(BackupSchedule.changes(machine, bundle));
+        record.obsolete(settings.files).stream().filter(path -> !isServerFile(path)).forEach(path -> finalChanges.add(deletion(path, record)));
         changes.addAll(finalChanges);
-        HostFile.secret(INSTALLED_BUNDLE, bundle.toJson(), "root")
+        HostFile.secret(bundle.namespace().installedBundle(), bundle.toJson(), "root")
                 .change(machine)
                 .ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
                     record.record(settings.files);
@@ -86,8 +80,20 @@ public final class InstallPlan {
     }
 
     /** Returns the bundle of the last complete installation. */
-    public static Optional<Bundle> installedBundle(Machine machine) {
-        return Optional.of(machine.path(INSTALLED_BUNDLE)).filter(Files::exists).map(Bundle::read);
+    public static Optional<Bundle> installedBundle(Machine machine, Namespace namespace) {
+        return Optional.of(machine.path(namespace.installedBundle())).filter(Files::exists).map(Bundle::read);
+    }
+
+    /** Returns the bundles of all installations on the host. */
+    public static List<Bundle> installedBundles(Machine machine) throws IOException {
+        List<Namespace> namespaces = new ArrayList<>(List.of(Namespace.DEFAULT));
+        Path named = machine.path(Namespace.NAMED);
+        if (Files.isDirectory(named)) {
+            try (Stream<Path> directories = Files.list(named)) {
+                directories.sorted().forEach(directory -> namespaces.add(new Namespace(directory.getFileName().toString(), 0)));
+            }
+        }
+        return namespaces.stream().flatMap(namespace -> installedBundle(machine, namespace).stream()).toList();
     }
 
     public List<Change> changes() {
@@ -144,7 +150,7 @@ public final class InstallPlan {
     private void planFiles(HostSettings settings, InstalledFiles record, List<Service> starting) throws IOException {
         boolean units = false;
         for (HostFile file : settings.files) {
-            Optional<Change> change = file.change(machine);
+            Optional<Change> change = isServerFile(file.path()) ? Optional.empty() : file.change(machine);
             units |= change.isPresent() && file.path().startsWith("/etc/systemd/");
             change.ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
                 for (Service service : starting) {
@@ -154,6 +160,10 @@ public final class InstallPlan {
                 record.record(List.of(file));
             })));
         }
+        String servers = bundle.namespace().serverDirectory();
+        if (settings.hostAgent.isPresent() && Files.notExists(machine.path(servers))) {
+            changes.add(new Change("create the directory " + servers, List.of(), () -> HostFile.createDirectory(machine.path(servers))));
+        }
         for (Service service : starting) {
             changes.add(
                     new Change("check the settings of " + service, List.of(), () -> service.checkSettings(machine)));
@@ -161,6 +171,59 @@ public final class InstallPlan {
         if (units || !starting.isEmpty()) {
             changes.add(Change.daemonReload(machine));
         }
+    }
+
+    private boolean isServerFile(String path) {
+        return path.startsWith(bundle.namespace().serverDirectory() + "/");
+    }
+
+    private static Change deletion(String path, InstalledFiles record) {
+        return new Change("delete " + path, List.of(), () -> record.delete(path));
+    }
+
+    private void planAgents(HostSettings settings, InstalledFiles record) throws IOException {
+        record.obsolete(settings.files).stream().filter(this::isServerFile).forEach(path -> changes.add(deletion(path, record)));
+        if (settings.hostAgent.isPresent()) {
+            Service hostAgent = settings.hostAgent.get();
+            changes.addAll(hostAgent.changes(machine));
+            int before = changes.size();
+            for (Map.Entry<Node, HostFile> server : settings.serverFiles.entrySet()) {
+                planHostedAgent(server.getKey(), server.getValue(), record);
+            }
+            if (changes.size() > before) {
+                changes.add(new Change("check the files of the servers", List.of(), () -> hostAgent.checkSettings(machine)));
+            }
+        }
+        for (Service sidecar : settings.sidecars) {
+            changes.addAll(sidecar.changes(machine));
+        }
+    }
+
+    /** A sidecar is replaced only by a host agent that has joined, and one at a time, so that each node lacks an agent for about a second. */
+    private void planHostedAgent(Node node, HostFile file, InstalledFiles record) throws IOException {
+        boolean replacesSidecar = machine.isRunning(node.agentUnit());
+        if (replacesSidecar) {
+            changes.add(awaitPort("the host agent", bundle.namespace().port(Port.HOST_AGENT)));
+        }
+        if (replacesSidecar || machine.property(node.agentUnit(), "UnitFileState").equals("enabled")) {
+            changes.add(Change.systemctl(machine, "disable", node.agentUnit()));
+            changes.add(Change.systemctl(machine, "stop", node.agentUnit()));
+        }
+        file.change(machine).ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
+            write.action().run();
+            record.record(List.of(file));
+        })));
+        if (replacesSidecar) {
+            changes.add(awaitPort("agent " + node.name(), node.httpPort()));
+        }
+    }
+
+    private Change awaitPort(String owner, int port) {
+        return Change.repeated("wait for " + owner, () -> {
+            if (!machine.isListening(bundle.host().address(), port)) {
+                throw new IOException("it does not open port " + port + ". See `journalctl -u " + bundle.namespace().hostAgentUnit() + "`.");
+            }
+        });
     }
 
     private void planServer(ServerProbe server) throws IOException {

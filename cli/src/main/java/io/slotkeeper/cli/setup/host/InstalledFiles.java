@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.setup.host;
 
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import io.slotkeeper.cli.setup.inventory.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,9 +13,8 @@ import java.util.stream.Collectors;
 
 /** The digests of the files as {@code install} has left them. They tell a change on the host from a change of the bundle. */
 final class InstalledFiles {
-    private static final String FILE = HostSettings.ETC + "installed.sha256";
-
     private final Machine machine;
+    private final String digestFile;
     private final Map<String, String> digests = new TreeMap<>();
 
     /** Renders the files of a bundle. */
@@ -23,10 +23,11 @@ final class InstalledFiles {
     }
 
     /** @param installed the files of the installed bundle, for a host that 0.4.0 has installed without digests */
-    InstalledFiles(Machine machine, Renderer installed) throws IOException {
+    InstalledFiles(Machine machine, Namespace namespace, Renderer installed) throws IOException {
+this.digestFile = namespace.file("installed.sha256");
         this.machine = machine;
-        if (Files.exists(machine.path(FILE))) {
-            Files.readAllLines(machine.path(FILE)).stream()
+        if (Files.exists(machine.path(digestFile))) {
+            Files.readAllLines(machine.path(digestFile)).stream()
                     .map(line -> line.split(" +", 2))
                     .filter(words -> words.length == 2)
                     .forEach(words -> digests.put(words[1], words[0]));
@@ -42,10 +43,10 @@ final class InstalledFiles {
                 && !wanted.current(machine).map(TextFiles::digest).equals(Optional.of(digests.get(wanted.path())));
     }
 
-    /** Returns the files that are no longer needed. A server may still use a certificate, and the YAML files are the package's. */
+    /** Returns the files that are no longer needed. A server may still use a certificate, and two YAML files are the package's. */
     List<String> obsolete(Collection<HostFile> wanted) {
         return digests.keySet().stream()
-                .filter(path -> !path.matches(".*\\.(crt|key|yaml)")
+                .filter(path -> !path.matches(".*\\.(crt|key)|" + Namespace.ROOT + "(agent|coordinator)\\.yaml")
                         && wanted.stream().noneMatch(file -> file.path().equals(path)))
                 .toList();
     }
@@ -56,7 +57,7 @@ final class InstalledFiles {
         String text = digests.entrySet().stream()
                 .map(entry -> entry.getValue() + "  " + entry.getKey())
                 .collect(Collectors.joining("\n"));
-        HostFile.secret(FILE, text, "root").write(machine);
+        HostFile.secret(digestFile, text, "root").write(machine);
     }
 
     void delete(String path) throws IOException {

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.setup.host;
 
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.slotkeeper.cli.setup.inventory.Node;
@@ -65,7 +66,7 @@ public record ServerLayout(String unit, String configFile, String user, boolean 
     }
 
     private static String fileOf(Node node) {
-        return HostSettings.ETC + "server-" + node.name() + ".json";
+        return Namespace.ROOT + "server-" + node.name() + ".json";
     }
 
     String dropIn(String name) {

@@ -66,7 +66,7 @@ public record ServerProbe(Machine machine, Bundle bundle, Node node, ServerLayou
         // A plaintext port would not answer the handshake.
         if (tlsPort != node.port()
                 || (node.access().tls() && config.value("tls-port").equals(Optional.of(Integer.toString(tlsPort))))) {
-            ports.add(target(tlsPort, ServerTls.clientFiles(node, config)));
+            ports.add(target(tlsPort, ServerTls.clientFiles(node, config, bundle.namespace())));
         }
         if (tlsPort != node.port() || !node.access().tls()) {
             ports.add(target(node.port(), Map.of()));

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.setup.host;
 
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import io.slotkeeper.cli.setup.inventory.Node;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -17,27 +18,27 @@ final class ServerTls {
     private ServerTls() {}
 
     /** Returns the files with which a client on the server's host connects. */
-    static Map<String, String> clientFiles(Node node, ServerConfig config) {
+    static Map<String, String> clientFiles(Node node, ServerConfig config, Namespace namespace) {
         if (config.value(CERTIFICATE).filter(name -> !name.isEmpty()).isEmpty()) {
-            return ownFiles(node);
+            return ownFiles(node, namespace);
         }
         Path directory = Path.of(config.value("dir").orElse("/"));
         Function<String, String> file = name -> directory
                 .resolve(config.value(name.replace("tls-", "tls-client-"))
                         .or(() -> config.value(name))
-                        .orElse(InstallPlan.CA_FILE))
+                        .orElse(namespace.caFile()))
                 .toString();
         return Map.of(CA, file.apply(CA), CERTIFICATE, file.apply(CERTIFICATE), KEY, file.apply(KEY));
     }
 
     /** Returns the directives that the config file lacks, in an order in which a running server accepts them. */
-    static Map<String, String> missing(Node node, ServerConfig config) {
+    static Map<String, String> missing(Node node, ServerConfig config, Namespace namespace) {
         Map<String, String> directives = new LinkedHashMap<>();
         if (!node.access().tls() && node.access().tlsPort().isEmpty()) {
             return directives;
         }
         if (config.value(CERTIFICATE).filter(name -> !name.isEmpty()).isEmpty()) {
-            directives.putAll(new TreeMap<>(ownFiles(node)));
+            directives.putAll(new TreeMap<>(ownFiles(node, namespace)));
             // The password protects the server. Its clients have no certificates of this CA.
             directives.put("tls-auth-clients", "optional");
         }
@@ -53,8 +54,8 @@ final class ServerTls {
         return directives;
     }
 
-    private static Map<String, String> ownFiles(Node node) {
-        String base = HostSettings.ETC + node.name();
-        return Map.of(CA, InstallPlan.CA_FILE, CERTIFICATE, base + ".crt", KEY, base + ".key");
+    private static Map<String, String> ownFiles(Node node, Namespace namespace) {
+        String base = namespace.file(node.name());
+        return Map.of(CA, namespace.caFile(), CERTIFICATE, base + ".crt", KEY, base + ".key");
     }
 }

@@ -10,8 +10,8 @@ import java.util.Map;
 /**
  * A coordinator or an agent. It reloads its secrets by itself, and needs a restart only for new settings.
  *
- * @param command {@code coordinator} or {@code agent}
- * @param settings the files that it reads only when it starts
+ * @param command {@code coordinator}, {@code host-agent} or {@code agent}
+ * @param settings the files that it reads only when it starts, with its configuration file first
  * @param environment the variables among those settings
  */
 record Service(String unit, String command, List<HostFile> settings, Map<String, String> environment) {
@@ -31,7 +31,7 @@ record Service(String unit, String command, List<HostFile> settings, Map<String,
     }
 
     void checkSettings(Machine machine) throws IOException {
-        var mistake = machine.checkSettings(command, HostSettings.ETC + command + ".yaml", environment);
+        var mistake = machine.checkSettings(command, settings.getFirst().path(), environment);
         if (mistake.isPresent()) {
             throw new IOException("the " + command + " refuses its settings: " + mistake.get());
         }

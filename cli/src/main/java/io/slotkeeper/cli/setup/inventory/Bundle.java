@@ -39,10 +39,10 @@ public record Bundle(
 
     private static final String FORMAT_KEY = "slotkeeperBundle";
 
-    /** Format 1 has no revisions and no former coordinators. */
+    /** Format 1 has no revisions, no former coordinators and no certificate for a host agent. */
     private static final int FORMAT = 2;
 
-    static Set<String> secretNames(Inventory inventory, Host host) {
+    static Set<String> secretNames(Inventory inventory, Host host, boolean hostAgents) {
         Set<String> names = new LinkedHashSet<>(List.of(CA, READ_TOKEN));
         if (inventory.drain()) {
             names.add(DRAIN_TOKEN);
@@ -51,6 +51,9 @@ public record Bundle(
             inventory.tokens().forEach(token -> names.add(token.file()));
             names.addAll(inventory.topologyPasswordFiles());
             names.addAll(List.of(host.coordinatorCertificate() + ".crt", host.coordinatorCertificate() + ".key"));
+        }
+        if (hostAgents && !inventory.nodesOn(host).isEmpty()) {
+            names.addAll(List.of(host.agentCertificate() + ".crt", host.agentCertificate() + ".key"));
         }
         for (Node node : inventory.nodesOn(host)) {
             node.access().passwordFile().ifPresent(names::add);
@@ -85,11 +88,11 @@ public record Bundle(
         json.path("secrets")
                 .properties()
                 .forEach(entry -> secrets.put(entry.getKey(), entry.getValue().asText()));
-        if (secrets.containsValue("") || !secrets.keySet().containsAll(secretNames(inventory, host))) {
+        Bundle bundle = new Bundle(inventory, host, secrets, texts(json.path("revisions")), texts(json.path("formerCoordinators")));
+        if (secrets.containsValue("") || !secrets.keySet().containsAll(secretNames(inventory, host, bundle.hasHostAgents()))) {
             throw invalid(file);
         }
-        return new Bundle(
-                inventory, host, secrets, texts(json.path("revisions")), texts(json.path("formerCoordinators")));
+        return bundle;
     }
 
     private static List<String> texts(JsonNode list) {
@@ -105,6 +108,15 @@ public record Bundle(
 
     public List<Node> nodes() {
         return inventory.nodesOn(host);
+    }
+
+    public Namespace namespace() {
+        return inventory.namespace();
+    }
+
+    /** Returns whether the hosts run host agents. A bundle of format 1 gives each server a sidecar. */
+    public boolean hasHostAgents() {
+        return !revisions.isEmpty();
     }
 
     public boolean hasCoordinator() {

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.setup.inventory;
 
+import io.slotkeeper.cli.command.DataBackupCommand;
 import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
 import io.slotkeeper.cli.process.ValidatingLauncher;
@@ -19,25 +20,30 @@ final class ExtraSettings {
             "id|name|host|seeds|peers|shards|replicas|group|zone(-file)?|data-dir|replace|insecure"
                     + "|redis(-.*)?|rename-command|cluster-.*|api-.*|topology-passwords|(http|raft|topology|peer-lease|migration)-port");
 
+    private static final Pattern RESERVED_IN_BACKUPS = Pattern.compile("to|group|keep.*|coordinator|api-.*|redis-(user|password-file|tls)");
     private static final Pattern ONE_LINE = Pattern.compile("\\P{Cntrl}+");
 
     private ExtraSettings() {}
 
     static Map<String, String> ofCoordinator(Field field) {
         return field.isSet()
-                ? read(field, new RunCoordinatorCommand(new ValidatingLauncher()), "--data-dir=unused")
+                ? read(field, new RunCoordinatorCommand(new ValidatingLauncher()), "--data-dir=unused", RESERVED)
                 : Map.of();
     }
 
     static Map<String, String> ofAgent(Field field) {
-        return field.isSet() ? read(field, new RunAgentCommand(new ValidatingLauncher()), "--name=unused") : Map.of();
+        return field.isSet() ? read(field, new RunAgentCommand(new ValidatingLauncher()), "--name=unused", RESERVED) : Map.of();
     }
 
-    private static Map<String, String> read(Field field, Object command, String requiredFlag) {
+    static Map<String, String> ofBackup(Field field) {
+        return field.isSet() ? read(field, new DataBackupCommand(Map.of()), "--to=unused", RESERVED_IN_BACKUPS) : Map.of();
+    }
+
+    private static Map<String, String> read(Field field, Object command, String requiredFlag, Pattern reserved) {
         Map<String, String> settings = new LinkedHashMap<>();
         Map<String, ConfigFile.Entry> entries = new LinkedHashMap<>();
         field.entries("a line per setting").forEach((key, setting) -> {
-            if (RESERVED.matcher(key).matches()) {
+            if (reserved.matcher(key).matches()) {
                 throw setting.error("cannot be set here, because the installation determines it.");
             }
             String value = setting.elements("values").stream()

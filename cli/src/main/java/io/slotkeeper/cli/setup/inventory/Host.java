@@ -16,6 +16,11 @@ public record Host(String name, String address, String zone, OptionalInt priorit
         return name + "-coordinator";
     }
 
+    /** Returns the base name of the certificate of this host's host agent. */
+    public String agentCertificate() {
+        return name + "-agent";
+    }
+
     /** Returns {@code ADDRESS:PORT}, with an IPv6 address in brackets. */
     public String endpoint(int port) {
         return (address.contains(":") ? "[" + address + "]" : address) + ":" + port;

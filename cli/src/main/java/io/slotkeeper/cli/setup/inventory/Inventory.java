@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.setup.inventory;
 
+import java.time.LocalTime;
 import io.slotkeeper.cli.redis.NodeAddress;
 import java.net.URI;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
  * A valid inventory.
  *
  * @param text the file's content, which each bundle carries
+ * @param name the name that the status shows, and that {@code --installation} selects
  * @param server {@code redis} or {@code valkey}, which is also the user of a new server
  * @param drain whether the hosts switch over before a server stops, for which they hold an admin token
  * @param tokens the API tokens, including the built-in ones
@@ -21,6 +23,8 @@ import java.util.stream.Stream;
  */
 public record Inventory(
         String text,
+        Optional<String> name,
+        Namespace namespace,
         String server,
         List<Host> hosts,
         List<Host> coordinators,
@@ -29,6 +33,7 @@ public record Inventory(
         List<Token> tokens,
         Topology topology,
         Map<String, Sentinels> sentinels,
+        Optional<Backups> backups,
         Map<String, String> coordinatorSettings,
         Map<String, String> agentSettings) {
 
@@ -59,6 +64,17 @@ public record Inventory(
             Optional<String> passwordFile,
             Map<String, String> settings) {}
 
+    /**
+     * The schedule of backups.
+     *
+     * @param host a coordinator's host, which has the passwords of all servers
+     * @param to a directory or an S3 prefix, in which each group gets a folder
+     * @param everyHours a divisor of 24
+     * @param at the local time of one backup of each day
+     * @param settings the further settings of {@code slotkeeper backup}, including the retention
+     */
+    public record Backups(Host host, String to, int everyHours, LocalTime at, Map<String, String> settings) {}
+
     public boolean hasCoordinator(Host host) {
         return coordinators.contains(host);
     }
@@ -69,7 +85,7 @@ public record Inventory(
 
     public List<URI> coordinatorUrls() {
         return coordinators.stream()
-                .map(host -> URI.create("https://" + host.endpoint(Port.API)))
+                .map(host -> URI.create("https://" + host.endpoint(namespace.port(Port.API))))
                 .toList();
     }
 

@@ -71,7 +71,7 @@ public final class InventoryDraft {
         inventory
                 .hosts()
                 .forEach(host ->
-                        Port.of(inventory, host).forEach(port -> usedPorts.add(host.name() + ":" + port.number())));
+                        Port.of(inventory, host, false).forEach(port -> usedPorts.add(host.name() + ":" + port.number())));
     }
 
     /**
@@ -292,6 +292,7 @@ public final class InventoryDraft {
                         Port.MEMBERSHIP,
                         Port.MEMBERSHIP + 10000,
                         Port.RAFT,
+Port.HOST_AGENT,
                         Port.TOPOLOGY,
                         Port.TOPOLOGY_BESIDE_SENTINEL,
                         port,

@@ -1,5 +1,7 @@
 package io.slotkeeper.cli.setup.inventory;
 
+import io.slotkeeper.cli.setup.inventory.Inventory.Backups;
+import java.time.LocalTime;
 import io.netty.util.NetUtil;
 import io.slotkeeper.cli.sentinel.Addresses;
 import io.slotkeeper.cli.sentinel.SentinelSet;
@@ -31,6 +33,9 @@ public final class InventoryReader {
             List.of("hosts", "user", "password-file", "tls", "existing", "config");
     private static final int MAX_REPLICAS = 5;
 
+    /** How long a round of backups may take before one counts as overdue. */
+    private static final int BACKUP_GRACE_HOURS = 2;
+
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private final List<Node> nodes = new ArrayList<>();
     private final Map<String, Sentinels> sentinels = new LinkedHashMap<>();
@@ -51,6 +56,7 @@ public final class InventoryReader {
     private Inventory read(Field root, String text) {
         root.withKeys(
                 "name",
+                "port-offset",
                 "server",
                 "hosts",
                 "coordinators",
@@ -59,11 +65,11 @@ public final class InventoryReader {
                 "drain",
                 "tokens",
                 "topology",
+                "backups",
                 "coordinator-settings",
                 "agent-settings");
-        if (root.get("name").isSet()) {
-            settings.put("cluster-name", root.get("name").text(NAME, NAME_RULE));
-        }
+        Optional<String> name = root.get("name").optionalText(NAME, NAME_RULE);
+        name.ifPresent(given -> settings.put("cluster-name", given));
         root.get("hosts")
                 .entries("a line per host, such as db1: {address: 10.0.0.1, zone: a}")
                 .forEach(this::addHost);
@@ -81,9 +87,13 @@ public final class InventoryReader {
         }
         settings.putAll(ExtraSettings.ofCoordinator(root.get("coordinator-settings")));
         checkCaches(root.get("coordinator-settings").get("allow-data-loss"));
+        Optional<Backups> backups = Optional.of(root.get("backups")).filter(Field::isSet).map(field -> backups(field, coordinators));
+        backups.ifPresent(schedule -> settings.putIfAbsent("backup-max-age", schedule.everyHours() + BACKUP_GRACE_HOURS + "h"));
         boolean drain = root.get("drain").flag(true);
         Inventory inventory = new Inventory(
                 text,
+                name,
+                namespace(root.get("port-offset"), name),
                 root.get("server")
                         .optionalText(Pattern.compile("redis|valkey"), "redis or valkey")
                         .orElse("redis"),
@@ -94,10 +104,39 @@ public final class InventoryReader {
                 tokens(root.get("tokens"), drain),
                 topology(root.get("topology")),
                 sentinels,
+                backups,
                 settings,
                 ExtraSettings.ofAgent(root.get("agent-settings")));
         hosts.values().forEach(host -> checkPorts(root.get("hosts").get(host.name()), inventory, host));
         return inventory;
+    }
+
+    private static Namespace namespace(Field offset, Optional<String> name) {
+        if (!offset.isSet()) {
+            return Namespace.DEFAULT;
+        }
+        int ports = Integer.parseInt(offset.text(Pattern.compile("[1-9]00"), "100, 200 and so on, up to 900"));
+        return new Namespace(name.orElseThrow(() -> offset.error("needs a \"name\" for the installation.")), ports);
+    }
+
+    private Backups backups(Field field, List<Host> coordinators) {
+        field.withKeys("to", "host", "every", "at", "keep", "keep-daily", "keep-weekly", "settings");
+        Host host = field.get("host").isSet() ? host(field.get("host")) : coordinators.getFirst();
+        if (!coordinators.contains(host)) {
+            throw field.get("host").error("must be one of the coordinators, because only their hosts have all passwords.");
+        }
+        Map<String, String> flags = new LinkedHashMap<>(Map.of("keep", "7"));
+        for (String rule : List.of("keep", "keep-daily", "keep-weekly")) {
+            field.get(rule).optionalNumber(1, 10_000).ifPresent(count -> flags.put(rule, Integer.toString(count)));
+        }
+        flags.putAll(ExtraSettings.ofBackup(field.get("settings")));
+        String every = field.get("every").optionalText(Pattern.compile("([1-468]|12|24)h"), "1h, 2h, 3h, 4h, 6h, 8h, 12h or 24h").orElse("24h");
+        return new Backups(
+                host,
+                field.get("to").text(Pattern.compile("(s3:/)?" + PATH), "an absolute path or s3://BUCKET/PREFIX").replaceFirst("/+$", ""),
+                Integer.parseInt(every.replace("h", "")),
+                LocalTime.parse(field.get("at").optionalText(Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]"), "a time such as \"02:30\"").orElse("02:00")),
+                flags);
     }
 
     private static String[] serverKeys(String... further) {
@@ -323,13 +362,13 @@ public final class InventoryReader {
     }
 
     private static void checkPorts(Field field, Inventory inventory, Host host) {
-        List<Port> ports = Port.of(inventory, host);
+        List<Port> ports = Port.of(inventory, host, false);
         if (ports.isEmpty()) {
             throw field.error("runs nothing. Add it to the coordinators, a group or the cluster, or remove it.");
         }
         Map<Integer, String> taken = new HashMap<>();
         if (inventory.hasCoordinator(host) && inventory.topology().port().isEmpty()) {
-            taken.put(Port.TOPOLOGY, "topology port");
+            taken.put(inventory.namespace().port(Port.TOPOLOGY), "topology port");
         }
         for (Port port : ports) {
             String other = taken.put(port.number(), port.purpose());

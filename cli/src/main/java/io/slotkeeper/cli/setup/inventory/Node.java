@@ -51,6 +51,7 @@ public record Node(
         return port != DEFAULT_PORT;
     }
 
+    /** Returns the unit that runs this node's agent as a sidecar. */
     public String agentUnit() {
         return "slotkeeper-agent@" + name() + ".service";
     }

@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.setup.inventory;
 
+import java.util.stream.Collectors;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.certs.Pem;
 import io.slotkeeper.cli.certs.CertificateAuthority;
@@ -60,7 +61,7 @@ public record Secrets(Path directory) {
         }
         List<String> issued = new ArrayList<>();
         for (Host host : inventory.coordinators()) {
-            if (!fits(host.coordinatorCertificate(), host, Optional.empty(), now)) {
+            if (!fits(host.coordinatorCertificate(), host, Set.of(), now)) {
                 authority.issue(
                         host.coordinatorCertificate(),
                         ClusterRole.COORDINATOR,
@@ -70,16 +71,23 @@ public record Secrets(Path directory) {
             }
         }
         for (Node node : inventory.nodes()) {
-            if (!fits(node.name(), node.host(), node.group(), now)) {
-                List<String> addresses = List.of(node.host().address());
-                node.group()
-                        .ifPresentOrElse(
-                                group -> authority.issueInGroup(node.name(), group, addresses, CERTIFICATE_DAYS),
-                                () -> authority.issue(node.name(), ClusterRole.AGENT, addresses, CERTIFICATE_DAYS));
-                issued.add(node.name());
-            }
+            AgentScope scope = new AgentScope(node.name(), node.group().stream().collect(Collectors.toSet()));
+            renew(authority, node.name(), scope, node.host(), now).ifPresent(issued::add);
+        }
+        for (Host host : inventory.nodes().stream().map(Node::host).distinct().toList()) {
+            Set<String> groups = inventory.nodesOn(host).stream().flatMap(node -> node.group().stream()).collect(Collectors.toSet());
+            renew(authority, host.agentCertificate(), new AgentScope(host.name(), groups), host, now).ifPresent(issued::add);
         }
         return issued;
+    }
+
+    /** Issues an agent's certificate unless it still fits, and returns its name if it is new. */
+    private Optional<String> renew(CertificateAuthority authority, String name, AgentScope scope, Host host, Instant now) {
+        if (fits(name, host, scope.groups(), now)) {
+            return Optional.empty();
+        }
+        authority.issueForAgents(name, scope, List.of(host.address()), CERTIFICATE_DAYS);
+        return Optional.of(name);
     }
 
     boolean has(String name) {
@@ -167,21 +175,15 @@ public record Secrets(Path directory) {
         return TextFiles.digest(parent + content).substring(0, 16);
     }
 
-    private boolean fits(String name, Host host, Optional<String> group, Instant now) {
+    private boolean fits(String name, Host host, Set<String> groups, Instant now) {
         if (!Files.exists(directory.resolve(name + ".crt")) || !Files.exists(directory.resolve(name + ".key"))) {
             return false;
         }
         try {
             X509Certificate certificate = Pem.certificates(read(name + ".crt")).get(0);
             certificate.verify(Pem.certificates(read(Bundle.CA)).get(0).getPublicKey());
-            String prefix = "OU=" + AgentScope.UNIT_PREFIX;
-            Optional<String> certified = Arrays.stream(
-                            certificate.getSubjectX500Principal().getName().split(","))
-                    .filter(part -> part.startsWith(prefix))
-                    .map(part -> part.substring(prefix.length()))
-                    .findFirst();
             Collection<List<?>> addresses = certificate.getSubjectAlternativeNames();
-            return certified.equals(group)
+            return ClusterRole.scopeOf(certificate).map(AgentScope::groups).orElse(Set.of()).equals(groups)
                     && addresses != null
                     && addresses.stream()
                             .anyMatch(entry -> host.address()

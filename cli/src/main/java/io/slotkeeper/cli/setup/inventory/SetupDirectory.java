@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
 
 /** The output of {@code setup}: the directories {@code secrets} and {@code bundles}, and the settings for the command line. */
 public record SetupDirectory(Path root) {
+    private static final int MAX_LISTED_NODES = 6;
+
     /** Returns the directory itself, or else the one that is named after this inventory. */
     public static SetupDirectory of(Path path) {
         String name = String.valueOf(path.getFileName());
@@ -81,7 +83,7 @@ public record SetupDirectory(Path root) {
             TextFiles.writePrivate(root.resolve(directory).resolve(".gitignore"), "*\n");
         }
         Map<Host, Map<String, String>> own = new LinkedHashMap<>();
-        inventory.hosts().forEach(host -> own.put(host, secrets.readAll(Bundle.secretNames(inventory, host))));
+        inventory.hosts().forEach(host -> own.put(host, secrets.readAll(Bundle.secretNames(inventory, host, true))));
         List<String> revisions = secrets.revisions(inventory.text() + own.values());
         List<String> former = secrets.formerCoordinators(inventory);
         for (Host host : inventory.hosts()) {
@@ -139,10 +141,12 @@ public record SetupDirectory(Path root) {
 
     private static String describe(Inventory inventory, Host host) {
         List<String> parts = new ArrayList<>(inventory.hasCoordinator(host) ? List.of("coordinator") : List.of());
-        inventory
-                .nodesOn(host)
-                .forEach(node -> parts.add("node " + node.name()
-                        + node.group().map(group -> " of " + group).orElse("")));
+        List<Node> nodes = inventory.nodesOn(host);
+        if (nodes.size() > MAX_LISTED_NODES) {
+            parts.add(nodes.size() + " nodes");
+        } else {
+            nodes.forEach(node -> parts.add("node " + node.name() + node.group().map(group -> " of " + group).orElse("")));
+        }
         return String.join(", ", parts);
     }
 

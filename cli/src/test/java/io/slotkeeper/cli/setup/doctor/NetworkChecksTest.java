@@ -1,5 +1,7 @@
 package io.slotkeeper.cli.setup.doctor;
 
+import io.slotkeeper.cli.setup.inventory.Namespace;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +23,7 @@ class NetworkChecksTest {
     private final Host callee = new Host("db2", "127.0.0.1", "", OptionalInt.empty());
     private final Inventory inventory = new Inventory(
             "",
+ Optional.empty(), Namespace.DEFAULT,
             "redis",
             List.of(caller, callee),
             List.of(),
@@ -28,7 +31,7 @@ class NetworkChecksTest {
             false,
             List.of(),
             new Inventory.Topology(OptionalInt.empty(), OptionalInt.empty(), false),
-            Map.of(),
+            Map.of(), Optional.empty(),
             Map.of(),
             Map.of());
     private final List<Port> ports = List.of(new Port(callee, FreePorts.reserve(), "Raft", "unit", host -> true));

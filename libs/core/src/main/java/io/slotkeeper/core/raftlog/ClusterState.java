@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * @param elections the open elections, by shard
  * @param electedEpochs the highest epoch that any election has used, by shard, whether the election completed or was
  *     aborted. This map also stores the {@link #generation}
- * @param history the history events, newest last; at most {@link #HISTORY_LIMIT}
+ * @param history the history events, newest last; see {@link HistoryRetention}
  * @param nextSequence the sequence number of the next history event
  * @param maintenance the replicated decisions that are not part of the slot map
  * @param featureLevel the level of the last {@link FeatureLevelRaised}; 0 if there is none
@@ -65,7 +65,7 @@ public record ClusterState(
      */
     private static final String GENERATION_KEY = "";
 
-    /** The maximum number of history events that are kept. */
+    /** The number of the newest history events, which are always kept. */
     public static final int HISTORY_LIMIT = 1000;
 
     /** Shares the collections with the previous state instead of copying them, so the caller must not modify them. */
@@ -411,9 +411,8 @@ public record ClusterState(
             long atMillis, String shard, RecordType event, String code, String text, Map<String, Long> stats) {
         HistoryEntry entry =
                 new HistoryEntry(nextSequence, atMillis, map.version(), shard, event.name(), code, text, stats);
-        int drop = Math.max(0, history.size() + 1 - HISTORY_LIMIT);
-        List<HistoryEntry> next = new ArrayList<>(history.subList(drop, history.size()));
-        next.add(entry);
+        boolean perGroup = map.isStandalone() && featureLevel >= FeatureLevel.V0_5;
+        List<HistoryEntry> next = HistoryRetention.append(history, entry, perGroup);
         return withHistory(next, nextSequence + 1);
     }
 

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.reshard;
 
+import java.util.Set;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -26,7 +27,9 @@ public final class GroupJoiner {
         if (state.nodes().size() == state.map().nodeCount()) {
             return;
         }
+        Set<String> named = planner.groupsWithSpares();
         state.map().shards().stream()
+.filter(group -> named.contains(group.id()))
                 .filter(this::acceptsNodes)
                 .flatMap(group -> planner.planAutomatic(group).stream())
                 .findFirst()

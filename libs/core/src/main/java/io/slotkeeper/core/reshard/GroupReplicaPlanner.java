@@ -1,5 +1,6 @@
 package io.slotkeeper.core.reshard;
 
+import java.util.Set;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -62,6 +63,11 @@ final class GroupReplicaPlanner {
         List<Node> nodes =
                 spares.available().stream().filter(node -> names(node, group)).toList();
         return nodes.isEmpty() ? Optional.empty() : Optional.of(plan(group, nodes));
+    }
+
+    /** Returns the IDs of the groups that spare nodes name. */
+    Set<String> groupsWithSpares() {
+        return spares.available().stream().flatMap(node -> groups.namedBy(node).stream()).map(Shard::id).collect(Collectors.toSet());
     }
 
     private boolean names(Node node, Shard group) {

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * <p>Ticks that are missed while the process is paused are skipped. A periodic Vert.x timer would run them all at once,
  * just when the process is busiest.
  *
- * <p>All timers of a process are aligned to the same origin, so that their ticks coincide. In an idle process, a
+ * <p>All timers with the same {@link Pace} are aligned to one origin, so that their ticks coincide. In an idle process, a
  * wake-up costs more than the work itself.
  */
 public final class PeriodicTimer {
@@ -23,6 +23,7 @@ public final class PeriodicTimer {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long ORIGIN_NANOS = System.nanoTime();
 
+    private final long originNanos = ORIGIN_NANOS - Pace.current().offsetMillis() * NANOS_PER_MILLI;
     private final Vertx vertx;
     private final LongSupplier intervalMillis;
     private final Runnable task;
@@ -31,11 +32,11 @@ public final class PeriodicTimer {
     private long timer = -1;
     private boolean stopped;
 
-    private PeriodicTimer(Vertx vertx, LongSupplier intervalMillis, Runnable task, long dueNanos) {
+    private PeriodicTimer(Vertx vertx, LongSupplier intervalMillis, Runnable task) {
         this.vertx = vertx;
         this.intervalMillis = intervalMillis;
         this.task = task;
-        this.dueNanos = dueNanos;
+        this.dueNanos = System.nanoTime();
     }
 
     /**
@@ -53,26 +54,27 @@ public final class PeriodicTimer {
      * @param intervalMillis called at each tick for the interval until the next one
      */
     public static PeriodicTimer start(Vertx vertx, LongSupplier intervalMillis, Runnable task) {
-        PeriodicTimer periodic = new PeriodicTimer(vertx, intervalMillis, task, System.nanoTime());
+        PeriodicTimer periodic = new PeriodicTimer(vertx, intervalMillis, task);
         periodic.schedule();
         return periodic;
     }
 
     /**
-     * Starts a timer whose first tick comes at the next aligned time, within one interval.
+     * Starts a timer for background work, whose first tick comes at the next aligned time, within one interval.
      *
      * @param intervalMillis the interval between ticks; at least 1
      */
     public static PeriodicTimer startAligned(Vertx vertx, long intervalMillis, Runnable task) {
-        PeriodicTimer periodic =
-                new PeriodicTimer(vertx, () -> intervalMillis, task, nextAligned(System.nanoTime(), intervalMillis));
+        Pace pace = Pace.current();
+PeriodicTimer periodic = new PeriodicTimer(vertx, () -> pace.lengthen(intervalMillis), task);
+periodic.dueNanos = periodic.nextAligned(periodic.dueNanos, intervalMillis);
         periodic.schedule();
         return periodic;
     }
 
-    private static long nextAligned(long nanos, long intervalMillis) {
+    private long nextAligned(long nanos, long intervalMillis) {
         long intervalNanos = intervalMillis * NANOS_PER_MILLI;
-        return nanos + intervalNanos - (nanos - ORIGIN_NANOS) % intervalNanos;
+        return nanos + intervalNanos - (nanos - originNanos) % intervalNanos;
     }
 
     private void schedule() {

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** Groups on {@linkplain Site#ofSharedHosts three hosts}, each of which runs a coordinator and a host agent. */
 public final class HostAgentContender extends SlotkeeperContender implements OwnServers {
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private final BenchSetup layout;
     private final Site site;

@@ -5,21 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class TimerBudgetTest {
+class HostBudgetTest {
     private static final long SECOND = 1_000_000_000;
 
-    private final TimerBudget budget = new TimerBudget();
+    private final HostBudget budget = new HostBudget();
 
     @Test
     void aHostWithFewServersKeepsTheDefaultLease() {
-        report(6, 0, 0);
+        budget.setServers(6);
+report(6, 0, 0);
 
         assertThat(budget.minMillis("a0")).isLessThanOrEqualTo(150);
+assertThat(budget.slowdown()).isOne();
     }
 
     @Test
     void aBusyServerAmongIdleOnesKeepsAShortTimer() {
-        report(200, 0, 0);
+        budget.setServers(200);
+report(200, 0, 0);
         report(10, 40, SECOND);
 
         assertThat(budget.minMillis("a0")).isEqualTo(60);
@@ -28,15 +31,18 @@ class TimerBudgetTest {
 
     @Test
     void theTimersOfManyBusyServersStayBelowASecond() {
-        report(200, 0, 0);
+        budget.setServers(200);
+report(200, 0, 0);
         report(200, 40, SECOND);
 
         assertThat(budget.minMillis("a0")).isEqualTo(800);
+assertThat(budget.slowdown()).isEqualTo(4);
     }
 
     @Test
     void replicationPingsDoNotKeepAServerBusy() {
-        report(100, 0, 0);
+        budget.setServers(100);
+report(100, 0, 0);
         report(100, 40, SECOND);
         report(100, 54, 30 * SECOND);
         assertThat(budget.minMillis("a0")).isEqualTo(600);
@@ -47,7 +53,8 @@ class TimerBudgetTest {
 
     @Test
     void aRemovedServerNoLongerCounts() {
-        report(2, 0, 0);
+        budget.setServers(2);
+report(2, 0, 0);
         report(2, 40, SECOND);
 
         budget.remove("a1");

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the rate at which the agents of one process renew lease timers, by making the timers longer. Each renewal opens a connection, so
- * a hundred servers with timers of 150 ms would keep a core busy. Not thread-safe.
+ * Limits the routine work of a process that runs many agents. Each renewal of a lease timer opens a connection, so a hundred servers with
+ * timers of 150 ms would keep a core busy. Not thread-safe.
  *
  * <pre>
  * server                           shortest timer
@@ -14,32 +14,47 @@ import java.util.Map;
  * is idle                          25 ms for each server, and at most 4 s
  * </pre>
  */
-public final class TimerBudget {
+public final class HostBudget {
     private static final long MILLIS_PER_BUSY_SERVER = 6;
     private static final long MAX_BUSY_MILLIS = 800;
     private static final long MILLIS_PER_SERVER = 25;
     private static final long MAX_IDLE_MILLIS = 4000;
     private static final long IDLE_AFTER_NANOS = 30_000_000_000L;
 
+    private static final int SERVERS_PER_SLOWDOWN = 25;
+
+    /** A coordinator discards load reports after 10 s. */
+    private static final int MAX_SLOWDOWN = 4;
+
     /** The size of the {@code PING} that a primary sends to its replicas every ten seconds. */
     private static final long PING_BYTES = 14;
 
-    private final Map<String, Activity> servers = new HashMap<>();
+    private final Map<String, Activity> activity = new HashMap<>();
+    private int servers = 1;
     private int busyServers;
 
     private record Activity(long offset, long writtenNanos, boolean busy) {}
 
+    public void setServers(int count) {
+        servers = count;
+    }
+
+    /** Returns the factor by which the agents lengthen the intervals of their background checks. */
+    public int slowdown() {
+        return Math.clamp(Math.ceilDiv(servers, SERVERS_PER_SLOWDOWN), 1, MAX_SLOWDOWN);
+    }
+
     /** Records the {@link ReportedNodeState#offset replication offset} of an agent's server. A new server counts as idle. */
     public void onOffset(String agent, long offset, long now) {
-        Activity before = servers.getOrDefault(agent, new Activity(offset, now, false));
+        Activity before = activity.getOrDefault(agent, new Activity(offset, now, false));
         boolean written = offset != before.offset && offset != before.offset + PING_BYTES;
         boolean busy = written || (before.busy && now - before.writtenNanos < IDLE_AFTER_NANOS);
-        servers.put(agent, new Activity(offset, written ? now : before.writtenNanos, busy));
+        activity.put(agent, new Activity(offset, written ? now : before.writtenNanos, busy));
         busyServers += Boolean.compare(busy, before.busy);
     }
 
     public void remove(String agent) {
-        Activity removed = servers.remove(agent);
+        Activity removed = activity.remove(agent);
         if (removed != null && removed.busy) {
             busyServers--;
         }
@@ -47,9 +62,9 @@ public final class TimerBudget {
 
     /** Returns the length of the shortest timer that an agent may arm. */
     public long minMillis(String agent) {
-        Activity own = servers.get(agent);
+        Activity own = activity.get(agent);
         return own != null && own.busy
                 ? Math.min(MAX_BUSY_MILLIS, MILLIS_PER_BUSY_SERVER * busyServers)
-                : Math.min(MAX_IDLE_MILLIS, MILLIS_PER_SERVER * servers.size());
+                : Math.min(MAX_IDLE_MILLIS, MILLIS_PER_SERVER * servers);
     }
 }
