@@ -336,3 +336,25 @@ tests:
               summary: The newest good backup in cluster daily is too old.
               description: "Run `slotkeeper history` to see failed and suspect backups, and check the schedule."
               runbook_url: docs/troubleshooting.md#slotkeeperbackuptooold
+  - name: only the active leader's view of the standby site counts
+    interval: 15s
+    input_series:
+      - series: slotkeeper_leader{instance="c1:8080"}
+        values: 1x40
+      - series: slotkeeper_standby_ready{instance="c1:8080"}
+        values: 1x20 0x20
+      - series: slotkeeper_leader{instance="d1:8080"}
+        values: 0x40
+      - series: slotkeeper_standby_ready{instance="d1:8080"}
+        values: 0x40
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: SlotkeeperStandbyNotReady
+      - eval_time: 8m
+        alertname: SlotkeeperStandbyNotReady
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: "c1:8080"}
+            exp_annotations:
+              summary: The standby site could not take over now, or is far behind.
+              description: "Run `slotkeeper site status` to see the reasons and each shard's lag."
+              runbook_url: docs/troubleshooting.md#slotkeeperstandbynotready

@@ -614,6 +614,53 @@ paths:
         '500': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Problem'}
         '504': {$ref: '#/components/responses/Problem'}
+  /v1/site:
+    get:
+      operationId: getSite
+      tags: [cluster]
+      summary: Get this coordinator's role, and how well a site could take over
+      parameters:
+        - {name: zone, in: query, schema: {type: string}, description: 'A zone of that site. Default: the standby site'}
+      responses:
+        '200':
+          description: The view of this coordinator
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Site'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Problem'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '405': {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: changeSite
+      tags: [cluster]
+      summary: Take one step of a site's promotion or return
+      description: Send it to the Raft leader of the site's coordinators, because it is not forwarded. Each step can be repeated.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [action]
+              properties:
+                action: {type: string, enum: [declare, retire, activate, follow]}
+                zone: {type: string, description: 'The second site, only for declare'}
+      responses:
+        '200':
+          description: The view of this coordinator
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Site'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Problem'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '405': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '504': {$ref: '#/components/responses/Problem'}
   /v1/data-sets:
     get:
       operationId: getDataSets
@@ -1686,11 +1733,46 @@ components:
         id: {type: string}
         text: {type: string}
       example: {id: c4, text: 'c4 is now a voter. The group has 5 members: c1, c2, c3, c4, c5.'}
+    Standby:
+      type: object
+      required: [secondSite, ready, maxLagBytes, problems]
+      properties:
+        secondSite: {type: string, description: The zone that is the second site; empty if there is none}
+        ready: {type: boolean, description: Whether the site could take over now}
+        maxLagBytes: {type: integer, format: int64}
+        problems: {type: array, items: {type: string}, description: The first reasons why it could not}
+    Site:
+      type: object
+      required: [id, site, role, leads, otherRole, generation, twoGroups, operationInProgress, standby, shards]
+      properties:
+        id: {type: string}
+        site: {type: string, description: The setting standby-site of this coordinator}
+        role: {type: string, enum: [active, retired, standby]}
+        leads: {type: boolean, description: Whether it is the Raft leader of its site}
+        otherRole: {type: [string, 'null'], description: "The role of the other site's coordinators, if they are in contact"}
+        generation: {type: integer, format: int64, description: Grows with each change of the active coordinators}
+        twoGroups: {type: boolean, description: Whether each site has coordinators}
+        operationInProgress: {type: boolean}
+        standby: {$ref: '#/components/schemas/Standby'}
+        shards:
+          type: array
+          items:
+            type: object
+            required: [id, primary, primaryReachable, primaryReportAgeMillis, successor, lagBytes, problem]
+            properties:
+              id: {type: string}
+              primary: {type: string, description: The name of its agent}
+              primaryReachable: {type: boolean}
+              primaryReportAgeMillis: {type: integer, format: int64}
+              successor: {type: [string, 'null'], description: "The agent of the site's most current node"}
+              lagBytes: {type: integer, format: int64, description: -1 if unknown}
+              problem: {type: [string, 'null']}
     Status:
       type: object
       required: [id, leader, clusterId, version, mode, ready, phase, text, pauses, warnings, nodes, shards, access, coordinators]
       properties:
         group: {type: string, description: The group that the request names}
+        standby: {$ref: '#/components/schemas/Standby'}
         access: {type: string, enum: [read, admin], description: Access level of the caller}
         coordinators: {$ref: '#/components/schemas/Coordinators'}
         id: {type: string, description: ID of the responding coordinator}
@@ -2024,6 +2106,7 @@ components:
         - UNKNOWN_SLOT
         - SLOT_NOT_ASSIGNED
         - METHOD_NOT_ALLOWED
+        - SITE_NOT_READY
         - BODY_TOO_LARGE
         - UNSUPPORTED_MEDIA_TYPE
         - UPGRADE_REQUIRED

@@ -1,5 +1,8 @@
 package io.slotkeeper.cli;
 
+import io.slotkeeper.cli.command.SiteRejoinCommand;
+import io.slotkeeper.cli.command.SitePromoteCommand;
+import io.slotkeeper.cli.command.SiteStatusCommand;
 import io.slotkeeper.cli.Cli.Entry;
 import io.slotkeeper.cli.command.AddReplicaCommand;
 import io.slotkeeper.cli.command.AddShardCommand;
@@ -89,6 +92,9 @@ final class AllCommands {
                 new Entry(WatchCommand.class, WatchCommand::new),
                 new Entry(FailoverCommand.class, FailoverCommand::new),
                 new Entry(SwitchoverCommand.class, SwitchoverCommand::new),
+                new Entry(SiteStatusCommand.class, SiteStatusCommand::new),
+                new Entry(SitePromoteCommand.class, SitePromoteCommand::new),
+                new Entry(SiteRejoinCommand.class, SiteRejoinCommand::new),
                 new Entry(MoveCommand.class, MoveCommand::new),
                 new Entry(RebalanceCommand.class, RebalanceCommand::new),
                 new Entry(AddShardCommand.class, AddShardCommand::new),

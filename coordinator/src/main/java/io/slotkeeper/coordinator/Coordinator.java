@@ -1,5 +1,8 @@
 package io.slotkeeper.coordinator;
 
+import io.slotkeeper.coordinator.site.StandbyMetrics;
+import io.slotkeeper.coordinator.site.SiteLink;
+import io.slotkeeper.coordinator.publish.CurrencyCheck;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -88,7 +91,7 @@ public final class Coordinator {
         this.options = options;
         // The group may have grown or shrunk since --peers was configured, so the data directory takes precedence.
         this.alone = KnownGroup.size(options.dataDir()).orElse(options.peers().size()) == 1;
-        this.control = new Control(options.id(), options.control(), options.drills(), registry);
+        this.control = new Control(options.id(), options.zone(), options.control(), options.drills(), registry);
         BuildInfo.current().bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
@@ -204,9 +207,7 @@ public final class Coordinator {
         CoordinatorMetrics metrics = new CoordinatorMetrics(registry);
         SlotMapPublisher publisher = new SlotMapPublisher(
                 vertx.eventBus(), bus.isEventBusShared(), control::isLeader, metrics, control::published);
-        consensus.watchLeaderContact(publisher::setLeaderContact);
-        publisher.checkCurrencyWith(
-                VoterLogs.serve(vertx, options.id(), bus.transport(), consensus, publisher)::isCurrent);
+        CurrencyCheck currency = VoterLogs.serve(vertx, options.id(), bus.transport(), consensus, publisher);
         publisher.addChannel(new RedisChannel(
                 bus.controlVertx(), bus.transport(), publisher::current, control::isLeader, metrics)::published);
         EventBusApi busApi = new EventBusApi(vertx, bus.isEventBusShared(), control, publisher);
@@ -217,10 +218,17 @@ public final class Coordinator {
         KnownSeeds.saveOnJoin(bus, options.dataDir());
         MemberStates memberStates = trackMembers(control.members(), bus, consensus);
         GroupReconfigurer reconfigurer = new GroupReconfigurer(options.id(), bus, consensus);
-        return control.start(bus, consensus, publisher)
+        Future<Void> controlStarted = control.start(bus, consensus, publisher);
+        SiteLink sites = control.sites();
+        sites.start(publisher::setLeaderContact);
+        parts.addImmediate(sites::stop);
+        // A standby's log proves nothing about the active group's.
+        publisher.checkCurrencyWith(() -> currency.isCurrent().map(current -> current && sites.isActive()));
+        return controlStarted
+                .onSuccess(started -> parts.addImmediate(StandbyMetrics.start(vertx, registry, control, sites)))
                 .onSuccess(started -> notifications.start())
                 .onSuccess(started -> parts.addImmediate(LeaderlessWatch.start(vertx, publisher, control::overview)))
-                .compose(v -> catchUp(vertx, alone ? control::isLeader : consensus::hasCaughtUp))
+                .compose(v -> catchUp(vertx, alone ? () -> control.isLeader() || (consensus.isLeader() && !sites.isActive()) : consensus::hasCaughtUp))
                 .compose(v -> waiting.map(WaitingApi::close).orElseGet(Future::succeededFuture))
                 .compose(v -> HttpApi.start(
                         vertx,
@@ -232,6 +240,7 @@ public final class Coordinator {
                                 view,
                                 reconfigurer,
                                 memberStates,
+                                sites,
                                 options.clusterName()),
                         new HttpApiOptions(options.host(), options.httpPort(), HTTP_EVENT_LOOPS)))
                 .compose(api -> {

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * @param dataDir the directory of the Raft log and its snapshots; created if missing
  * @param bridgePort the port of the TCP event-bus bridge; 0 disables the bridge
  * @param eventBusPort the port at which applications reach the event bus; 0 selects any free port
- * @param zone the failure domain; empty if unknown
+ * @param zone the zone of the second site if this coordinator belongs to its group, and else empty
  * @param replacement when this coordinator replaces one with the same ID whose data directory was lost
  * @param drills the faults that this coordinator or its agents may inject on request
  * @param access authentication and encryption of REST, the stream and the bridge

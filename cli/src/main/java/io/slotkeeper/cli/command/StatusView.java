@@ -34,6 +34,9 @@ public final class StatusView {
                         ? terminal.paint(Style.WARNING, "insecure: anyone who reaches the ports has admin access")
                                 + "\n"
                         : "")
+                + (status.has("standby")
+                        ? terminal.paint(status.path("standby").path("ready").asBoolean() ? Style.GOOD : Style.WARNING, SiteViews.summary(status.path("standby"))) + "\n"
+                        : "")
                 + Json.elements(status.path("pauses"))
                         .map(pause -> terminal.paint(Style.WARNING, pause(pause, hasGroups(status))) + "\n")
                         .collect(Collectors.joining());

@@ -33,6 +33,7 @@ import java.util.OptionalInt;
  * @param topology the port for Redis Cluster and Sentinel clients
  * @param notifications where history events are sent
  * @param clusterName the display name of the cluster
+ * @param standbySite the zone of the second site if this coordinator belongs to its group, and else empty
  */
 public record CoordinatorSettings(
         String id,
@@ -46,7 +47,8 @@ public record CoordinatorSettings(
         AccessOptions access,
         TopologyOptions topology,
         NotifyOptions notifications,
-        Optional<String> clusterName) {
+        Optional<String> clusterName,
+        String standbySite) {
     /** Copies the map. */
     public CoordinatorSettings {
         peers = Map.copyOf(peers);

@@ -93,7 +93,7 @@ public final class DefaultLauncher implements ProcessLauncher {
                 settings.dataDir(),
                 settings.ports().bridge(),
                 settings.ports().eventBus(),
-                "",
+                settings.standbySite(),
                 settings.replacement(),
                 settings.drills(),
                 settings.access(),

@@ -206,6 +206,14 @@ public final class RunCoordinatorCommand extends ServerCommand {
                             + " as 26h; 0 for never. Default: ${DEFAULT-VALUE}.")
     Duration backupMaxAge;
 
+    @Option(
+            names = "--standby-site",
+            paramLabel = "ZONE",
+            defaultValue = "",
+            description = "Makes this coordinator and its --peers the standby coordinators of that zone, until `slotkeeper site promote`."
+                    + " The seeds of all processes must name the coordinators of both sites.")
+    String standbySite;
+
     @Mixin
     DrillOptions drills;
 
@@ -374,7 +382,7 @@ public final class RunCoordinatorCommand extends ServerCommand {
                 access,
                 topology.options(access),
                 notifications.options(),
-                clusterName.value());
+                clusterName.value(), standbySite);
     }
 
     private Replacement replacement() {

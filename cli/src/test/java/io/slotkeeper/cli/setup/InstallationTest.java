@@ -431,6 +431,15 @@ class InstallationTest {
         assertThat(machine.path("/etc/slotkeeper/backups")).isEmptyDirectory();
     }
 
+    @Test
+    void theStandbySiteHasItsOwnRaftGroup() throws IOException {
+        install(GROUP.replace("[db1, db2, db3]\nhosts", "[db2]\nhosts") + "standby: {zone: a, coordinators: [db1]}", false, false);
+
+        assertThat(machine.read("/etc/slotkeeper/coordinator.yaml"))
+                .contains("standby-site: \"a\"", "peers: \"db1=192.0.2.1:6701\"", "seeds: \"192.0.2.1:5701,192.0.2.2:5701\"");
+        assertThat(machine.read("/etc/slotkeeper/servers/db1-6379.yaml")).contains("priority: \"0\"");
+    }
+
     private void runServer(String unit, String config) throws IOException {
         writeSecret("redis-password", "secret");
         machine.runServer(unit, config, "secret");

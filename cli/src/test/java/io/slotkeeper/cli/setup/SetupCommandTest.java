@@ -1,5 +1,6 @@
 package io.slotkeeper.cli.setup;
 
+import java.util.Map;
 import static io.slotkeeper.cli.setup.Inventories.CLUSTER;
 import static io.slotkeeper.cli.setup.Inventories.GROUP;
 import static io.slotkeeper.cli.setup.Inventories.HOSTS;
@@ -40,8 +41,11 @@ class SetupCommandTest {
         CommandRun run = setup(directory, WITH_FOURTH_HOST);
 
         Bundle bundle = Bundle.read(directory.resolve("production/bundles/db4.bundle"));
+        assertThat(bundle.secrets().entrySet())
+                .filteredOn(secret -> secret.getValue().contains("PRIVATE KEY"))
+                .extracting(Map.Entry::getKey)
+                .containsExactlyInAnyOrder("db4-6379.key", "db4-agent.key");
         assertThat(Files.readString(directory.resolve("production/bundles/db4.bundle")))
-                .containsOnlyOnce("BEGIN PRIVATE KEY")
                 .doesNotContain(Files.readString(directory.resolve("production/secrets/admin-token"))
                         .strip());
         assertThat(run.out() + run.err()).doesNotContain(bundle.secrets().values());

@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.api;
 
+import io.slotkeeper.coordinator.site.SiteOperations;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.coordinator.group.GroupOperations;
@@ -29,6 +30,7 @@ public record ApiServices(
         GroupView group,
         GroupOperations groupOperations,
         MemberStates memberStates,
+        SiteOperations sites,
         Optional<String> clusterName) {
     public ApiServices {
         Objects.requireNonNull(operations);
@@ -49,7 +51,7 @@ public record ApiServices(
             Access access,
             GroupView group,
             GroupOperations groupOperations,
-            MemberStates memberStates) {
-        this(operations, publisher, registry, access, group, groupOperations, memberStates, Optional.empty());
+            MemberStates memberStates, SiteOperations sites) {
+        this(operations, publisher, registry, access, group, groupOperations, memberStates, sites, Optional.empty());
     }
 }

@@ -24,11 +24,13 @@ final class ClusterEndpoints {
     private final SlotMapPublisher publisher;
     private final MembersJson members;
     private final MemberStates memberStates;
+    private final SiteEndpoints sites;
 
     ClusterEndpoints(ApiServices services) {
         this.operations = services.operations();
         this.publisher = services.publisher();
         this.members = new MembersJson(services);
+        this.sites = new SiteEndpoints(operations, services.sites());
         this.memberStates = services.memberStates();
     }
 
@@ -131,6 +133,7 @@ final class ClusterEndpoints {
             group.ifPresent(name -> json.put("group", name)
                     .withArray("shards")
                     .removeIf(shard -> !shard.path("id").asText().equals(name)));
+            sites.addTo(json, overview);
             return members.addTo(json, ctx);
         });
     }

@@ -36,6 +36,7 @@ final class HttpRoutes {
                         new SlotEndpoints(operations, services.publisher()).endpoints(),
                         new ClusterEndpoints(services).endpoints(),
                         new CoordinatorEndpoints(services).endpoints(),
+                        new SiteEndpoints(operations, services.sites()).endpoints(),
                         new PromotionEndpoints(operations).endpoints(),
                         new OperationEndpoints(operations).endpoints(),
                         new ManagementEndpoints(operations).endpoints(),

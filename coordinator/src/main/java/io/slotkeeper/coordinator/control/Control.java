@@ -1,5 +1,6 @@
 package io.slotkeeper.coordinator.control;
 
+import io.slotkeeper.coordinator.site.SiteLink;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
@@ -42,6 +43,8 @@ import java.util.stream.Collectors;
  */
 public final class Control implements CoordinatorOperations {
     private final String id;
+    private final String site;
+    private final ActiveOnly logEvents;
     private final Set<String> watched = ConcurrentHashMap.newKeySet();
     private final ControlOptions options;
     private final ControlMetrics metrics;
@@ -54,6 +57,7 @@ public final class Control implements CoordinatorOperations {
     private volatile ControlVerticle verticle;
     private volatile Supplier<Future<Void>> undeploy = Future::succeededFuture;
     private ConsensusLog log;
+    private SiteLink sites;
     private boolean busShared = true;
     private LeaderForwarder forwarder;
     private LiveProgressCalls liveProgress;
@@ -64,9 +68,12 @@ public final class Control implements CoordinatorOperations {
      * Creates the component without starting the control loop.
      *
      * @param id the ID of this coordinator
+     * @param site the zone of its group if that is in the second site, and else empty
      * @param drills the faults that this coordinator or its agents may inject on request
      */
-    public Control(String id, ControlOptions options, DrillPermission drills, MeterRegistry registry) {
+    public Control(String id, String site, ControlOptions options, DrillPermission drills, MeterRegistry registry) {
+        this.site = site;
+        this.logEvents = new ActiveOnly(!site.isEmpty(), this::onLogEvent);
         this.id = id;
         this.options = options;
         this.leaderDrill = new LeaderDrill(id, () -> coordinators().size(), drills);
@@ -81,7 +88,7 @@ public final class Control implements CoordinatorOperations {
 
     /** Returns the listener for the log. It buffers events that arrive before the start. */
     public ConsensusLog.Listener listener() {
-        return new LogEvents(inbox, this::onLogEvent);
+        return new LogEvents(inbox, logEvents);
     }
 
     /**
@@ -103,6 +110,7 @@ public final class Control implements CoordinatorOperations {
     /** Starts the control loop. */
     public Future<Void> start(ClusterBus bus, ConsensusLog consensus, SlotMapPublisher publisher) {
         log = consensus;
+        sites = new SiteLink(id, site, consensus, bus, logEvents::roleIn);
         busShared = bus.isEventBusShared();
         retry = new ElectionRetry(bus.vertx());
         forwarder = new LeaderForwarder(bus.transport(), new AppliedPosition(() -> state.nextSequence(), retry));
@@ -129,6 +137,11 @@ public final class Control implements CoordinatorOperations {
                     diagnoses.serve(id, this::overview);
                 })
                 .mapEmpty();
+    }
+
+    /** Returns the link to the other site. Call it only after the start. */
+    public SiteLink sites() {
+        return sites;
     }
 
     @Override
@@ -206,7 +219,7 @@ public final class Control implements CoordinatorOperations {
 
     @Override
     public Future<Optional<LiveProgress>> liveProgress() {
-        boolean ask = !log.isLeader() && state.operations().current().isPresent();
+        boolean ask = !isLeader() && state.operations().current().isPresent();
         return leader().filter(leader -> ask && !leader.equals(id))
                 .map(leader -> liveProgress.ask(leader).recover(failure -> localProgress()))
                 .orElseGet(this::localProgress);
@@ -238,7 +251,7 @@ public final class Control implements CoordinatorOperations {
 
     private Future<Result> submitToLeader(Request<?> request) {
         Optional<String> leader = leader();
-        if (log.isLeader() || leader.filter(id::equals).isPresent()) {
+        if ((log.isLeader() && sites.isActive()) || leader.filter(id::equals).isPresent()) {
             return submitLocally(request);
         }
         return leader.map(other -> forwarder.forward(other, request))
@@ -273,6 +286,6 @@ public final class Control implements CoordinatorOperations {
 
     @Override
     public Optional<String> leader() {
-        return log.leader();
+        return sites.isActive() ? log.leader() : sites.activeLeaderElsewhere();
     }
 }

@@ -178,12 +178,8 @@ public final class CoordinatorGroup implements Admission {
                 .allMatch(other -> other.equals(id) || await(ask(other)).isPresent());
     }
 
-    /** Returns the IDs of the coordinators that the membership service knows, including this coordinator. */
     private List<String> present() {
-        return bus.members().stream()
-                .filter(member -> member.role() == BusMember.Role.COORDINATOR)
-                .map(BusMember::name)
-                .toList();
+        return GroupView.present(bus, id);
     }
 
     private void loadState(Candidate candidate) {
@@ -221,7 +217,7 @@ public final class CoordinatorGroup implements Admission {
     /** Fails if another running coordinator has the same ID, because two processes with one ID would vote twice. */
     private void requireUniqueId() {
         long deadline = System.nanoTime() + DUPLICATE_ID_TIMEOUT_NANOS;
-        while (Collections.frequency(present(), id) > 1) {
+        while (bus.members().stream().filter(member -> member.role() == BusMember.Role.COORDINATOR && member.name().equals(id)).count() > 1) {
             // This coordinator does not answer requests yet, so any reply comes from the other process.
             boolean alive = await(ask(id)).isPresent();
             if (alive || System.nanoTime() - deadline > 0) {

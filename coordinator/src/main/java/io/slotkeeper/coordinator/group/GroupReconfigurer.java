@@ -72,9 +72,7 @@ public final class GroupReconfigurer implements GroupOperations {
     public Future<List<ListedCoordinator>> list() {
         return Blocking.call("list-coordinators", () -> {
             TreeMap<String, ListedCoordinator> all = new TreeMap<>();
-            bus.members().stream()
-                    .filter(member -> member.role() == BusMember.Role.COORDINATOR)
-                    .map(BusMember::name)
+            GroupView.present(bus, id).stream()
                     .filter(name -> !name.equals(id))
                     .toList()
                     .forEach(name -> CoordinatorGroup.await(CoordinatorGroup.ask(transport, name))

@@ -59,18 +59,18 @@ public final class GroupView {
             // The membership service can split for 30 s when its oldest member exits, while messages and the log keep
             // working.
             boolean present = peerAddresses.hasAnnouncedRecently(voter.id())
-                    || present(bus).contains(voter.id());
+                    || present(bus, self.id()).contains(voter.id());
             return new Member(voter.id(), present, http);
         };
         voters = log::voters;
         return peerAddresses;
     }
 
-    private static Set<String> present(ClusterBus bus) {
-        return bus.members().stream()
-                .filter(member -> member.role() == BusMember.Role.COORDINATOR)
-                .map(BusMember::name)
-                .collect(Collectors.toSet());
+    /** Returns the IDs of the coordinators that the membership service knows in the site of the given one, including that one. */
+    static List<String> present(ClusterBus bus, String self) {
+        List<BusMember> all = bus.members().stream().filter(member -> member.role() == BusMember.Role.COORDINATOR).toList();
+        Set<String> sites = all.stream().filter(member -> member.name().equals(self)).map(BusMember::zone).collect(Collectors.toSet());
+        return all.stream().filter(member -> sites.contains(member.zone())).map(BusMember::name).toList();
     }
 
     /** Returns the host of a voter as it is written in a URL. */

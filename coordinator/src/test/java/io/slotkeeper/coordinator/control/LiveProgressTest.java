@@ -36,7 +36,7 @@ class LiveProgressTest {
     private final MessageTransport transport = new ConnectionManager(vertx).transport();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final Control follower =
-            new Control("c1", ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
+            new Control("c1", "", ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
     private final SlotMapPublisher publisher =
             new SlotMapPublisher(vertx.eventBus(), () -> false, new CoordinatorMetrics(registry), follower::published);
     private final FollowingLog log = new FollowingLog();

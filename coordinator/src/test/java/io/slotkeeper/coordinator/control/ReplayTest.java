@@ -36,7 +36,7 @@ class ReplayTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final CoordinatorMetrics metrics = new CoordinatorMetrics(registry);
     private final Control control =
-            new Control("c1", ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
+            new Control("c1", "", ControlOptions.of(new ClusterSettings(1, 1)), DrillPermission.NONE, registry);
     private final SlotMapPublisher publisher =
             new SlotMapPublisher(vertx.eventBus(), control::isLeader, metrics, control::published);
     private final LeadingLog log = new LeadingLog();

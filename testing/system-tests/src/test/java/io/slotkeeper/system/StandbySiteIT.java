@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Loses the main site of two shards or groups, and follows the documented steps that start the standby site. */
+/** Loses the main site of two shards or groups, while the coordinator survives, and promotes the standby site. */
 @ExtendWith(PrintLogs.class)
 class StandbySiteIT implements PrintLogs.Source {
     private static final List<String> MAIN = List.of("a1", "a3");
@@ -51,26 +51,19 @@ class StandbySiteIT implements PrintLogs.Source {
         long since = cluster.historyEnd();
         killMainSite();
         assertNothingIsPromoted(since);
-        shards.forEach(this::forceFailover);
+        assertThat(cluster.cli("failover", shards.getFirst().id(), "--to=" + standbyOf(shards.getFirst())).err())
+                .contains("make sure that it has stopped", "--force");
+        assertSucceeded(cluster.cli("site", "promote", "standby", "--yes"));
         assertStandbyServes("first");
 
         cluster.heal();
-        for (ShardFixture shard : shards) {
-            assertSucceeded(Promote.byCommand(cluster, "switchover", shard.id(), "--to-zone=main"));
-        }
-        cluster.heal();
-
+        assertThat(cluster.rest().get("/v1/nodes/a1").path("priority").asInt()).isZero();
         write("second");
-        List<String> lostNodes = MAIN.stream().map(cluster::nodeId).toList();
-        cluster.coordinator().kill9();
-        killMainSite();
-        shards.forEach(shard -> promoteByHand(shard, standalone));
-        if (!standalone) {
-            STANDBY.forEach(
-                    agent -> lostNodes.forEach(node -> shards.get(0).command(agent, "CLUSTER", "FORGET", node)));
+        assertSucceeded(cluster.cli("site", "promote", "main"));
+        for (ShardFixture shard : shards) {
+            assertThat(shard.primary()).isIn(MAIN);
+            assertThat(shard.command(shard.primary(), "GET", shard.key("site"))).isEqualTo("second");
         }
-        adoptWithNewCoordinator(standalone);
-        assertStandbyServes("second");
     }
 
     private void write(String value) {
@@ -98,32 +91,6 @@ class StandbySiteIT implements PrintLogs.Source {
         Await.throughout(
                 Duration.ofSeconds(1),
                 () -> assertThat(shards).noneMatch(shard -> shard.acceptsWrites(standbyOf(shard))));
-    }
-
-    private void forceFailover(ShardFixture shard) {
-        CommandResult refused = cluster.cli("failover", shard.id(), "--to=" + standbyOf(shard));
-        assertThat(refused.err()).contains("make sure that it has stopped", "--force");
-        assertSucceeded(Promote.byCommand(cluster, "failover", shard.id(), "--to=" + standbyOf(shard), "--force"));
-    }
-
-    private static void promoteByHand(ShardFixture shard, boolean standalone) {
-        if (standalone) {
-            shard.command(standbyOf(shard), "REPLICAOF", "NO", "ONE");
-        } else {
-            shard.command(standbyOf(shard), "CLUSTER", "FAILOVER", "TAKEOVER");
-        }
-    }
-
-    private void adoptWithNewCoordinator(boolean standalone) {
-        RedisDirectory.deleteTree(cluster.coordinators().dataDir("c1"));
-        cluster.coordinators().restartWith("c1", "--adopt");
-        cluster.awaitCoordinator();
-        if (standalone) {
-            shards.forEach(group ->
-                    Await.asserted(SOON, () -> assertSucceeded(cluster.cli("adopt", "--group=" + group.id()))));
-        } else {
-            Await.asserted(SOON, () -> assertSucceeded(cluster.cli("adopt")));
-        }
     }
 
     private void assertStandbyServes(String value) {

@@ -86,7 +86,7 @@ record InstalledChecks(Machine machine, Bundle bundle) {
 
     /** The status includes the results of the agents' failover checks, which also decide an adoption. */
     private Finding status() {
-        List<URI> urls = bundle.inventory().coordinatorUrls();
+        List<URI> urls = bundle.inventory().urlsOf(bundle.inventory().coordinatorsBeside(bundle.host()));
         JsonNode status;
         try {
             ClientAccess access =
@@ -115,7 +115,7 @@ record InstalledChecks(Machine machine, Bundle bundle) {
                         node.name() + " has not joined group " + node.group().get() + ". See `slotkeeper nodes`.");
             }
         }
-        return bundle.inventory().coordinators().stream()
+        return bundle.inventory().coordinatorsBeside(bundle.host()).stream()
                 .filter(host -> Json.elements(status.path("coordinators"))
                         .noneMatch(each -> Json.text(each.path("id")).equals(host.name())
                                 && each.path("present").asBoolean()))

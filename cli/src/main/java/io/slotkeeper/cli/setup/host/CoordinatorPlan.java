@@ -76,13 +76,13 @@ final class CoordinatorPlan {
     /** Returns the Raft addresses of the inventory's coordinators. */
     static Map<String, String> peers(Bundle bundle) {
         Map<String, String> peers = new TreeMap<>();
-        bundle.inventory().coordinators().forEach(host -> peers.put(host.name(), host.endpoint(bundle.namespace().port(Port.RAFT))));
+        bundle.inventory().coordinatorsBeside(bundle.host()).forEach(host -> peers.put(host.name(), host.endpoint(bundle.namespace().port(Port.RAFT))));
         return peers;
     }
 
     private void readMembers() {
         try {
-            request(bundle.inventory().coordinatorUrls(), "GET", MEMBERS, "")
+            request(siteUrls(), "GET", MEMBERS, "")
                     .path("coordinators")
                     .forEach(member -> members.put(
                             member.path("id").asText(), member.path("address").asText()));
@@ -161,13 +161,17 @@ final class CoordinatorPlan {
         });
     }
 
+    private List<URI> siteUrls() {
+        return bundle.inventory().urlsOf(bundle.inventory().coordinatorsBeside(bundle.host()));
+    }
+
     private URI ownUrl() {
         return URI.create("https://" + bundle.host().endpoint(namespace.port(Port.API)));
     }
 
     /** Returns the URLs with this host's last, because it may not be serving. */
     private List<URI> otherUrls() {
-        return bundle.inventory().coordinatorUrls().stream()
+        return siteUrls().stream()
                 .sorted(Comparator.comparing(ownUrl()::equals))
                 .toList();
     }

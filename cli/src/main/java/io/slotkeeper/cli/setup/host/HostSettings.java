@@ -87,7 +87,10 @@ public final class HostSettings {
         Inventory.Topology topology = inventory.topology();
         Map<String, String> settings = common();
         settings.put("id", bundle.host().name());
-        settings.put("peers", coordinators(host -> host.name() + "=" + host.endpoint(namespace.port(Port.RAFT))));
+        if (inventory.isStandby(bundle.host())) {
+settings.put("standby-site", bundle.host().zone());
+}
+settings.put("peers", joined(inventory.coordinatorsBeside(bundle.host()), host -> host.name() + "=" + host.endpoint(namespace.port(Port.RAFT))));
         settings.put("data-dir", namespace.dataDirectory());
         if (!namespace.isDefault()) {
             settings.put("http-port", Integer.toString(namespace.port(Port.API)));
@@ -349,13 +352,13 @@ public final class HostSettings {
     private Map<String, String> common() {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("host", bundle.host().address());
-        settings.put("seeds", coordinators(host -> host.endpoint(namespace.port(Port.MEMBERSHIP))));
+        settings.put("seeds", joined(inventory.coordinators(), host -> host.endpoint(namespace.port(Port.MEMBERSHIP))));
         settings.put("cluster-ca-file", namespace.caFile());
         return settings;
     }
 
-    private String coordinators(Function<Host, String> format) {
-        return inventory.coordinators().stream().map(format).sorted().collect(Collectors.joining(","));
+    private static String joined(List<Host> hosts, Function<Host, String> format) {
+        return hosts.stream().map(format).sorted().collect(Collectors.joining(","));
     }
 
     /** Returns a file that both systemd and a shell can read. */

@@ -58,7 +58,7 @@ final class ServerDirectives {
             directives.addLogin(server.bundle().passwordsOf(node).get(0));
         }
         if (!hasLogin || node.access().tlsPort().isEmpty() || !server.isRunning()) {
-            ServerTls.missing(node, config, probe.bundle().namespace()).forEach(directives::require);
+            ServerTls.missing(node, config, server.bundle().namespace()).forEach(directives::require);
         }
         return directives.missing;
     }

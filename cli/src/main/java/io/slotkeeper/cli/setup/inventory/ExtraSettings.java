@@ -17,7 +17,7 @@ import picocli.CommandLine.ParameterException;
 final class ExtraSettings {
     /** The settings that follow from the inventory, or that would contradict those. */
     private static final Pattern RESERVED = Pattern.compile(
-            "id|name|host|seeds|peers|shards|replicas|group|zone(-file)?|data-dir|replace|insecure"
+            "id|name|host|seeds|peers|shards|replicas|group|zone(-file)?|data-dir|replace|standby-site|insecure"
                     + "|redis(-.*)?|rename-command|cluster-.*|api-.*|topology-passwords|(http|raft|topology|peer-lease|migration)-port");
 
     private static final Pattern RESERVED_IN_BACKUPS = Pattern.compile("to|group|keep.*|coordinator|api-.*|redis-(user|password-file|tls)");

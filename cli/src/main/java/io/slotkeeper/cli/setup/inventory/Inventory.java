@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  * @param text the file's content, which each bundle carries
  * @param name the name that the status shows, and that {@code --installation} selects
  * @param server {@code redis} or {@code valkey}, which is also the user of a new server
+ * @param coordinators those of both sites
+ * @param standbyZone the zone of the second site
  * @param drain whether the hosts switch over before a server stops, for which they hold an admin token
  * @param tokens the API tokens, including the built-in ones
  * @param sentinels the Sentinels that groups come from, by group
@@ -28,6 +30,7 @@ public record Inventory(
         String server,
         List<Host> hosts,
         List<Host> coordinators,
+        Optional<String> standbyZone,
         List<Node> nodes,
         boolean drain,
         List<Token> tokens,
@@ -79,12 +82,26 @@ public record Inventory(
         return coordinators.contains(host);
     }
 
+    /** Returns whether a host is in the second site. */
+    public boolean isStandby(Host host) {
+        return standbyZone.filter(host.zone()::equals).isPresent();
+    }
+
+    /** Returns the coordinators of a host's site, which form one Raft group. */
+    public List<Host> coordinatorsBeside(Host host) {
+        return coordinators.stream().filter(other -> isStandby(other) == isStandby(host)).toList();
+    }
+
     public List<Node> nodesOn(Host host) {
         return nodes.stream().filter(node -> node.host().equals(host)).toList();
     }
 
     public List<URI> coordinatorUrls() {
-        return coordinators.stream()
+        return urlsOf(coordinators);
+    }
+
+    public List<URI> urlsOf(List<Host> some) {
+        return some.stream()
                 .map(host -> URI.create("https://" + host.endpoint(namespace.port(Port.API))))
                 .toList();
     }

@@ -41,6 +41,8 @@ public final class InventoryReader {
     private final Map<String, Sentinels> sentinels = new LinkedHashMap<>();
     private final Map<String, String> settings = new LinkedHashMap<>();
 
+    private Optional<String> standbyZone = Optional.empty();
+
     private InventoryReader() {}
 
     /**
@@ -60,6 +62,7 @@ public final class InventoryReader {
                 "server",
                 "hosts",
                 "coordinators",
+                "standby",
                 "groups",
                 "cluster",
                 "drain",
@@ -70,12 +73,14 @@ public final class InventoryReader {
                 "agent-settings");
         Optional<String> name = root.get("name").optionalText(NAME, NAME_RULE);
         name.ifPresent(given -> settings.put("cluster-name", given));
+        Field standby = root.get("standby");
+        standbyZone = standby.isSet() ? Optional.of(standby.withKeys("zone", "coordinators").get("zone").text(NAME, NAME_RULE)) : Optional.empty();
         root.get("hosts")
                 .entries("a line per host, such as db1: {address: 10.0.0.1, zone: a}")
                 .forEach(this::addHost);
-        List<Host> coordinators = hostsIn(root.get("coordinators"));
-        if (!List.of(1, 3, 5).contains(coordinators.size())) {
-            throw root.get("coordinators").error("lists " + coordinators.size() + " hosts. A quorum needs 1, 3 or 5.");
+        List<Host> coordinators = new ArrayList<>(coordinatorGroup(root.get("coordinators"), false));
+        if (standby.isSet()) {
+            coordinators.addAll(coordinatorGroup(standby.get("coordinators"), true));
         }
         if (root.get("groups").isSet() == root.get("cluster").isSet()) {
             throw root.error("must have either \"groups\" or \"cluster\". One set of coordinators cannot manage both.");
@@ -98,7 +103,8 @@ public final class InventoryReader {
                         .optionalText(Pattern.compile("redis|valkey"), "redis or valkey")
                         .orElse("redis"),
                 List.copyOf(hosts.values()),
-                coordinators,
+                List.copyOf(coordinators),
+                standbyZone,
                 List.copyOf(nodes),
                 drain,
                 tokens(root.get("tokens"), drain),
@@ -109,6 +115,19 @@ public final class InventoryReader {
                 ExtraSettings.ofAgent(root.get("agent-settings")));
         hosts.values().forEach(host -> checkPorts(root.get("hosts").get(host.name()), inventory, host));
         return inventory;
+    }
+
+    private List<Host> coordinatorGroup(Field list, boolean standby) {
+        List<Host> group = hostsIn(list);
+        if (!List.of(1, 3, 5).contains(group.size())) {
+            throw list.error("lists " + group.size() + " hosts. A quorum needs 1, 3 or 5.");
+        }
+        for (Host host : group) {
+            if (standbyZone.filter(host.zone()::equals).isPresent() != standby) {
+                throw list.error("names " + host.name() + ", which is " + (standby ? "not " : "") + "in the standby zone.");
+            }
+        }
+        return group;
     }
 
     private static Namespace namespace(Field offset, Optional<String> name) {
@@ -157,13 +176,16 @@ public final class InventoryReader {
                 throw field.error("has the same address or name as " + other.name() + ". List each host once.");
             }
         }
+        String zone = field.get("zone").optionalText(NAME, NAME_RULE).orElse("");
+        if (standbyZone.equals(Optional.of(zone)) && field.get("priority").optionalNumber(0, 999_999_999).orElse(0) != 0) {
+ throw field.get("priority").error("must be 0 in the standby zone.");
+}
         hosts.put(
                 name,
                 new Host(
                         name,
                         address,
-                        field.get("zone").optionalText(NAME, NAME_RULE).orElse(""),
-                        field.get("priority").optionalNumber(0, 999_999_999)));
+                        zone, standbyZone.equals(Optional.of(zone)) ? OptionalInt.of(0) : field.get("priority").optionalNumber(0, 999_999_999)));
     }
 
     static boolean isLocal(String address) {

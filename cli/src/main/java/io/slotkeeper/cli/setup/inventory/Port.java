@@ -38,7 +38,7 @@ public record Port(Host host, int number, String purpose, String unit, Predicate
             ports.add(new Port(host, own.port(API), "REST API", unit, other -> true));
             ports.add(new Port(host, own.port(MEMBERSHIP), "coordinator membership", unit, other -> true));
             ports.add(new Port(host, own.port(MEMBERSHIP) + BUS_OFFSET, "heartbeats", unit, other -> true));
-            ports.add(new Port(host, own.port(RAFT), "Raft", unit, inventory::hasCoordinator));
+            ports.add(new Port(host, own.port(RAFT), "Raft", unit, inventory.coordinatorsBeside(host)::contains));
             IntStream.concat(inventory.topology().port().stream(), inventory.topology().tlsPort().stream())
                     .forEach(port -> ports.add(new Port(host, port, "topology port", unit, other -> false)));
         }

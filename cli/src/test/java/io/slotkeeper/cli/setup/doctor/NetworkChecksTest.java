@@ -26,7 +26,7 @@ class NetworkChecksTest {
  Optional.empty(), Namespace.DEFAULT,
             "redis",
             List.of(caller, callee),
-            List.of(),
+            List.of(), Optional.empty(),
             List.of(),
             false,
             List.of(),

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.codec;
 
+import java.nio.ByteBuffer;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.slot.SlotSet;
 import java.lang.reflect.Constructor;
@@ -46,6 +47,7 @@ public final class FieldCodec {
             plain(boolean.class, BinaryOutput::putBoolean, BinaryInput::getBoolean),
             plain(Double.class, (out, value) -> out.putText(value.toString()), in -> Double.valueOf(in.getText())),
             plain(String.class, BinaryOutput::putText, BinaryInput::getText),
+            plain(ByteBuffer.class, FieldCodec::putBuffer, in -> ByteBuffer.wrap(in.getBytes())),
             plain(SlotSet.class, BinaryOutput::putSlots, BinaryInput::getSlots));
 
     private static final ClassValue<ComponentsCodec> RECORDS = new ClassValue<>() {
@@ -231,5 +233,11 @@ public final class FieldCodec {
             }
             return byName.get(name);
         });
+    }
+
+    private static void putBuffer(BinaryOutput out, ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.duplicate().get(bytes);
+        out.putBytes(bytes);
     }
 }

@@ -1,5 +1,6 @@
 package io.slotkeeper.core.control;
 
+import io.slotkeeper.core.repair.SupersededSite;
 import io.slotkeeper.core.adopt.Adoption;
 import io.slotkeeper.core.adopt.SettingChanges;
 import io.slotkeeper.core.declare.Declarations;
@@ -85,6 +86,7 @@ final class Leadership {
     private final Reconciler reconciler;
     private final ObservedRepairs observedRepairs;
     private final LostShards lostShards;
+    private final SupersededSite supersededSite;
     private final SlotRepairs slotRepairs;
     private final Migrations migrations;
     private final OperationRequests operations;
@@ -129,6 +131,7 @@ final class Leadership {
         reconciler = new Reconciler(context, leases, dispatcher);
         observedRepairs = new ObservedRepairs(context);
         lostShards = new LostShards(context, leases, dispatcher);
+        supersededSite = new SupersededSite(context);
         slotRepairs = new SlotRepairs(context, leases, dispatcher);
         migrations = new Migrations(context, leases);
         operations = new OperationRequests(context, new PlanEstimator(migrations));
@@ -285,6 +288,7 @@ final class Leadership {
 
     private void reconcile(Shard shard) {
         context.watchLinks(shard);
+        supersededSite.reconcile(shard);
         promotions.reconcile(shard);
         failovers.reconcile(shard);
         replicaDuties.reconcile(shard);

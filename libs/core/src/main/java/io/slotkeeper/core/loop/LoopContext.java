@@ -89,17 +89,6 @@ public final class LoopContext extends ClusterModel {
         return moves.isPresent() && moves.get().isInCutover(shard);
     }
 
-    /**
-     * Returns the shard of the node that a report describes. Falls back to the agent's registered node if the node has not
-     * answered this agent process yet.
-     */
-    public Optional<Shard> shardOf(AgentReport report) {
-        return report.nodeState()
-                .map(ReportedNodeState::id)
-                .or(() -> state().nodeOfAgent(report.identity().name()).map(Node::id))
-                .flatMap(state().map()::shardOf);
-    }
-
     public Introductions introductions() {
         return introductions;
     }

@@ -202,6 +202,22 @@ public abstract class ClusterModel {
                 && (isSuperseded() || shard.nodes().anyMatch(node -> heartbeats.fencingTokenOf(node) > knownToken()));
     }
 
+    /**
+     * Returns the shard of the node that a report describes. Falls back to the agent's registered node if the node has not
+     * answered this agent process yet.
+     */
+    public Optional<Shard> shardOf(AgentReport report) {
+        return report.nodeState()
+                .map(ReportedNodeState::id)
+                .or(() -> state().nodeOfAgent(report.identity().name()).map(Node::id))
+                .flatMap(state().map()::shardOf);
+    }
+
+    /** Returns whether a node's agent has accepted a later coordinator generation. */
+    public boolean obeysLaterGeneration(Node node) {
+        return FencingToken.generation(heartbeats.fencingTokenOf(node)) > state.generation();
+    }
+
     /** A follower may not know the newest term yet, so it compares only the coordinator generation. */
     private long knownToken() {
         return leader ? fencingToken() : FencingToken.of(state.generation() + 1, 0) - 1;

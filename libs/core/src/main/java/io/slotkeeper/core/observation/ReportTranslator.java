@@ -1,5 +1,6 @@
 package io.slotkeeper.core.observation;
 
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * <ul>
  *   <li>A standalone replica names its primary by address. That becomes the ID of the node at the address.
  *   <li>A set of coordinators manages either one cluster or groups. A server in the other mode becomes unusable.
+ *   <li>While a shard's primary is in the second site, the nodes there can be promoted, and those of the first site are the standbys.
  * </ul>
  */
 public final class ReportTranslator {
@@ -54,11 +56,21 @@ public final class ReportTranslator {
                         .isPresent());
     }
 
-    /** Translates the report of a heartbeat. */
+    /** Translates the report and the priority of a heartbeat. */
     public Heartbeat translate(Heartbeat heartbeat) {
-        return isUnaffected(heartbeat.report())
-                ? heartbeat
-                : heartbeat.withReport(translate(heartbeat.report(), heartbeat.group()));
+        return withPriorityOfSite(isUnaffected(heartbeat.report()) ? heartbeat : heartbeat.withReport(translate(heartbeat.report(), heartbeat.group())));
+    }
+
+    private Heartbeat withPriorityOfSite(Heartbeat heartbeat) {
+        String site = model.state().sites().zone();
+        if (site.isEmpty() || model.shardOf(heartbeat.report()).filter(shard -> shard.primary().zone().equals(site)).isEmpty()) {
+            return heartbeat;
+        }
+        boolean inSite = heartbeat.report().identity().zone().equals(site);
+        return heartbeat.condition()
+                .filter(condition -> condition.priority().isPresent() && inSite == (condition.priority().getAsInt() == 0))
+                .map(condition -> heartbeat.withCondition(condition.withPriority(inSite ? NodeCondition.DEFAULT_PRIORITY : 0)))
+                .orElse(heartbeat);
     }
 
     /** Translates the report in the reply to a command. */

@@ -62,6 +62,11 @@ public record Heartbeat(
         return new Heartbeat(level, other, leaseStatus, data, condition, externalAddress, load, capabilities, group);
     }
 
+    /** Returns a copy with another condition. */
+    public Heartbeat withCondition(NodeCondition other) {
+        return new Heartbeat(level, report, leaseStatus, data, Optional.of(other), externalAddress, load, capabilities, group);
+    }
+
     /** Returns a copy with another group section. */
     public Heartbeat withGroup(Optional<GroupReport> other) {
         return new Heartbeat(level, report, leaseStatus, data, condition, externalAddress, load, capabilities, other);

@@ -365,6 +365,13 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return Optional.ofNullable(facts.get(AGENT_HOST));
     }
 
+    /** Returns a copy with another promotion priority. */
+    public NodeCondition withPriority(int priority) {
+        SortedMap<String, String> updated = new TreeMap<>(facts);
+        updated.put(PRIORITY, Integer.toString(priority));
+        return new NodeCondition(agent, instance, updated);
+    }
+
     /** Returns a copy that names the Hazelcast member of an agent that shares its process with others. */
     public NodeCondition withMember(String name) {
         SortedMap<String, String> updated = new TreeMap<>(facts);

@@ -151,7 +151,7 @@ public record ClusterState(
         Maintenance next = maintenance
                 .withManagement(maintenance.management().withMode(mode))
                 .withOperations(operations().ended())
-                .withReplicaRoles(maintenance.replicaRoles().withDataBounds(new TreeMap<>()));
+                .withReplicaRoles(maintenance.replicaRoles().withDataBounds(new TreeMap<>()).withSites(sites().withRole(Sites.Role.ACTIVE)));
         for (Shard shard : settled) {
             next = next.withUnclaimedSlots(shard.id(), SlotSet.empty());
         }
@@ -192,6 +192,14 @@ public record ClusterState(
                 maintenance,
                 level,
                 dataSets);
+    }
+
+    public Sites sites() {
+        return maintenance.replicaRoles().sites();
+    }
+
+    ClusterState withSites(Sites next) {
+        return withMaintenance(maintenance.withReplicaRoles(maintenance.replicaRoles().withSites(next)));
     }
 
     ClusterState withGeneration(long generation) {

@@ -19,8 +19,8 @@ import java.util.TreeMap;
  * @param dataBounds the bounds of each shard that has a data set
  */
 public record ReplicaRoles(
-        SortedMap<String, Checkpoint> checkpoints, List<NodeId> standbys, SortedMap<String, DataBounds> dataBounds) {
-    static final ReplicaRoles NONE = new ReplicaRoles(new TreeMap<>(), List.of(), new TreeMap<>());
+        SortedMap<String, Checkpoint> checkpoints, List<NodeId> standbys, SortedMap<String, DataBounds> dataBounds, Sites sites) {
+    static final ReplicaRoles NONE = new ReplicaRoles(new TreeMap<>(), List.of(), new TreeMap<>(), Sites.NONE);
 
     public ReplicaRoles {
         checkpoints = Collections.unmodifiableSortedMap(new TreeMap<>(checkpoints));
@@ -53,11 +53,11 @@ public record ReplicaRoles(
     }
 
     ReplicaRoles withCheckpoint(String shard, Checkpoint checkpoint) {
-        return new ReplicaRoles(SortedMaps.with(checkpoints, shard, checkpoint), standbys, dataBounds);
+        return new ReplicaRoles(SortedMaps.with(checkpoints, shard, checkpoint), standbys, dataBounds, sites);
     }
 
     ReplicaRoles withoutCheckpoint(String shard) {
-        return new ReplicaRoles(SortedMaps.without(checkpoints, shard), standbys, dataBounds);
+        return new ReplicaRoles(SortedMaps.without(checkpoints, shard), standbys, dataBounds, sites);
     }
 
     ReplicaRoles withStandby(NodeId node, boolean standby) {
@@ -66,10 +66,14 @@ public record ReplicaRoles(
         if (standby) {
             next.add(node);
         }
-        return new ReplicaRoles(checkpoints, next, dataBounds);
+        return new ReplicaRoles(checkpoints, next, dataBounds, sites);
     }
 
     ReplicaRoles withDataBounds(SortedMap<String, DataBounds> next) {
-        return new ReplicaRoles(checkpoints, standbys, next);
+        return new ReplicaRoles(checkpoints, standbys, next, sites);
+    }
+
+    ReplicaRoles withSites(Sites next) {
+        return new ReplicaRoles(checkpoints, standbys, dataBounds, next);
     }
 }

@@ -61,7 +61,7 @@ public sealed interface SlotMapRecord
                 ExternalAddressChanged,
                 DeclarationChanged,
                 DownNodesChanged,
-                SentinelTargetChanged {
+                SentinelTargetChanged, SiteDeclared, SiteRetired, SiteActivated, StateCopied {
     default RecordType type() {
         return RecordType.of(this);
     }

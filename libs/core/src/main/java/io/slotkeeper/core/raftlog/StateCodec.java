@@ -66,6 +66,7 @@ public final class StateCodec {
 
     /** Format 11, followed by the {@link AllDataBounds}. Written only if a shard has any. */
     private static final int WITH_DATA_BOUNDS = 12;
+    private static final int WITH_SITES = 13;
 
     private StateCodec() {}
 
@@ -115,11 +116,17 @@ public final class StateCodec {
         if (format >= WITH_DATA_BOUNDS) {
             FieldCodec.write(out, new AllDataBounds(state.dataBounds()));
         }
+        if (format >= WITH_SITES) {
+ FieldCodec.write(out, state.sites());
+}
         return out.toByteArray();
     }
 
     /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
+        if (!state.sites().equals(Sites.NONE)) {
+return WITH_SITES;
+}
         if (!state.dataBounds().isEmpty()) {
             return WITH_DATA_BOUNDS;
         }
@@ -161,7 +168,7 @@ public final class StateCodec {
     public static ClusterState decode(byte[] bytes) {
         BinaryInput in = new BinaryInput(bytes);
         int format = in.getByte();
-        if (format < FORMAT || format > WITH_DATA_BOUNDS) {
+        if (format < FORMAT || format > WITH_SITES) {
             throw new LaterReleaseException("snapshot format " + format);
         }
         return in.getWhole(i -> {
@@ -193,10 +200,10 @@ public final class StateCodec {
             if (format >= WITH_OWN_SETTINGS) {
                 state = FieldCodec.read(i, AllOwnSettings.class).addTo(state);
             }
-            return format >= WITH_DATA_BOUNDS
-                    ? state.withDataBounds(
-                            FieldCodec.read(i, AllDataBounds.class).byShard())
-                    : state;
+if (format >= WITH_DATA_BOUNDS) {
+state = state.withDataBounds(FieldCodec.read(i, AllDataBounds.class).byShard());
+}
+return format >= WITH_SITES ? state.withSites(FieldCodec.read(i, Sites.class)) : state;
         });
     }
 
@@ -275,7 +282,7 @@ public final class StateCodec {
             checkpoints.forEach((shard, stored) -> read.put(shard, stored.with(Safeguards.NONE)));
             return state.withInSyncSets(inSyncSets)
                     .withMaintenance(
-                            state.maintenance().withReplicaRoles(new ReplicaRoles(read, standbys, new TreeMap<>())));
+                            state.maintenance().withReplicaRoles(new ReplicaRoles(read, standbys, new TreeMap<>(), Sites.NONE)));
         }
     }
 
@@ -295,7 +302,7 @@ public final class StateCodec {
             SortedMap<String, Checkpoint> completed = new TreeMap<>(roles.checkpoints());
             completed.replaceAll((shard, checkpoint) -> checkpoint.with(byShard.getOrDefault(shard, Safeguards.NONE)));
             return state.withMaintenance(state.maintenance()
-                    .withReplicaRoles(new ReplicaRoles(completed, roles.standbys(), roles.dataBounds())));
+                    .withReplicaRoles(new ReplicaRoles(completed, roles.standbys(), roles.dataBounds(), roles.sites())));
         }
     }
 

@@ -162,6 +162,11 @@ class GoldenFilesTest {
                         v -> StateCodec.encode((ClusterState) v),
                         StateCodec::decode),
                 new Golden(
+                        "state-sites",
+                        Samples.after(Samples.formed(), new FeatureLevelRaised(4), new SiteDeclared("remote", true)),
+                        v -> StateCodec.encode((ClusterState) v),
+                        StateCodec::decode),
+                new Golden(
                         "state-backups",
                         Samples.after(Samples.formed(), new FeatureLevelRaised(3), GoldenSamples.backupReported()),
                         v -> StateCodec.encode((ClusterState) v),

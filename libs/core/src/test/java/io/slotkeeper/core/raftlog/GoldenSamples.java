@@ -1,5 +1,6 @@
 package io.slotkeeper.core.raftlog;
 
+import java.nio.ByteBuffer;
 import static io.slotkeeper.core.fixture.Samples.AT;
 import static io.slotkeeper.core.fixture.Samples.id;
 import static io.slotkeeper.core.fixture.Samples.node;
@@ -122,6 +123,10 @@ final class GoldenSamples {
                 dataSetChanged(),
                 dataBoundsChanged(),
                 new PeersDropped("s1", 1, List.of(id(2))),
+                new SiteDeclared("remote", true),
+                new SiteRetired(AT),
+                new SiteActivated(1_760_000_000L, AT),
+                new StateCopied(ByteBuffer.wrap(new byte[] {1, 2, 3}), true),
                 backupReported(),
                 settingsReplaced(),
                 new NodeRetired(id(9)),

@@ -1,5 +1,6 @@
 package io.slotkeeper.testkit.net;
 
+import java.util.List;
 import java.time.Duration;
 
 /**
@@ -8,8 +9,14 @@ import java.time.Duration;
  *
  * @param delay 0 to 1 s
  * @param lossPercent 0 to 50
+ * @param remoteSite if not empty, only the packets between these hosts and the other hosts are affected, and none of this JVM
  */
-public record Impairment(Duration delay, double lossPercent) {
+public record Impairment(Duration delay, double lossPercent, List<String> remoteSite) {
+/** Creates an impairment of all packets. */
+public Impairment(Duration delay, double lossPercent) {
+this(delay, lossPercent, List.of());
+}
+
     /** Checks the ranges. */
     public Impairment {
         if (delay.isNegative() || delay.compareTo(Duration.ofSeconds(1)) > 0) {

@@ -30,6 +30,7 @@ final class Relay implements AutoCloseable {
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), RelayMain.class.getName()));
         command.add(Long.toString(impairment.delay().toNanos()));
         command.add(Double.toString(impairment.lossPercent()));
+        command.add(String.join(",", impairment.remoteSite()));
         command.addAll(hosts);
         try {
             Process process =

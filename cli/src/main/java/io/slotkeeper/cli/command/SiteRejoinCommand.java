@@ -1,0 +1,76 @@
+package io.slotkeeper.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slotkeeper.admin.CoordinatorClient;
+import io.slotkeeper.admin.Json;
+import io.slotkeeper.admin.ProblemException;
+import io.slotkeeper.cli.command.SiteViews.View;
+import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.Terminal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import io.slotkeeper.commandline.DurationConverter;
+
+/** {@code slotkeeper site rejoin}. */
+@Command(
+        name = "site rejoin",
+        description = "Makes a site that has returned the standby of the promoted one, and waits until it could take over again.")
+public final class SiteRejoinCommand extends ClientCommand {
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            defaultValue = "10m",
+            converter = DurationConverter.class,
+            description = "How long to wait for the site's nodes to be in sync. Default: ${DEFAULT-VALUE}.")
+    Duration timeout;
+
+    @Override
+    void run(CoordinatorClient client, Terminal terminal) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        String reported = "";
+        while (true) {
+            SiteViews views = SiteViews.read(client, Optional.empty());
+            View active = views.active().orElseThrow(SiteViews::noLeader);
+            if (active.secondSite().isEmpty()) {
+                throw new CommandFailure(ExitCode.FAILED, "There is no second site, so none can rejoin.");
+            }
+            JsonNode standby = active.json().path("standby");
+            String state = follow(views, active).orElseGet(() -> SiteViews.summary(standby));
+            if (standby.path("ready").asBoolean()) {
+                output.print(terminal, () -> Json.write(active.json()), (out, _) -> out.line(
+                        "The site is the standby now. `slotkeeper lost-writes list` shows the writes that only it had."));
+                return;
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw new CommandFailure(ExitCode.FAILED, "Timed out; " + state + ". `slotkeeper status` shows what the nodes wait for.");
+            }
+            if (!state.equals(reported)) {
+                terminal.message("Waiting; " + state + ".");
+                reported = state;
+            }
+            sleepBeforePoll("Interrupted. The site continues to rejoin.");
+        }
+    }
+
+    /** Returns why the other coordinators cannot follow the active ones yet. */
+    private static Optional<String> follow(SiteViews views, View active) {
+        try {
+            views.leaders().stream()
+                    .filter(view -> !view.text("site").equals(active.text("site")) && !view.text("role").equals("standby"))
+                    .forEach(view -> view.perform("follow"));
+            return Optional.empty();
+        } catch (ProblemException e) {
+            if (!e.code().equals("SITE_NOT_READY")) {
+                throw e;
+            }
+            return Optional.of(e.detail());
+        }
+    }
+}
