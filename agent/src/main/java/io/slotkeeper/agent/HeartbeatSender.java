@@ -1,6 +1,5 @@
 package io.slotkeeper.agent;
 
-import io.slotkeeper.bus.line.Pace;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -8,6 +7,7 @@ import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.StartFailureWatch;
 import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.line.Pace;
 import io.slotkeeper.bus.line.PeriodicTimer;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.detect.HeartbeatPacer;
@@ -100,7 +100,9 @@ final class HeartbeatSender {
     void start() {
         ticker = Optional.of(PeriodicTimer.start(
                 vertx,
-                () -> Math.max(shortestIntervalMillis(), schedule.intervalMillis(guard.decisions().timing(), System.nanoTime())),
+                () -> Math.max(
+                        shortestIntervalMillis(),
+                        schedule.intervalMillis(guard.decisions().timing(), System.nanoTime())),
                 this::probeAndSend));
         if (options.outside().canChange()) {
             outsideReload = Optional.of(PeriodicTimer.startAligned(

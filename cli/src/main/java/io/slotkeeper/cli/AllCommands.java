@@ -1,8 +1,5 @@
 package io.slotkeeper.cli;
 
-import io.slotkeeper.cli.command.SiteRejoinCommand;
-import io.slotkeeper.cli.command.SitePromoteCommand;
-import io.slotkeeper.cli.command.SiteStatusCommand;
 import io.slotkeeper.cli.Cli.Entry;
 import io.slotkeeper.cli.command.AddReplicaCommand;
 import io.slotkeeper.cli.command.AddShardCommand;
@@ -48,6 +45,9 @@ import io.slotkeeper.cli.command.RollCommand;
 import io.slotkeeper.cli.command.SettingsListCommand;
 import io.slotkeeper.cli.command.SettingsResetCommand;
 import io.slotkeeper.cli.command.SettingsSetCommand;
+import io.slotkeeper.cli.command.SitePromoteCommand;
+import io.slotkeeper.cli.command.SiteRejoinCommand;
+import io.slotkeeper.cli.command.SiteStatusCommand;
 import io.slotkeeper.cli.command.SlotsCommand;
 import io.slotkeeper.cli.command.StatusCommand;
 import io.slotkeeper.cli.command.SwitchoverCommand;

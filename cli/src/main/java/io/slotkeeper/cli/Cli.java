@@ -1,8 +1,8 @@
 package io.slotkeeper.cli;
 
-import io.slotkeeper.cli.config.InstallationSettings;
 import io.slotkeeper.cli.config.ConfigFile;
 import io.slotkeeper.cli.config.ConfiguredDefaults;
+import io.slotkeeper.cli.config.InstallationSettings;
 import io.slotkeeper.cli.process.ProcessLauncher;
 import io.slotkeeper.cli.quickstart.QuickstartCommand;
 import io.slotkeeper.cli.server.RunAgentCommand;
@@ -179,18 +179,25 @@ public final class Cli {
 
     /** Reads the file that {@code --config} or {@code --installation} names. A flag overrides both variables. */
     private ConfigFile configFile(String... args) {
-        boolean selectable = subcommand(args).map(command -> command.getCommandSpec().findOption("--installation")).isPresent();
+        boolean selectable = subcommand(args)
+                .map(command -> command.getCommandSpec().findOption("--installation"))
+                .isPresent();
         Optional<String> file = flag("--config", args);
         Optional<String> installation = flag("--installation", args).filter(name -> selectable);
         if (file.isPresent() && installation.isPresent()) {
-            throw new CommandFailure(ExitCode.USAGE, "--config and --installation cannot be combined. Use one of them.");
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--config and --installation cannot be combined. Use one of them.");
         }
         if (installation.isEmpty() && file.isEmpty()) {
             installation = variable("SLOTKEEPER_INSTALLATION").filter(name -> selectable);
             file = variable("SLOTKEEPER_CONFIG");
         }
         Optional<Path> given = file.filter(name -> !name.isEmpty()).map(Path::of);
-        return installation.map(name -> InstallationSettings.find(name, environment)).or(() -> given).map(ConfigFile::read).orElse(ConfigFile.none());
+        return installation
+                .map(name -> InstallationSettings.find(name, environment))
+                .or(() -> given)
+                .map(ConfigFile::read)
+                .orElse(ConfigFile.none());
     }
 
     private Optional<String> variable(String name) {

@@ -1,8 +1,5 @@
 package io.slotkeeper.coordinator;
 
-import io.slotkeeper.coordinator.site.StandbyMetrics;
-import io.slotkeeper.coordinator.site.SiteLink;
-import io.slotkeeper.coordinator.publish.CurrencyCheck;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -36,10 +33,13 @@ import io.slotkeeper.coordinator.group.PresenceRecorder;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.notify.Notifications;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;
+import io.slotkeeper.coordinator.publish.CurrencyCheck;
 import io.slotkeeper.coordinator.publish.LeaderlessWatch;
 import io.slotkeeper.coordinator.publish.RedisChannel;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.coordinator.publish.VoterLogs;
+import io.slotkeeper.coordinator.site.SiteLink;
+import io.slotkeeper.coordinator.site.StandbyMetrics;
 import io.slotkeeper.coordinator.topology.TopologyPort;
 import io.slotkeeper.core.map.Node;
 import io.vertx.core.Future;
@@ -228,7 +228,11 @@ public final class Coordinator {
                 .onSuccess(started -> parts.addImmediate(StandbyMetrics.start(vertx, registry, control, sites)))
                 .onSuccess(started -> notifications.start())
                 .onSuccess(started -> parts.addImmediate(LeaderlessWatch.start(vertx, publisher, control::overview)))
-                .compose(v -> catchUp(vertx, alone ? () -> control.isLeader() || (consensus.isLeader() && !sites.isActive()) : consensus::hasCaughtUp))
+                .compose(v -> catchUp(
+                        vertx,
+                        alone
+                                ? () -> control.isLeader() || (consensus.isLeader() && !sites.isActive())
+                                : consensus::hasCaughtUp))
                 .compose(v -> waiting.map(WaitingApi::close).orElseGet(Future::succeededFuture))
                 .compose(v -> HttpApi.start(
                         vertx,

@@ -34,8 +34,11 @@ public final class Packages {
     private static final Set<String> ONLY_IN_IMAGES = Set.of("operator", "leave");
     private static final List<String> MONITORING = List.of("slotkeeper-alerts.yaml", "slotkeeper-dashboard.json");
 
-    private static final List<String> UNITS =
-            List.of("slotkeeper-coordinator.service", "slotkeeper-host-agent.service", "slotkeeper-agent@.service", "slotkeeper-agents.target");
+    private static final List<String> UNITS = List.of(
+            "slotkeeper-coordinator.service",
+            "slotkeeper-host-agent.service",
+            "slotkeeper-agent@.service",
+            "slotkeeper-agents.target");
 
     private static final String TRAINING_TIMER = "slotkeeper-build-cds.timer";
     /** These units build the CDS archives after an installation, so that the package manager does not wait for them. */
@@ -106,7 +109,9 @@ public final class Packages {
             files.copy(source("systemd/" + unit), unitDirectory + unit, FileTree.REGULAR_MODE);
         }
         for (String service : List.of("slotkeeper-coordinator", "slotkeeper-host-agent")) {
-            files.add(unitDirectory + service + "@.service", forNamedInstallations(Files.readString(source("systemd/" + service + ".service"))));
+            files.add(
+                    unitDirectory + service + "@.service",
+                    forNamedInstallations(Files.readString(source("systemd/" + service + ".service"))));
         }
         return files;
     }

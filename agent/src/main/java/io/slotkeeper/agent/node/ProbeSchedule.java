@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
-import io.slotkeeper.bus.line.Pace;
 import io.slotkeeper.agent.AgentTiming;
+import io.slotkeeper.bus.line.Pace;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -58,7 +58,7 @@ final class ProbeSchedule {
 
     NodeProbe.Depth depth(long now) {
         long interval = fenced ? FULL_PROBE_INTERVAL_NANOS : pace.lengthen(FULL_PROBE_INTERVAL_NANOS);
-boolean full = now - fullProbeAt >= interval || now - viewChangedAt < FULL_PROBE_INTERVAL_NANOS;
+        boolean full = now - fullProbeAt >= interval || now - viewChangedAt < FULL_PROBE_INTERVAL_NANOS;
         return full ? NodeProbe.Depth.FULL : NodeProbe.Depth.LIGHT;
     }
 

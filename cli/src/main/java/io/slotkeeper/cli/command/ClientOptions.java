@@ -39,8 +39,9 @@ final class ClientOptions {
     @Option(
             names = "--installation",
             paramLabel = "NAME",
-            description = "Takes these settings from NAME/client.yaml, in the working directory, ~/.config/slotkeeper or"
-                    + " /etc/slotkeeper/installations. Default: SLOTKEEPER_INSTALLATION, if set.")
+            description =
+                    "Takes these settings from NAME/client.yaml, in the working directory, ~/.config/slotkeeper or"
+                            + " /etc/slotkeeper/installations. Default: SLOTKEEPER_INSTALLATION, if set.")
     String installation;
 
     CoordinatorClient client() {

@@ -1,22 +1,22 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.commandline.DurationConverter;
-import picocli.CommandLine.TypeConversionException;
-import picocli.CommandLine.ITypeConverter;
-import java.util.Objects;
-import java.util.Locale;
-import java.time.temporal.ChronoField;
-import java.time.format.DateTimeParseException;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.format.DateTimeFormatter;
-import java.time.ZoneId;
-import java.time.Instant;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.cli.config.CountConverter;
+import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.Terminal;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoField;
+import java.util.Locale;
+import java.util.Objects;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code slotkeeper history}. */
 @Command(
@@ -37,8 +37,9 @@ public final class HistoryCommand extends ClientCommand {
             names = "--since",
             paramLabel = "TIME",
             converter = SinceConverter.class,
-            description = "Only the events since then: a duration such as 2h, or a time such as 2027-01-05, 2027-01-05T14:30 or"
-                    + " 2027-01-05T14:30Z. Without an offset, it is local time.")
+            description =
+                    "Only the events since then: a duration such as 2h, or a time such as 2027-01-05, 2027-01-05T14:30 or"
+                            + " 2027-01-05T14:30Z. Without an offset, it is local time.")
     Instant since;
 
     @Mixin
@@ -66,7 +67,8 @@ public final class HistoryCommand extends ClientCommand {
                         ? Instant.now().minus(new DurationConverter.UpToAYear().convert(text))
                         : TIME.parse(text, Instant::from);
             } catch (DateTimeParseException e) {
-                throw new TypeConversionException("'" + text + "' is not a time: use a duration such as 2h, or 2027-01-05T14:30");
+                throw new TypeConversionException(
+                        "'" + text + "' is not a time: use a duration such as 2h, or 2027-01-05T14:30");
             }
         }
     }

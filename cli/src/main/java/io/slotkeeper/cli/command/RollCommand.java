@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
+import io.slotkeeper.cli.config.CountConverter;
 import io.slotkeeper.cli.roll.Roll;
 import io.slotkeeper.cli.roll.RollReport;
 import io.slotkeeper.cli.roll.RollSettings;
@@ -63,11 +63,15 @@ public final class RollCommand extends ClientCommand {
             paramLabel = "N",
             defaultValue = "1",
             converter = CountConverter.Shards.class,
-            description = "Restarts a node of up to this many shards or groups in each step. Their commands run one after another."
-                    + " Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Restarts a node of up to this many shards or groups in each step. Their commands run one after another."
+                            + " Default: ${DEFAULT-VALUE}.")
     int parallel;
 
-    @Option(names = "--yes", fallbackValue = "true", description = "Does not ask on a terminal before a primary changes from Redis to Valkey, or back.")
+    @Option(
+            names = "--yes",
+            fallbackValue = "true",
+            description = "Does not ask on a terminal before a primary changes from Redis to Valkey, or back.")
     boolean yes;
 
     @Option(
@@ -155,7 +159,9 @@ public final class RollCommand extends ClientCommand {
         require(restartTimeout.compareTo(MIN_TIMEOUT) >= 0, "--restart-timeout must be at least 1s.");
         require(parallel == 1 || !perHost, "--parallel and --per-host cannot be combined. Use only one of them.");
         // An unset shell variable must not select all nodes.
-        require((shard == null || shard.matches("[^,]+(,[^,]+)*")) && !"".equals(zone), "--shard, --group and --zone must not be empty.");
+        require(
+                (shard == null || shard.matches("[^,]+(,[^,]+)*")) && !"".equals(zone),
+                "--shard, --group and --zone must not be empty.");
         return new RollSettings(
                 Optional.ofNullable(command),
                 new Selection(shard == null ? "" : shard, zone == null ? "" : zone, perHost),

@@ -16,7 +16,6 @@ import java.util.stream.Gatherers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import io.slotkeeper.commandline.DurationConverter;
 
 /**
  * {@code slotkeeper site promote}. Each step depends only on what the coordinators report, so a repeated run continues an interrupted one.
@@ -29,8 +28,9 @@ import io.slotkeeper.commandline.DurationConverter;
  */
 @Command(
         name = "site promote",
-        description = "Makes the site of a zone serve all shards or groups, even if the other site and its coordinators are lost."
-                + " While both sites run, it loses nothing. It can be repeated.")
+        description =
+                "Makes the site of a zone serve all shards or groups, even if the other site and its coordinators are lost."
+                        + " While both sites run, it loses nothing. It can be repeated.")
 public final class SitePromoteCommand extends ClientCommand {
     private static final int PARALLEL_SHARDS = 16;
     private static final Duration RETRY_TIME = Duration.ofSeconds(30);
@@ -39,28 +39,42 @@ public final class SitePromoteCommand extends ClientCommand {
     @Parameters(paramLabel = "ZONE", description = "The standby zone, or any zone of the first site to move back.")
     String zone;
 
-    @Option(names = "--dry-run", fallbackValue = "true", description = "Only shows each shard's lag, and what may be lost.")
+    @Option(
+            names = "--dry-run",
+            fallbackValue = "true",
+            description = "Only shows each shard's lag, and what may be lost.")
     boolean dryRun;
 
-    @Option(names = "--yes", fallbackValue = "true", description = "Confirms that no client can write to the other site any longer.")
+    @Option(
+            names = "--yes",
+            fallbackValue = "true",
+            description = "Confirms that no client can write to the other site any longer.")
     boolean yes;
 
     @Override
     void run(CoordinatorClient client, Terminal terminal) {
         SiteViews views = SiteViews.read(client, Optional.of(zone));
         Optional<View> own = views.inSiteOf(zone);
-        View serving = own.filter(view -> !view.text("otherRole").equals("active") || views.active().isEmpty())
+        View serving = own.filter(view -> !view.text("otherRole").equals("active")
+                        || views.active().isEmpty())
                 .or(views::active)
                 .orElseThrow(SiteViews::noLeader);
         requireSite(serving);
         terminal.message(serving.table().render(terminal.ansi()).stripTrailing());
         boolean mayLose = warnOfLoss(serving, terminal);
         if (dryRun) {
-            output.print(terminal, () -> Json.write(serving.json()), (out, _) -> out.line("This was a dry run. Nothing was changed."));
+            output.print(
+                    terminal,
+                    () -> Json.write(serving.json()),
+                    (out, _) -> out.line("This was a dry run. Nothing was changed."));
             return;
         }
-        if (mayLose && !yes && !(Prompt.isInteractive() && Prompt.confirms(terminal, "Type yes if no client can write to the other site."))) {
-            throw new CommandFailure(ExitCode.FAILED, "Nothing was changed. Make sure that the other site is cut off, and add --yes.");
+        if (mayLose
+                && !yes
+                && !(Prompt.isInteractive()
+                        && Prompt.confirms(terminal, "Type yes if no client can write to the other site."))) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, "Nothing was changed. Make sure that the other site is cut off, and add --yes.");
         }
         if (!serving.isActive()) {
             retry(() -> serving.perform("activate"));
@@ -74,34 +88,49 @@ public final class SitePromoteCommand extends ClientCommand {
             terminal.message("The coordinators of this site are active.");
         } else if (own.isEmpty() && serving.json().path("twoGroups").asBoolean()) {
             throw new CommandFailure(
-                    ExitCode.FAILED, "The primaries have moved, but no leader of that site's coordinators answers. Start them, and repeat this command.");
+                    ExitCode.FAILED,
+                    "The primaries have moved, but no leader of that site's coordinators answers. Start them, and repeat this command.");
         }
         output.print(
                 terminal,
                 () -> own.orElse(serving).client().get("/v1/site"),
-                (out, _) -> out.line("The site of zone " + zone + " serves all " + serving.shards().size() + " shards or groups."));
+                (out, _) -> out.line("The site of zone " + zone + " serves all "
+                        + serving.shards().size() + " shards or groups."));
     }
 
     private void requireSite(View view) {
         if (view.secondSite().isEmpty()) {
-            throw new CommandFailure(ExitCode.FAILED, "There is no standby site: no zone has only standbys, and one of each shard.");
+            throw new CommandFailure(
+                    ExitCode.FAILED, "There is no standby site: no zone has only standbys, and one of each shard.");
         }
-        if (Json.parse(view.client().get("/v1/nodes")).findValuesAsText("zone").stream().noneMatch(zone::equals)) {
-            throw new CommandFailure(ExitCode.FAILED, "No node is in zone '" + zone + "'. The second site is " + view.secondSite() + ".");
+        if (Json.parse(view.client().get("/v1/nodes")).findValuesAsText("zone").stream()
+                .noneMatch(zone::equals)) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "No node is in zone '" + zone + "'. The second site is " + view.secondSite() + ".");
         }
     }
 
     /** Returns whether writes may be lost. */
     private static boolean warnOfLoss(View view, Terminal terminal) {
-        long forced = view.shards().stream().filter(shard -> mustMove(shard) && !shard.path("primaryReachable").asBoolean()).count();
-        boolean takesOver = view.text("role").equals("standby") && !view.text("otherRole").equals("retired");
+        long forced = view.shards().stream()
+                .filter(shard ->
+                        mustMove(shard) && !shard.path("primaryReachable").asBoolean())
+                .count();
+        boolean takesOver =
+                view.text("role").equals("standby") && !view.text("otherRole").equals("retired");
         if (forced > 0) {
-            terminal.message("Warning: " + forced + " of the primaries cannot be reached. Their successors lack the lag above, and every write"
-                    + " since the primary was last heard, even confirmed ones. A primary that is only cut off still accepts writes.");
+            terminal.message(
+                    "Warning: " + forced
+                            + " of the primaries cannot be reached. Their successors lack the lag above, and every write"
+                            + " since the primary was last heard, even confirmed ones. A primary that is only cut off still accepts writes.");
         }
         if (takesOver) {
-            terminal.message("Warning: the other site's coordinators cannot be reached. Their last decisions may be missing"
-                    + (view.json().path("operationInProgress").asBoolean() ? ", and their unfinished operation is abandoned." : "."));
+            terminal.message(
+                    "Warning: the other site's coordinators cannot be reached. Their last decisions may be missing"
+                            + (view.json().path("operationInProgress").asBoolean()
+                                    ? ", and their unfinished operation is abandoned."
+                                    : "."));
         }
         return forced > 0 || takesOver;
     }
@@ -117,7 +146,9 @@ public final class SitePromoteCommand extends ClientCommand {
                 .flatMap(Optional::stream)
                 .toList();
         if (!failed.isEmpty()) {
-            throw new CommandFailure(ExitCode.FAILED, "Not promoted: " + String.join(", ", failed) + ". Fix the causes above, and repeat this command.");
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "Not promoted: " + String.join(", ", failed) + ". Fix the causes above, and repeat this command.");
         }
     }
 
@@ -132,7 +163,8 @@ public final class SitePromoteCommand extends ClientCommand {
             }
             String body = Json.write(planned ? Map.of("to", successor) : Map.of("to", successor, "force", true));
             retry(() -> {
-                if (!Json.text(Json.parse(client.get("/v1/nodes/" + successor)).path("role")).equals("primary")) {
+                if (!Json.text(Json.parse(client.get("/v1/nodes/" + successor)).path("role"))
+                        .equals("primary")) {
                     client.post("/v1/shards/" + id + (planned ? "/switchover" : "/failover"), body, RETRY_TIME);
                 }
             });

@@ -6,22 +6,19 @@ import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.cli.command.SiteViews.View;
 import io.slotkeeper.commandline.CommandFailure;
+import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Gatherers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import io.slotkeeper.commandline.DurationConverter;
 
 /** {@code slotkeeper site rejoin}. */
 @Command(
         name = "site rejoin",
-        description = "Makes a site that has returned the standby of the promoted one, and waits until it could take over again.")
+        description =
+                "Makes a site that has returned the standby of the promoted one, and waits until it could take over again.")
 public final class SiteRejoinCommand extends ClientCommand {
     @Option(
             names = "--timeout",
@@ -44,12 +41,17 @@ public final class SiteRejoinCommand extends ClientCommand {
             JsonNode standby = active.json().path("standby");
             String state = follow(views, active).orElseGet(() -> SiteViews.summary(standby));
             if (standby.path("ready").asBoolean()) {
-                output.print(terminal, () -> Json.write(active.json()), (out, _) -> out.line(
-                        "The site is the standby now. `slotkeeper lost-writes list` shows the writes that only it had."));
+                output.print(
+                        terminal,
+                        () -> Json.write(active.json()),
+                        (out, _) -> out.line(
+                                "The site is the standby now. `slotkeeper lost-writes list` shows the writes that only it had."));
                 return;
             }
             if (System.nanoTime() - deadline > 0) {
-                throw new CommandFailure(ExitCode.FAILED, "Timed out; " + state + ". `slotkeeper status` shows what the nodes wait for.");
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "Timed out; " + state + ". `slotkeeper status` shows what the nodes wait for.");
             }
             if (!state.equals(reported)) {
                 terminal.message("Waiting; " + state + ".");
@@ -63,7 +65,8 @@ public final class SiteRejoinCommand extends ClientCommand {
     private static Optional<String> follow(SiteViews views, View active) {
         try {
             views.leaders().stream()
-                    .filter(view -> !view.text("site").equals(active.text("site")) && !view.text("role").equals("standby"))
+                    .filter(view -> !view.text("site").equals(active.text("site"))
+                            && !view.text("role").equals("standby"))
                     .forEach(view -> view.perform("follow"));
             return Optional.empty();
         } catch (ProblemException e) {

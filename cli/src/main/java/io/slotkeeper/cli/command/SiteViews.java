@@ -54,7 +54,9 @@ record SiteViews(List<View> leaders) {
             shards().forEach(shard -> table.row(
                     Cell.of(Json.text(shard.path("id"))),
                     Cell.of(Json.text(shard.path("primary"))),
-                    shard.path("primaryReachable").asBoolean() ? Cell.of("now") : Cell.of(age(shard.path("primaryReportAgeMillis").asLong(-1)), Style.BAD),
+                    shard.path("primaryReachable").asBoolean()
+                            ? Cell.of("now")
+                            : Cell.of(age(shard.path("primaryReportAgeMillis").asLong(-1)), Style.BAD),
                     Cell.of(Json.text(shard.path("successor"))),
                     Cell.of(Units.bytes(shard.path("lagBytes").asLong(-1))),
                     Cell.of(Json.text(shard.path("problem")), Style.WARNING)));
@@ -68,7 +70,9 @@ record SiteViews(List<View> leaders) {
 
     /** @param zone the site whose readiness the answers describe; empty for the standby site */
     static SiteViews read(CoordinatorClient client, Optional<String> zone) {
-        String path = "/v1/site" + zone.map(name -> "?zone=" + URLEncoder.encode(name, StandardCharsets.UTF_8)).orElse("");
+        String path = "/v1/site"
+                + zone.map(name -> "?zone=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+                        .orElse("");
         List<CoordinatorClient> all = client.perCoordinator();
         return new SiteViews(all.stream()
                 .gather(Gatherers.mapConcurrent(all.size(), each -> ask(each, path)))
@@ -90,26 +94,34 @@ record SiteViews(List<View> leaders) {
 
     /** Returns the leader that makes the decisions. One that has not yet learned of a promotion also thinks so. */
     Optional<View> active() {
-        return leaders.stream().filter(View::isActive).max(Comparator.comparingLong(view -> view.json.path("generation").asLong()));
+        return leaders.stream()
+                .filter(View::isActive)
+                .max(Comparator.comparingLong(
+                        view -> view.json.path("generation").asLong()));
     }
 
     /** Returns the leader of the coordinators in the site that a zone belongs to. */
     Optional<View> inSiteOf(String zone) {
         return leaders.stream()
-                .filter(view -> view.text("site").isEmpty() ? !view.secondSite().equals(zone) : view.text("site").equals(zone))
+                .filter(view -> view.text("site").isEmpty()
+                        ? !view.secondSite().equals(zone)
+                        : view.text("site").equals(zone))
                 .findFirst();
     }
 
     static CommandFailure noLeader() {
         return new CommandFailure(
-                ExitCode.FAILED, "No leader of the coordinators answers. List the coordinators of both sites in --coordinator.");
+                ExitCode.FAILED,
+                "No leader of the coordinators answers. List the coordinators of both sites in --coordinator.");
     }
 
     /** Describes the field {@code standby} of an answer in one line. */
     static String summary(JsonNode standby) {
-        List<String> problems = Json.elements(standby.path("problems")).map(JsonNode::asText).toList();
+        List<String> problems =
+                Json.elements(standby.path("problems")).map(JsonNode::asText).toList();
         return standby.path("ready").asBoolean()
-                ? "standby site: ready, at most " + Units.bytes(standby.path("maxLagBytes").asLong()) + " behind"
+                ? "standby site: ready, at most "
+                        + Units.bytes(standby.path("maxLagBytes").asLong()) + " behind"
                 : "standby site: not ready: " + String.join("; ", problems);
     }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.cli.command;
 
-import java.util.Comparator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.output.Cell;
@@ -9,6 +8,7 @@ import io.slotkeeper.cli.output.TextWrap;
 import io.slotkeeper.commandline.Style;
 import io.slotkeeper.commandline.Terminal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -35,7 +35,10 @@ public final class StatusView {
                                 + "\n"
                         : "")
                 + (status.has("standby")
-                        ? terminal.paint(status.path("standby").path("ready").asBoolean() ? Style.GOOD : Style.WARNING, SiteViews.summary(status.path("standby"))) + "\n"
+                        ? terminal.paint(
+                                        status.path("standby").path("ready").asBoolean() ? Style.GOOD : Style.WARNING,
+                                        SiteViews.summary(status.path("standby")))
+                                + "\n"
                         : "")
                 + Json.elements(status.path("pauses"))
                         .map(pause -> terminal.paint(Style.WARNING, pause(pause, hasGroups(status))) + "\n")
@@ -67,7 +70,7 @@ public final class StatusView {
                 ? new Table("GROUP", "STATE", "EPOCH>", "PRIMARY", "REPLICAS", "LAG>", "FINDINGS")
                 : new Table("SHARD", "STATE", "EPOCH>", "SLOTS>", "PRIMARY", "REPLICAS", "LAG>", "FINDINGS");
         Comparator<JsonNode> order = Comparator.comparingInt(shard -> groups ? -urgency(shard) : 0);
-for (JsonNode shard : Json.elements(status.path("shards")).sorted(order).toList()) {
+        for (JsonNode shard : Json.elements(status.path("shards")).sorted(order).toList()) {
             List<Cell> cells = new ArrayList<>(List.of(
                     Cell.of(Json.text(shard.path("id"))), state(shard), Cell.of(Json.text(shard.path("epoch")))));
             if (!groups) {
@@ -85,7 +88,8 @@ for (JsonNode shard : Json.elements(status.path("shards")).sorted(order).toList(
 
     /** Returns 2 for a shard that may not serve, 1 for one with another problem, and 0 for a healthy one. */
     static int urgency(JsonNode shard) {
-        if (!Json.text(shard.path("state")).equals("active") || !Json.text(shard.path("refusal")).isEmpty()) {
+        if (!Json.text(shard.path("state")).equals("active")
+                || !Json.text(shard.path("refusal")).isEmpty()) {
             return 2;
         }
         return shard.path("findings").isEmpty() ? 0 : 1;

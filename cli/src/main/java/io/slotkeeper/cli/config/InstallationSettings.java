@@ -15,7 +15,8 @@ public final class InstallationSettings {
      * @throws ConfigException if there is none
      */
     public static Path find(String name, Map<String, String> environment) {
-        String configuration = environment.getOrDefault("XDG_CONFIG_HOME", environment.getOrDefault("HOME", "") + "/.config");
+        String configuration =
+                environment.getOrDefault("XDG_CONFIG_HOME", environment.getOrDefault("HOME", "") + "/.config");
         List<Path> candidates = List.of(
                 Path.of(name, "client.yaml"),
                 Path.of(configuration, "slotkeeper", name, "client.yaml"),
@@ -23,7 +24,8 @@ public final class InstallationSettings {
         return candidates.stream()
                 .filter(Files::exists)
                 .findFirst()
-                .orElseThrow(() -> new ConfigException("There is no installation named \"" + name + "\": none of " + candidates
-                        + " exists. Link the directory of `slotkeeper setup` to " + candidates.get(1).getParent() + "."));
+                .orElseThrow(() -> new ConfigException("There is no installation named \"" + name + "\": none of "
+                        + candidates + " exists. Link the directory of `slotkeeper setup` to "
+                        + candidates.get(1).getParent() + "."));
     }
 }

@@ -215,7 +215,8 @@ public final class QuickstartCluster implements AutoCloseable {
                 new AccessOptions(tokens.map(Tokens::list), Optional.empty()),
                 settings.ports().topologyOf(index),
                 NotifyOptions.NONE,
-                Optional.of("quickstart"), "");
+                Optional.of("quickstart"),
+                "");
     }
 
     private AgentSettings agent(Topology.Member member) {

@@ -1,12 +1,12 @@
 package io.slotkeeper.cli.roll;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.roll.RollSettings.Selection;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -164,8 +164,10 @@ public final class Roll {
         for (RollNode node : step.nodes()) {
             Optional<RollNode> successor = cluster.latest().successorWithOtherEngine(node);
             if (successor.isPresent() && !engineChangeConfirmed) {
-                String warning = "The next step cannot be undone by another roll. It moves the primary of " + cluster.latest().nameOf(node.shard())
-                        + " from " + node.engine() + " to " + successor.get().engine() + ", whose files and full syncs " + node.engine()
+                String warning = "The next step cannot be undone by another roll. It moves the primary of "
+                        + cluster.latest().nameOf(node.shard())
+                        + " from " + node.engine() + " to " + successor.get().engine() + ", whose files and full syncs "
+                        + node.engine()
                         + " may be unable to read. The way back is then `slotkeeper import` into new servers; see docs/operations.md.";
                 warnings.add(warning);
                 terminal.message("Warning: " + warning);

@@ -1,11 +1,11 @@
 package io.slotkeeper.cli.roll;
 
-import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The settings of one run of {@code slotkeeper roll}.

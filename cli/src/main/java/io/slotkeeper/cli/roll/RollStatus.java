@@ -57,7 +57,9 @@ record RollStatus(JsonNode json) {
     /** Returns a replica to which a drain of the node would switch over, and that runs another engine. */
     Optional<RollNode> successorWithOtherEngine(RollNode node) {
         return promotable(node.shard()).stream()
-                .filter(replica -> node.isPrimary() && !node.engine().isEmpty() && !replica.engine().isEmpty())
+                .filter(replica -> node.isPrimary()
+                        && !node.engine().isEmpty()
+                        && !replica.engine().isEmpty())
                 .filter(replica -> !replica.engine().equals(node.engine()))
                 .findFirst();
     }

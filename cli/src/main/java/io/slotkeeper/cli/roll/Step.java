@@ -1,11 +1,11 @@
 package io.slotkeeper.cli.roll;
 
-import java.util.Map;
 import io.slotkeeper.cli.roll.RollSettings.Selection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The nodes that restart together: one node, all nodes of a host, or one node of each of several shards. */
@@ -46,7 +46,8 @@ record Step(List<RollNode> nodes) {
         for (Step step : remaining) {
             boolean fits = first.isBegun(progress)
                     ? step.isBegun(progress)
-                    : byShard.size() < parallel && step.first().role().equals(first.first().role());
+                    : byShard.size() < parallel
+                            && step.first().role().equals(first.first().role());
             if (fits) {
                 byShard.putIfAbsent(step.first().shard(), step.first());
             }

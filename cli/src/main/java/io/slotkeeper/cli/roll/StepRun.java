@@ -70,7 +70,9 @@ final class StepRun {
 
     /** Returns the nodes that the command must restart. One for a whole host restarts all of them again. */
     private List<RollNode> pendingNodes() {
-        return current().nodes().stream().filter(node -> progress.selection().perHost() || !progress.hasRestarted(node)).toList();
+        return current().nodes().stream()
+                .filter(node -> progress.selection().perHost() || !progress.hasRestarted(node))
+                .toList();
     }
 
     private void drain(List<RollNode> pending) {
@@ -95,7 +97,10 @@ final class StepRun {
     private void runCommand(RollNode node) {
         ShellCommand command = new ShellCommand(
                 new CommandTemplate(progress.command()).render(node),
-                CommandTemplate.environment(roll.settings().environment(), node, progress.selection().perHost()),
+                CommandTemplate.environment(
+                        roll.settings().environment(),
+                        node,
+                        progress.selection().perHost()),
                 roll.stateFile().newOutputFile());
         roll.poller().checkSignal();
         command.run(roll.poller(), timeouts.node(), roll.terminal().err(), process -> {

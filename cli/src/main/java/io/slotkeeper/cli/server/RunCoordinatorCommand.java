@@ -210,8 +210,9 @@ public final class RunCoordinatorCommand extends ServerCommand {
             names = "--standby-site",
             paramLabel = "ZONE",
             defaultValue = "",
-            description = "Makes this coordinator and its --peers the standby coordinators of that zone, until `slotkeeper site promote`."
-                    + " The seeds of all processes must name the coordinators of both sites.")
+            description =
+                    "Makes this coordinator and its --peers the standby coordinators of that zone, until `slotkeeper site promote`."
+                            + " The seeds of all processes must name the coordinators of both sites.")
     String standbySite;
 
     @Mixin
@@ -382,7 +383,8 @@ public final class RunCoordinatorCommand extends ServerCommand {
                 access,
                 topology.options(access),
                 notifications.options(),
-                clusterName.value(), standbySite);
+                clusterName.value(),
+                standbySite);
     }
 
     private Replacement replacement() {

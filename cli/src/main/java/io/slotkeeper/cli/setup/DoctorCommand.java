@@ -10,7 +10,6 @@ import io.slotkeeper.commandline.DurationConverter;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,17 +55,22 @@ public final class DoctorCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.FAILED, "Cannot inspect this host (" + e + ").", e);
         }
         if (bundles.isEmpty()) {
-            throw new CommandFailure(ExitCode.USAGE, "No bundle is installed on this host. Name its bundle from `slotkeeper setup`.");
+            throw new CommandFailure(
+                    ExitCode.USAGE, "No bundle is installed on this host. Name its bundle from `slotkeeper setup`.");
         }
         boolean failed = false;
         for (Bundle bundle : bundles) {
             if (bundles.size() > 1) {
-                Terminal.of(spec).line("The installation in " + bundle.namespace().file("") + ":");
+                Terminal.of(spec)
+                        .line("The installation in " + bundle.namespace().file("") + ":");
             }
             failed |= Finding.anyFailed(examine(bundle));
         }
         if (failed) {
-            throw new CommandFailure(ExitCode.FAILED, "The checks marked FAIL have failed on " + bundles.getFirst().host().name() + ".");
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "The checks marked FAIL have failed on "
+                            + bundles.getFirst().host().name() + ".");
         }
         return 0;
     }

@@ -39,7 +39,9 @@ class ResumptionTest {
                 Optional.of(command),
                 new Selection(shard, "", false),
                 start,
-                false, 1, () -> true,
+                false,
+                1,
+                () -> true,
                 new Timeouts(any, any, any, any, any),
                 Optional.empty(),
                 Map.of());

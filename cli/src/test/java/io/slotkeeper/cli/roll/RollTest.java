@@ -96,7 +96,8 @@ class RollTest {
         parallel = 3;
 
         failureOf("test {name} != p2 && " + RESTART);
-        assertThat(cluster.events()).startsWith("drain r1", "drain r2", "restart r1", "restart r2", "drain p1", "drain p2", "restart p1");
+        assertThat(cluster.events())
+                .startsWith("drain r1", "drain r2", "restart r1", "restart r2", "drain p1", "drain p2", "restart p1");
         succeed(RESTART, Start.RESUME);
 
         assertThat(cluster.restarted()).containsExactly("r1", "r2", "p1", "p2");

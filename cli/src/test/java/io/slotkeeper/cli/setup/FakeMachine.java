@@ -1,11 +1,10 @@
 package io.slotkeeper.cli.setup;
 
-import io.slotkeeper.cli.setup.inventory.Namespace;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.setup.host.LocalMachine;
 import io.slotkeeper.cli.setup.host.Machine;
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The host db1 in a directory, just after Debian has installed and started its server. */
 final class FakeMachine implements Machine {
@@ -99,12 +99,14 @@ final class FakeMachine implements Machine {
     @Override
     public boolean isListening(String address, int port) {
         return foreignPorts.contains(port)
-                || Stream.of(Namespace.DEFAULT, new Namespace("orders", 100)).anyMatch(namespace -> isListening(namespace, port));
+                || Stream.of(Namespace.DEFAULT, new Namespace("orders", 100))
+                        .anyMatch(namespace -> isListening(namespace, port));
     }
 
     private boolean isListening(Namespace namespace, int port) {
         boolean hostAgent = running.contains(namespace.hostAgentUnit());
-        String node = Map.of(8081, "db1-6379", 14380, "db1-6380", 15000, "db1-7000", 15001, "db1-7001").get(port);
+        String node = Map.of(8081, "db1-6379", 14380, "db1-6380", 15000, "db1-7000", 15001, "db1-7001")
+                .get(port);
         return (port == namespace.port(8080) && running.contains(namespace.coordinatorUnit()))
                 || (port == namespace.port(5710) && hostAgent)
                 || running.contains("slotkeeper-agent@" + node + ".service")

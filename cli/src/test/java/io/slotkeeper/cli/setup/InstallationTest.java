@@ -366,7 +366,10 @@ class InstallationTest {
                 .contains("user keeper on #", "masteruser keeper", "tls-port 6379", "port 0", "tls-replication yes");
         assertThat(machine.read("/etc/slotkeeper/servers/db1-6379.yaml"))
                 .contains(
-                        "priority: \"7\"", "redis-user: \"keeper\"", "redis-tls: \"true\"", "password-file: \"/etc/slotkeeper/my-password\"");
+                        "priority: \"7\"",
+                        "redis-user: \"keeper\"",
+                        "redis-tls: \"true\"",
+                        "password-file: \"/etc/slotkeeper/my-password\"");
         assertThat(machine.read("/etc/slotkeeper/tokens"))
                 .contains(bundle.secret("ci-token") + " name=ci group=mymaster");
     }
@@ -403,20 +406,33 @@ class InstallationTest {
         String orders = CLUSTER + "name: orders\nport-offset: 100\n";
 
         assertThatThrownBy(() -> install(Inventories.firstBundle(other, orders), false, true, true))
-                .hasMessageContaining("Port 6379 (server of db1-6379) belongs to the installation in /etc/slotkeeper/.");
+                .hasMessageContaining(
+                        "Port 6379 (server of db1-6379) belongs to the installation in /etc/slotkeeper/.");
         install(Inventories.firstBundle(other, orders.replace("6379, 6380", "7000, 7001")), false, false, false);
 
-        assertThat(machine.actions).filteredOn(action -> action.startsWith("restart"))
-                .containsExactly("restart slotkeeper-coordinator@orders.service", "restart slotkeeper-host-agent@orders.service");
+        assertThat(machine.actions)
+                .filteredOn(action -> action.startsWith("restart"))
+                .containsExactly(
+                        "restart slotkeeper-coordinator@orders.service",
+                        "restart slotkeeper-host-agent@orders.service");
         assertThat(machine.read("/etc/slotkeeper/installations/orders/coordinator.yaml"))
-                .contains("8180", "192.0.2.2:5801", "db2=192.0.2.2:6801", "26479", "/var/lib/slotkeeper/coordinator@orders");
-        assertThat(machine.read("/etc/slotkeeper/installations/orders/client.yaml")).contains("https://192.0.2.1:8180");
+                .contains(
+                        "8180",
+                        "192.0.2.2:5801",
+                        "db2=192.0.2.2:6801",
+                        "26479",
+                        "/var/lib/slotkeeper/coordinator@orders");
+        assertThat(machine.read("/etc/slotkeeper/installations/orders/client.yaml"))
+                .contains("https://192.0.2.1:8180");
         assertThat(install(groups, false, false, false)).isEqualTo("db1 is up to date.\n");
     }
 
     @Test
     void backupsRunOnATimerUntilTheyLeaveTheInventory() throws IOException {
-        install(GROUP + "backups: {to: /srv/backups, every: 6h, at: '14:30', keep-daily: 7, settings: {throttle: 50M}}", false, false);
+        install(
+                GROUP + "backups: {to: /srv/backups, every: 6h, at: '14:30', keep-daily: 7, settings: {throttle: 50M}}",
+                false,
+                false);
 
         assertThat(machine.running).contains("slotkeeper-backup.timer");
         assertThat(machine.read("/etc/systemd/system/slotkeeper-backup.timer")).contains("OnCalendar=*-*-* 02/6:30:00");
@@ -433,10 +449,16 @@ class InstallationTest {
 
     @Test
     void theStandbySiteHasItsOwnRaftGroup() throws IOException {
-        install(GROUP.replace("[db1, db2, db3]\nhosts", "[db2]\nhosts") + "standby: {zone: a, coordinators: [db1]}", false, false);
+        install(
+                GROUP.replace("[db1, db2, db3]\nhosts", "[db2]\nhosts") + "standby: {zone: a, coordinators: [db1]}",
+                false,
+                false);
 
         assertThat(machine.read("/etc/slotkeeper/coordinator.yaml"))
-                .contains("standby-site: \"a\"", "peers: \"db1=192.0.2.1:6701\"", "seeds: \"192.0.2.1:5701,192.0.2.2:5701\"");
+                .contains(
+                        "standby-site: \"a\"",
+                        "peers: \"db1=192.0.2.1:6701\"",
+                        "seeds: \"192.0.2.1:5701,192.0.2.2:5701\"");
         assertThat(machine.read("/etc/slotkeeper/servers/db1-6379.yaml")).contains("priority: \"0\"");
     }
 

@@ -1,6 +1,5 @@
 package io.slotkeeper.cli.setup;
 
-import java.util.Map;
 import static io.slotkeeper.cli.setup.Inventories.CLUSTER;
 import static io.slotkeeper.cli.setup.Inventories.GROUP;
 import static io.slotkeeper.cli.setup.Inventories.HOSTS;
@@ -22,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

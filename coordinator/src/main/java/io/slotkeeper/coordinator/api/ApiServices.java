@@ -1,12 +1,12 @@
 package io.slotkeeper.coordinator.api;
 
-import io.slotkeeper.coordinator.site.SiteOperations;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.slotkeeper.bus.access.Access;
 import io.slotkeeper.coordinator.group.GroupOperations;
 import io.slotkeeper.coordinator.group.GroupView;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
+import io.slotkeeper.coordinator.site.SiteOperations;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -51,7 +51,8 @@ public record ApiServices(
             Access access,
             GroupView group,
             GroupOperations groupOperations,
-            MemberStates memberStates, SiteOperations sites) {
+            MemberStates memberStates,
+            SiteOperations sites) {
         this(operations, publisher, registry, access, group, groupOperations, memberStates, sites, Optional.empty());
     }
 }

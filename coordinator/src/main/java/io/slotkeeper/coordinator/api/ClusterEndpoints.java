@@ -1,6 +1,5 @@
 package io.slotkeeper.coordinator.api;
 
-import io.slotkeeper.core.raftlog.HistoryEntry;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +10,7 @@ import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.overview.ClusterOverview;
 import io.slotkeeper.core.overview.NodeStatus;
 import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.HistoryEntry;
 import io.slotkeeper.core.request.RefusalCode;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -108,7 +108,8 @@ final class ClusterEndpoints {
         if (shard != null) {
             requireShard(operations.state().map(), shard);
         }
-        long fromMillis = QueryParameter.number(ctx, "fromMillis", 0, Long.MAX_VALUE).orElse(0);
+        long fromMillis =
+                QueryParameter.number(ctx, "fromMillis", 0, Long.MAX_VALUE).orElse(0);
         List<HistoryEntry> events = operations.state().history().stream()
                 .filter(entry -> shard == null || entry.shard().equals(shard))
                 .toList();

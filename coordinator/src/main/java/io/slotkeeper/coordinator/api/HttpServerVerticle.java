@@ -1,11 +1,11 @@
 package io.slotkeeper.coordinator.api;
 
-import io.vertx.core.net.SocketAddress;
 import io.slotkeeper.coordinator.publish.SubscriberGroup;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 

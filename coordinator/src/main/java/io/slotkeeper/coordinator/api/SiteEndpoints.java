@@ -36,19 +36,25 @@ record SiteEndpoints(CoordinatorOperations operations, SiteOperations sites) {
         Action action = Stream.of(Action.values())
                 .filter(known -> JsonBody.text(body, "action").equals(Optional.of(nameOf(known))))
                 .findFirst()
-                .orElseThrow(() -> new ApiException(ProblemCode.INVALID_REQUEST, "action must be declare, retire, activate or follow"));
+                .orElseThrow(() -> new ApiException(
+                        ProblemCode.INVALID_REQUEST, "action must be declare, retire, activate or follow"));
         String zone = JsonBody.text(body, "zone").orElse("");
         if (zone.isEmpty() == (action == Action.DECLARE)) {
-            throw new ApiException(ProblemCode.INVALID_REQUEST, "the action declare needs a zone, and no other takes one");
+            throw new ApiException(
+                    ProblemCode.INVALID_REQUEST, "the action declare needs a zone, and no other takes one");
         }
         String text = "the site action " + nameOf(action);
         if (!caller.mayChange(Optional.empty())) {
             throw caller.forbid(text);
         }
-        Future<ClusterOverview> done = Future.fromCompletionStage(sites.perform(action, zone).toCompletionStage(), ctx.vertx().getOrCreateContext())
-                .recover(failure -> Future.failedFuture(failure instanceof SiteOperations.RefusedException
-                        ? new ApiException(ProblemCode.SITE_NOT_READY, failure.getMessage())
-                        : new ApiException(RefusalCode.OUTCOME_UNKNOWN, failure.getMessage() + "; repeat the request")))
+        Future<ClusterOverview> done = Future.fromCompletionStage(
+                        sites.perform(action, zone).toCompletionStage(),
+                        ctx.vertx().getOrCreateContext())
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof SiteOperations.RefusedException
+                                ? new ApiException(ProblemCode.SITE_NOT_READY, failure.getMessage())
+                                : new ApiException(
+                                        RefusalCode.OUTCOME_UNKNOWN, failure.getMessage() + "; repeat the request")))
                 .onSuccess(_ -> caller.recordChange(operations, "", text))
                 .compose(_ -> operations.overview());
         Responses.json(ctx, done, overview -> details(overview, Optional.empty()));
@@ -65,7 +71,8 @@ record SiteEndpoints(CoordinatorOperations operations, SiteOperations sites) {
     private ObjectNode summary(SiteReadiness readiness) {
         List<String> problems = Stream.concat(
                         sites.view().problem().stream(),
-                        readiness.shards().stream().flatMap(row -> row.problem().map(problem -> row.shard() + ": " + problem).stream()))
+                        readiness.shards().stream()
+                                .flatMap(row -> row.problem().map(problem -> row.shard() + ": " + problem).stream()))
                 .toList();
         ObjectNode json = ApiJson.object()
                 .put("secondSite", readiness.secondSite())
@@ -89,14 +96,16 @@ record SiteEndpoints(CoordinatorOperations operations, SiteOperations sites) {
                 .put("operationInProgress", operations.state().operations().hasLive());
         json.set("standby", summary(readiness));
         ArrayNode shards = json.putArray("shards");
-        readiness.shards().forEach(row -> shards.addObject()
-                .put("id", row.shard())
-                .put("primary", row.primary().agent())
-                .put("primaryReachable", row.isPrimaryReachable())
-                .put("primaryReportAgeMillis", row.primary().reportAgeMillis())
-                .put("successor", row.successor().map(NodeStatus::agent).orElse(null))
-                .put("lagBytes", row.lagBytes())
-                .put("problem", row.problem().orElse(null)));
+        readiness
+                .shards()
+                .forEach(row -> shards.addObject()
+                        .put("id", row.shard())
+                        .put("primary", row.primary().agent())
+                        .put("primaryReachable", row.isPrimaryReachable())
+                        .put("primaryReportAgeMillis", row.primary().reportAgeMillis())
+                        .put("successor", row.successor().map(NodeStatus::agent).orElse(null))
+                        .put("lagBytes", row.lagBytes())
+                        .put("problem", row.problem().orElse(null)));
         return json;
     }
 

@@ -27,7 +27,9 @@ final class ActiveOnly implements Consumer<ControlEvent> {
 
     /** Returns the role of a group with this state. May be called from any thread. */
     Sites.Role roleIn(ClusterState state) {
-        return startsAsStandby && !state.initialized() ? Sites.Role.STANDBY : state.sites().role();
+        return startsAsStandby && !state.initialized()
+                ? Sites.Role.STANDBY
+                : state.sites().role();
     }
 
     @Override
@@ -42,7 +44,9 @@ final class ActiveOnly implements Consumer<ControlEvent> {
                 stopLeading();
             }
             case ControlEvent.RecordApplied applied
-            when applied.record() instanceof StateCopied || applied.record() instanceof SiteRetired || applied.record() instanceof SiteActivated -> {
+            when applied.record() instanceof StateCopied
+                    || applied.record() instanceof SiteRetired
+                    || applied.record() instanceof SiteActivated -> {
                 if (applied.outcome().rejection().isEmpty()) {
                     stopLeading();
                     continueWith(applied.outcome().state());
@@ -62,7 +66,8 @@ final class ActiveOnly implements Consumer<ControlEvent> {
     private void continueWith(ClusterState state) {
         Optional<ControlEvent.LeadershipGained> gained = raftLeadership.filter(_ -> roleIn(state) == Sites.Role.ACTIVE);
         leading = gained.isPresent();
-        loop.accept(gained.<ControlEvent>map(raft -> new ControlEvent.LeadershipGained(raft.term(), state, raft.freshClusterId()))
+        loop.accept(gained.<ControlEvent>map(
+                        raft -> new ControlEvent.LeadershipGained(raft.term(), state, raft.freshClusterId()))
                 .orElseGet(() -> new ControlEvent.StateReplaced(state)));
     }
 }

@@ -1,6 +1,5 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.coordinator.site.SiteLink;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
@@ -10,6 +9,7 @@ import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
+import io.slotkeeper.coordinator.site.SiteLink;
 import io.slotkeeper.core.control.ControlLoop;
 import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.operation.Operation;

@@ -12,7 +12,6 @@ import io.slotkeeper.coordinator.group.AdmissionRules.Verdict;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -217,7 +216,11 @@ public final class CoordinatorGroup implements Admission {
     /** Fails if another running coordinator has the same ID, because two processes with one ID would vote twice. */
     private void requireUniqueId() {
         long deadline = System.nanoTime() + DUPLICATE_ID_TIMEOUT_NANOS;
-        while (bus.members().stream().filter(member -> member.role() == BusMember.Role.COORDINATOR && member.name().equals(id)).count() > 1) {
+        while (bus.members().stream()
+                        .filter(member -> member.role() == BusMember.Role.COORDINATOR
+                                && member.name().equals(id))
+                        .count()
+                > 1) {
             // This coordinator does not answer requests yet, so any reply comes from the other process.
             boolean alive = await(ask(id)).isPresent();
             if (alive || System.nanoTime() - deadline > 0) {

@@ -1,6 +1,5 @@
 package io.slotkeeper.coordinator.group;
 
-import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.RequestFailedException;

@@ -68,9 +68,17 @@ public final class GroupView {
 
     /** Returns the IDs of the coordinators that the membership service knows in the site of the given one, including that one. */
     static List<String> present(ClusterBus bus, String self) {
-        List<BusMember> all = bus.members().stream().filter(member -> member.role() == BusMember.Role.COORDINATOR).toList();
-        Set<String> sites = all.stream().filter(member -> member.name().equals(self)).map(BusMember::zone).collect(Collectors.toSet());
-        return all.stream().filter(member -> sites.contains(member.zone())).map(BusMember::name).toList();
+        List<BusMember> all = bus.members().stream()
+                .filter(member -> member.role() == BusMember.Role.COORDINATOR)
+                .toList();
+        Set<String> sites = all.stream()
+                .filter(member -> member.name().equals(self))
+                .map(BusMember::zone)
+                .collect(Collectors.toSet());
+        return all.stream()
+                .filter(member -> sites.contains(member.zone()))
+                .map(BusMember::name)
+                .toList();
     }
 
     /** Returns the host of a voter as it is written in a URL. */

@@ -1,11 +1,10 @@
 package io.slotkeeper.coordinator.site;
 
-import io.slotkeeper.core.request.RefusedException;
-import io.slotkeeper.core.diagnosis.Action;
 import io.slotkeeper.bus.ClusterBus;
 import io.slotkeeper.bus.line.MessageTransport;
 import io.slotkeeper.bus.line.PeriodicTimer;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
+import io.slotkeeper.core.diagnosis.Action;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.SiteActivated;
@@ -15,6 +14,7 @@ import io.slotkeeper.core.raftlog.Sites;
 import io.slotkeeper.core.raftlog.Sites.Role;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import io.slotkeeper.core.raftlog.StateCopied;
+import io.slotkeeper.core.request.RefusedException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -91,7 +91,8 @@ public final class SiteLink implements SiteOperations {
     }
 
     private synchronized void reportContact(Consumer<Boolean> leaderContact) {
-        leaderContact.accept(hasRaftLeader && (isActive() || activeLeaderElsewhere().isPresent()));
+        leaderContact.accept(
+                hasRaftLeader && (isActive() || activeLeaderElsewhere().isPresent()));
     }
 
     private static String beaconAddress(boolean ofFirstSite) {
@@ -121,7 +122,8 @@ public final class SiteLink implements SiteOperations {
     }
 
     private Optional<Beacon> partner() {
-        return recentBeacon().filter(other -> other.clusterId().equals(log.state().clusterId()));
+        return recentBeacon()
+                .filter(other -> other.clusterId().equals(log.state().clusterId()));
     }
 
     private long copyAgeMillis() {
@@ -131,7 +133,13 @@ public final class SiteLink implements SiteOperations {
     private void sendBeacon() {
         if (log.isLeader()) {
             ClusterState state = log.state();
-            Beacon beacon = new Beacon(id, site, state.clusterId(), state.sites().withRole(roles.apply(state)), log.appliedIndex(), copyAgeMillis());
+            Beacon beacon = new Beacon(
+                    id,
+                    site,
+                    state.clusterId(),
+                    state.sites().withRole(roles.apply(state)),
+                    log.appliedIndex(),
+                    copyAgeMillis());
             transport.send(beaconAddress(!site.isEmpty()), beacon.encode());
         }
     }
@@ -144,7 +152,8 @@ public final class SiteLink implements SiteOperations {
         }
         ClusterState state = log.state();
         if (StateCopied.isDue(state, other.clusterId(), other.sites()) && mayCopy(state)) {
-            boolean current = role() == Role.STANDBY && copied.filter(last -> isSameState(last.beacon, other)).isPresent();
+            boolean current = role() == Role.STANDBY
+                    && copied.filter(last -> isSameState(last.beacon, other)).isPresent();
             change = (current ? Future.<Void>succeededFuture() : copy(other, false))
                     .onSuccess(_ -> copied = Optional.of(now))
                     .onFailure(this::logFailure);
@@ -187,7 +196,9 @@ public final class SiteLink implements SiteOperations {
             return refuse("not all coordinators run this release yet");
         }
         return Future.fromCompletionStage(log.propose(record), context)
-                .compose(outcome -> outcome.rejection().isEmpty() ? Future.succeededFuture() : refuse(outcome.rejection().get().text()));
+                .compose(outcome -> outcome.rejection().isEmpty()
+                        ? Future.succeededFuture()
+                        : refuse(outcome.rejection().get().text()));
     }
 
     private static Future<Void> refuse(String reason) {
@@ -196,7 +207,12 @@ public final class SiteLink implements SiteOperations {
 
     @Override
     public View view() {
-        return new View(site, role(), log.isLeader(), partner().map(other -> other.sites().role()), problem());
+        return new View(
+                site,
+                role(),
+                log.isLeader(),
+                partner().map(other -> other.sites().role()),
+                problem());
     }
 
     private Optional<String> problem() {
@@ -210,14 +226,16 @@ public final class SiteLink implements SiteOperations {
         }
         return partner().isEmpty()
                 ? Optional.of("the standby coordinators have no leader, or are unreachable")
-                : partner().filter(other -> other.copyAgeMillis() > MAX_COPY_AGE_MILLIS)
+                : partner()
+                        .filter(other -> other.copyAgeMillis() > MAX_COPY_AGE_MILLIS)
                         .map(_ -> "the standby coordinators have no current copy of the state");
     }
 
     @Override
     public Future<Void> perform(Action action, String zone) {
         Promise<Void> done = Promise.promise();
-        context.runOnContext(_ -> change = change.transform(_ -> begin(action, zone)).onComplete(done));
+        context.runOnContext(
+                _ -> change = change.transform(_ -> begin(action, zone)).onComplete(done));
         return done.future();
     }
 
@@ -226,7 +244,8 @@ public final class SiteLink implements SiteOperations {
             return refuse("this coordinator is not the leader of its site");
         }
         return switch (action) {
-            case DECLARE -> isActive() ? propose(new SiteDeclared(zone, false)) : refuse("these coordinators are not active");
+            case DECLARE ->
+                isActive() ? propose(new SiteDeclared(zone, false)) : refuse("these coordinators are not active");
             case RETIRE -> isActive() ? retire() : Future.succeededFuture();
             case ACTIVATE -> isActive() ? Future.succeededFuture() : activate();
             case FOLLOW -> follow();
@@ -238,8 +257,11 @@ public final class SiteLink implements SiteOperations {
         if (!state.elections().isEmpty() || state.operations().hasLive()) {
             return refuse("a failover or an operation is in progress");
         }
-        Optional<String> problem = state.sites().twoGroups() ? problem() : Optional.of("the other site has no coordinators");
-        return problem.map(SiteLink::refuse).orElseGet(() -> propose(new SiteRetired(System.currentTimeMillis())).onSuccess(_ -> sendBeacon()));
+        Optional<String> problem =
+                state.sites().twoGroups() ? problem() : Optional.of("the other site has no coordinators");
+        return problem.map(SiteLink::refuse)
+                .orElseGet(() ->
+                        propose(new SiteRetired(System.currentTimeMillis())).onSuccess(_ -> sendBeacon()));
     }
 
     private Future<Void> activate() {
@@ -249,11 +271,15 @@ public final class SiteLink implements SiteOperations {
         if (activeLeaderElsewhere().isPresent()) {
             return refuse("the coordinators of the other site are still active");
         }
-        Optional<Beacon> retired = partner().filter(other -> StateCopied.isDue(log.state(), other.clusterId(), other.sites()));
-        return retired.map(source -> copy(source, false)).orElseGet(Future::succeededFuture).compose(_ -> {
-            long millis = System.currentTimeMillis();
-            return propose(new SiteActivated(Math.max(millis / 1000, log.state().generation() + 1), millis));
-        });
+        Optional<Beacon> retired =
+                partner().filter(other -> StateCopied.isDue(log.state(), other.clusterId(), other.sites()));
+        return retired.map(source -> copy(source, false))
+                .orElseGet(Future::succeededFuture)
+                .compose(_ -> {
+                    long millis = System.currentTimeMillis();
+                    return propose(new SiteActivated(
+                            Math.max(millis / 1000, log.state().generation() + 1), millis));
+                });
     }
 
     private Future<Void> follow() {

@@ -18,9 +18,12 @@ public final class StandbyMetrics {
     private StandbyMetrics() {}
 
     /** Starts sampling, and returns an action that stops it. */
-    public static Runnable start(Vertx vertx, MeterRegistry registry, CoordinatorOperations operations, SiteOperations sites) {
+    public static Runnable start(
+            Vertx vertx, MeterRegistry registry, CoordinatorOperations operations, SiteOperations sites) {
         StandbyMetrics metrics = new StandbyMetrics();
-        Gauge.builder("slotkeeper.standby.ready", () -> metrics.ready).description("1 if the standby site could take over now").register(registry);
+        Gauge.builder("slotkeeper.standby.ready", () -> metrics.ready)
+                .description("1 if the standby site could take over now")
+                .register(registry);
         Gauge.builder("slotkeeper.standby.lag.bytes", () -> metrics.lagBytes)
                 .description("Replication lag of the standby site's shard that is furthest behind")
                 .register(registry);
@@ -30,14 +33,16 @@ public final class StandbyMetrics {
 
     private void sample(CoordinatorOperations operations, SiteOperations sites) {
         ClusterState state = operations.state();
-        if (state.sites().zone().isEmpty() && state.maintenance().replicaRoles().standbys().isEmpty()) {
+        if (state.sites().zone().isEmpty()
+                && state.maintenance().replicaRoles().standbys().isEmpty()) {
             ready = Double.NaN;
             lagBytes = Double.NaN;
             return;
         }
         operations.overview().onSuccess(overview -> {
             SiteReadiness site = SiteReadiness.of(overview, state.sites(), Optional.empty());
-            boolean fit = sites.view().problem().isEmpty() && site.shards().stream().allMatch(row -> row.problem().isEmpty());
+            boolean fit = sites.view().problem().isEmpty()
+                    && site.shards().stream().allMatch(row -> row.problem().isEmpty());
             ready = site.secondSite().isEmpty() ? Double.NaN : fit ? 1 : 0;
             lagBytes = site.secondSite().isEmpty() ? Double.NaN : site.maxLagBytes();
         });

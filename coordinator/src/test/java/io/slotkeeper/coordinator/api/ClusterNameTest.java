@@ -22,7 +22,8 @@ class ClusterNameTest {
                     api.access,
                     api.group,
                     new FakeGroup(),
-                    api.memberStates, new SingleSite(),
+                    api.memberStates,
+                    new SingleSite(),
                     Optional.of("eu-1"));
             // Servers of one Vert.x instance share their ephemeral port.
             RunningApi.await(api.http.close());

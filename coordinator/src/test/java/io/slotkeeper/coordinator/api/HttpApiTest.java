@@ -318,7 +318,8 @@ class HttpApiTest {
                                 api.access,
                                 api.group,
                                 new FakeGroup(),
-                                api.memberStates, new SingleSite()),
+                                api.memberStates,
+                                new SingleSite()),
                         new HttpApiOptions("127.0.0.1", taken, 1))))
                 .cause()
                 .cause()

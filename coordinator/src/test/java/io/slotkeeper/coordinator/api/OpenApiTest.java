@@ -42,7 +42,14 @@ class OpenApiTest {
                         .properties()
                         .forEach(operation -> documented.add(operation.getKey() + " " + path.getKey())));
         var services = new ApiServices(
-                api.operations, api.publisher, api.registry, api.access, api.group, new FakeGroup(), api.memberStates, new SingleSite());
+                api.operations,
+                api.publisher,
+                api.registry,
+                api.access,
+                api.group,
+                new FakeGroup(),
+                api.memberStates,
+                new SingleSite());
         Set<String> routed = HttpRoutes.endpoints(services, null).stream()
                 .map(e -> e.method().name().toLowerCase(Locale.ROOT) + " " + e.path())
                 .collect(Collectors.toCollection(TreeSet::new));

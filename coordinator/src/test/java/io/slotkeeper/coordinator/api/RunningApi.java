@@ -51,7 +51,15 @@ public final class RunningApi implements AutoCloseable {
         access = await(Access.open(vertx, options));
         http = await(HttpApi.start(
                 vertx,
-                new ApiServices(operations, publisher, registry, access, group, groupOperations, memberStates, new SingleSite()),
+                new ApiServices(
+                        operations,
+                        publisher,
+                        registry,
+                        access,
+                        group,
+                        groupOperations,
+                        memberStates,
+                        new SingleSite()),
                 new HttpApiOptions("127.0.0.1", 0, 3)));
     }
 

@@ -1,9 +1,9 @@
 package io.slotkeeper.coordinator.api;
 
-import io.slotkeeper.core.diagnosis.Action;
-import io.slotkeeper.core.request.RefusedException;
 import io.slotkeeper.coordinator.site.SiteOperations;
+import io.slotkeeper.core.diagnosis.Action;
 import io.slotkeeper.core.raftlog.Sites;
+import io.slotkeeper.core.request.RefusedException;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -16,6 +16,8 @@ final class SingleSite implements SiteOperations {
 
     @Override
     public Future<Void> perform(Action action, String zone) {
-        return action == Action.ACTIVATE ? Future.succeededFuture() : Future.failedFuture(new RefusedException("there is no other site"));
+        return action == Action.ACTIVATE
+                ? Future.succeededFuture()
+                : Future.failedFuture(new RefusedException("there is no other site"));
     }
 }

@@ -1,13 +1,13 @@
 package io.slotkeeper.system;
 
-import java.nio.file.Files;
-import java.io.UncheckedIOException;
-import java.io.IOException;
 import io.slotkeeper.local.FreePorts;
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.LocalRedisGroup;
 import io.slotkeeper.testkit.RedisServer;
 import io.slotkeeper.testkit.net.TestNetwork;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,13 @@ final class AgentJvms implements AutoCloseable {
             JavaProcess process = JavaProcess.slotkeeper(
                     logs.resolve(zone + ".log"),
                     heapOf(members.size()),
-                    List.of("host-agent", "--name=" + zone, "--zone=" + zone, "--servers=" + directory, "--cluster-port=" + FreePorts.reserve(), "--seeds=" + seeds.get()));
+                    List.of(
+                            "host-agent",
+                            "--name=" + zone,
+                            "--zone=" + zone,
+                            "--servers=" + directory,
+                            "--cluster-port=" + FreePorts.reserve(),
+                            "--seeds=" + seeds.get()));
             for (int i : members) {
                 String name = register(i);
                 jvms.put(name, process);
@@ -102,7 +108,8 @@ final class AgentJvms implements AutoCloseable {
 
     private static void writeServerFile(Path file, List<String> flags) {
         String settings = flags.stream()
-                .map(flag -> flag.contains("=") ? flag.substring(2).replaceFirst("=", ": ") : flag.substring(2) + ": true")
+                .map(flag ->
+                        flag.contains("=") ? flag.substring(2).replaceFirst("=", ": ") : flag.substring(2) + ": true")
                 .collect(Collectors.joining("\n"));
         Security.write(file, settings);
     }

@@ -108,9 +108,13 @@ class HostAgentIT implements PrintLogs.Source {
 
     @Test
     void theStatusAndTheHistoryCanBeFiltered() {
-        assertThat(cluster.cli("status", "--group=c*,users").out()).contains("carts", "users").doesNotContain("jobs");
+        assertThat(cluster.cli("status", "--group=c*,users").out())
+                .contains("carts", "users")
+                .doesNotContain("jobs");
         assertThat(cluster.cli("status", "--group=x*").err()).contains("No group matches");
-        assertThat(cluster.cli("history", "--group=jobs", "--since=2h").out()).contains("jobs").doesNotContain("carts");
+        assertThat(cluster.cli("history", "--group=jobs", "--since=2h").out())
+                .contains("jobs")
+                .doesNotContain("carts");
         assertThat(cluster.cli("history", "--since=2999-01-01").out()).doesNotContain("jobs");
     }
 
@@ -119,7 +123,8 @@ class HostAgentIT implements PrintLogs.Source {
     }
 
     private static void writeTo(List<ShardFixture> groups) {
-        groups.forEach(group -> assertThat(group.command(group.primary(), "SET", "key", "value")).isEqualTo("OK"));
+        groups.forEach(group -> assertThat(group.command(group.primary(), "SET", "key", "value"))
+                .isEqualTo("OK"));
     }
 
     private boolean isAlive(String agent) {

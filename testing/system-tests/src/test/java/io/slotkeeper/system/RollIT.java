@@ -1,9 +1,5 @@
 package io.slotkeeper.system;
 
-import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.Jedis;
-import redis.clients.jedis.HostAndPort;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -21,8 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Upgrades servers to Redis 8 and to Valkey with {@code slotkeeper roll} while clients write. */
 class RollIT {
@@ -80,7 +80,9 @@ class RollIT {
     void aGroupReturnsFromValkeyToRedisWithAllItsWrites() {
         Optional<RedisBinary> redis = RedisBinary.find(binary -> !binary.isValkey() && binary.major() < 8);
         Optional<RedisBinary> valkey = RedisBinary.find(binary -> binary.isValkey() && binary.major() >= 9);
-        assumeTrue(redis.isPresent() && valkey.isPresent(), "requires Valkey 9 and Redis 7; add their paths to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
+        assumeTrue(
+                redis.isPresent() && valkey.isPresent(),
+                "requires Valkey 9 and Redis 7; add their paths to " + RedisBinary.EXTRA_SERVERS_VARIABLE);
         SystemOptions options = SystemOptions.ofGroups("engine", List.of("jobs", "jobs-redis"), 1)
                 .withBinary(redis.get())
                 .withSecurity(Security.password(Security.PASSWORD))
@@ -99,16 +101,22 @@ class RollIT {
             long acknowledged = importWhileCounting(cluster, jobs);
 
             assertThat(back.command(back.primary(), "GET", "counter")).isEqualTo(Long.toString(acknowledged));
-            assertThat(back.command(back.primary(), "SMEMBERS", "set").toString()).contains("before", "after");
+            assertThat(back.command(back.primary(), "SMEMBERS", "set").toString())
+                    .contains("before", "after");
         }
     }
 
     /** Returns the last value that the source has acknowledged before the cutover fenced it. */
     private static long importWhileCounting(SystemCluster cluster, ShardFixture source) {
         HostAndPort address = cluster.server(source.primary()).address();
-        List<String> arguments = cluster.command("import", "redis://" + address, "--group=jobs-redis", "--source-password-file=" + cluster.agents().passwordFile());
+        List<String> arguments = cluster.command(
+                "import",
+                "redis://" + address,
+                "--group=jobs-redis",
+                "--source-password-file=" + cluster.agents().passwordFile());
         try (Jedis writer = cluster.jedis(address);
-                JavaProcess importing = JavaProcess.slotkeeper(cluster.logs().resolve("import.log"), List.of(), arguments)) {
+                JavaProcess importing =
+                        JavaProcess.slotkeeper(cluster.logs().resolve("import.log"), List.of(), arguments)) {
             AtomicLong last = new AtomicLong(writer.incr("counter"));
             importing.awaitOutput(ImportIT.INITIAL_COPY_DONE, SystemCluster.SOON);
             importing.pressEnter();
@@ -120,7 +128,9 @@ class RollIT {
                 }
                 return !importing.isAlive();
             });
-            assertThat(importing.awaitExit(SystemCluster.SOON)).as(importing.output()).isZero();
+            assertThat(importing.awaitExit(SystemCluster.SOON))
+                    .as(importing.output())
+                    .isZero();
             return last.get();
         }
     }

@@ -59,17 +59,26 @@ class SecondSiteIT implements PrintLogs.Source {
         cluster.network().cutBetween(hosts(MAIN), hosts(REMOTE));
         write(MAIN, "during", "lost");
         Await.asserted(SOON, () -> assertThat(cluster.cli("status").out()).contains("standby site: not ready"));
-        Await.asserted(SOON, () -> assertThat(atStandby("site", "promote", "remote").err())
-                .contains("2 of the primaries cannot be reached", "coordinators cannot be reached", "Nothing was changed"));
+        Await.asserted(
+                SOON,
+                () -> assertThat(atStandby("site", "promote", "remote").err())
+                        .contains(
+                                "2 of the primaries cannot be reached",
+                                "coordinators cannot be reached",
+                                "Nothing was changed"));
         assertThat(shards).noneMatch(shard -> shard.acceptsWrites(nodeIn(REMOTE, shard)));
         assertSucceeded(atStandby("site", "promote", "remote", "--yes"));
         assertSucceeded(atStandby("site", "promote", "remote"));
         write(REMOTE, "after", "kept");
 
         cluster.network().heal();
-        Await.until(SOON, () -> "the former primaries to stop", () -> shards.stream().noneMatch(shard -> shard.acceptsWrites(nodeIn(MAIN, shard))));
+        Await.until(
+                SOON,
+                () -> "the former primaries to stop",
+                () -> shards.stream().noneMatch(shard -> shard.acceptsWrites(nodeIn(MAIN, shard))));
         assertSucceeded(atBoth("site", "rejoin", "--timeout=1m"));
-        Await.asserted(SOON, () -> assertThat(cluster.cli("lost-writes", "list").out()).contains("a1", "a3"));
+        Await.asserted(
+                SOON, () -> assertThat(cluster.cli("lost-writes", "list").out()).contains("a1", "a3"));
 
         if (standalone) {
             loseStateOfMainCoordinator();
@@ -78,21 +87,27 @@ class SecondSiteIT implements PrintLogs.Source {
         assertSucceeded(atBoth("site", "promote", "main"));
         write(MAIN, "back", "kept");
         for (ShardFixture shard : shards) {
-            assertThat(Stream.of("before", "after", "last", "during").map(name -> shard.command(nodeIn(MAIN, shard), "GET", shard.key(name))))
+            assertThat(Stream.of("before", "after", "last", "during")
+                            .map(name -> shard.command(nodeIn(MAIN, shard), "GET", shard.key(name))))
                     .containsExactly("kept", "kept", "kept", null);
         }
-        Await.asserted(SOON, () -> assertThat(atBoth("site", "status").out())
-                .contains("the first site: active", "remote: standby", "standby site: ready"));
+        Await.asserted(
+                SOON,
+                () -> assertThat(atBoth("site", "status").out())
+                        .contains("the first site: active", "remote: standby", "standby site: ready"));
     }
 
     private void start(boolean standalone) {
         TestNetwork.missing().ifPresent(reason -> assumeTrue(false, reason));
         assumeTrue(Files.isWritable(Path.of("/dev/net/tun")), "delaying packets needs /dev/net/tun");
         TestNetwork network = TestNetwork.create(
-                Stream.concat(MAIN.stream(), REMOTE.stream()).toList(), Optional.of(new Impairment(ONE_WAY, 0, REMOTE)));
+                Stream.concat(MAIN.stream(), REMOTE.stream()).toList(),
+                Optional.of(new Impairment(ONE_WAY, 0, REMOTE)));
         String address = network.host("d1").address();
         String seed = "--seeds=" + address + ":5701";
-        SystemOptions options = standalone ? SystemOptions.ofGroups("site-groups", List.of("s1", "s2"), 1) : SystemOptions.of("site", 2, 1);
+        SystemOptions options = standalone
+                ? SystemOptions.ofGroups("site-groups", List.of("s1", "s2"), 1)
+                : SystemOptions.of("site", 2, 1);
         cluster = SystemCluster.start(options.withHostLayout(HostLayout.on(network))
                 .withZones("main", "remote")
                 .withCoordinatorFlags(seed)
@@ -105,10 +120,24 @@ class SecondSiteIT implements PrintLogs.Source {
                 network.host("d1").enter(),
                 cluster.logs().resolve("d1.log"),
                 List.of("-Xmx256m"),
-                List.of("coordinator", "--id=d1", "--standby-site=remote", "--host=" + address, seed, "--seeds=" + cluster.coordinators().seeds(),
+                List.of(
+                        "coordinator",
+                        "--id=d1",
+                        "--standby-site=remote",
+                        "--host=" + address,
+                        seed,
+                        "--seeds=" + cluster.coordinators().seeds(),
                         "--data-dir=" + cluster.scratch().resolve("d1")));
-        shards = cluster.shards().stream().map(id -> new ShardFixture(cluster, id)).toList();
-        Await.asserted(Duration.ofMinutes(1), () -> assertThat(atBoth("site", "status", "--output=json").json().path("twoGroups").asBoolean()).isTrue());
+        shards = cluster.shards().stream()
+                .map(id -> new ShardFixture(cluster, id))
+                .toList();
+        Await.asserted(
+                Duration.ofMinutes(1),
+                () -> assertThat(atBoth("site", "status", "--output=json")
+                                .json()
+                                .path("twoGroups")
+                                .asBoolean())
+                        .isTrue());
         Await.asserted(SOON, () -> assertSucceeded(atBoth("site", "status")));
     }
 
@@ -121,7 +150,8 @@ class SecondSiteIT implements PrintLogs.Source {
     }
 
     private void write(List<String> site, String key, String value) {
-        shards.forEach(shard -> Await.asserted(SOON, () -> shard.command(nodeIn(site, shard), "SET", shard.key(key), value)));
+        shards.forEach(shard ->
+                Await.asserted(SOON, () -> shard.command(nodeIn(site, shard), "SET", shard.key(key), value)));
     }
 
     private static String nodeIn(List<String> site, ShardFixture shard) {

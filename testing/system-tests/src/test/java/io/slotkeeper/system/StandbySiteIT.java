@@ -3,7 +3,6 @@ package io.slotkeeper.system;
 import static io.slotkeeper.system.ClusterRestView.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.local.RedisDirectory;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +50,8 @@ class StandbySiteIT implements PrintLogs.Source {
         long since = cluster.historyEnd();
         killMainSite();
         assertNothingIsPromoted(since);
-        assertThat(cluster.cli("failover", shards.getFirst().id(), "--to=" + standbyOf(shards.getFirst())).err())
+        assertThat(cluster.cli("failover", shards.getFirst().id(), "--to=" + standbyOf(shards.getFirst()))
+                        .err())
                 .contains("make sure that it has stopped", "--force");
         assertSucceeded(cluster.cli("site", "promote", "standby", "--yes"));
         assertStandbyServes("first");

@@ -50,9 +50,8 @@ record InboundCheck(Machine machine, Bundle bundle) {
 
     /** Lists the hosts that are connected to this host's services. Either side may open a connection, so none is not a failure. */
     Finding ofServices() throws IOException {
-        Set<Integer> ports = Port.of(bundle, bundle.host()).stream()
-                .map(Port::number)
-                .collect(Collectors.toSet());
+        Set<Integer> ports =
+                Port.of(bundle, bundle.host()).stream().map(Port::number).collect(Collectors.toSet());
         Set<InetAddress> connected = new HashSet<>();
         for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
             Path file = machine.path(table);

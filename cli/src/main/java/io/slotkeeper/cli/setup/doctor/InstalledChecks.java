@@ -1,13 +1,11 @@
 package io.slotkeeper.cli.setup.doctor;
 
-import java.nio.file.Files;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.ClientAccess;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Health;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.setup.host.HostSettings;
-import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.host.Machine;
 import io.slotkeeper.cli.setup.host.ServerProbe;
 import io.slotkeeper.cli.setup.inventory.Bundle;
@@ -18,6 +16,7 @@ import io.slotkeeper.core.protocol.FenceValue;
 import io.slotkeeper.core.protocol.SyncGuard;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,8 +48,11 @@ record InstalledChecks(Machine machine, Bundle bundle) {
     private List<Port> ports() throws IOException {
         List<Port> ports = new ArrayList<>(Port.of(bundle, bundle.host()));
         if (bundle.hasCoordinator() && bundle.inventory().topology().port().isEmpty()) {
-            int number = HostSettings.isBesideSentinel(machine, bundle) ? Port.TOPOLOGY_BESIDE_SENTINEL : bundle.namespace().port(Port.TOPOLOGY);
-            ports.add(new Port(bundle.host(), number, "topology port", bundle.namespace().coordinatorUnit(), other -> false));
+            int number = HostSettings.isBesideSentinel(machine, bundle)
+                    ? Port.TOPOLOGY_BESIDE_SENTINEL
+                    : bundle.namespace().port(Port.TOPOLOGY);
+            ports.add(new Port(
+                    bundle.host(), number, "topology port", bundle.namespace().coordinatorUnit(), other -> false));
         }
         return ports;
     }
@@ -70,7 +72,9 @@ record InstalledChecks(Machine machine, Bundle bundle) {
         String user = server.layout().inPlace()
                 ? server.layout().user()
                 : machine.property(server.layout().unit(), "User");
-        String unit = Files.exists(machine.path(bundle.namespace().serverFile(node))) ? bundle.namespace().hostAgentUnit() : node.agentUnit();
+        String unit = Files.exists(machine.path(bundle.namespace().serverFile(node)))
+                ? bundle.namespace().hostAgentUnit()
+                : node.agentUnit();
         if (!machine.property(unit, "User").equals(user)) {
             return Finding.fail(
                     "rights",
@@ -89,8 +93,11 @@ record InstalledChecks(Machine machine, Bundle bundle) {
         List<URI> urls = bundle.inventory().urlsOf(bundle.inventory().coordinatorsBeside(bundle.host()));
         JsonNode status;
         try {
-            ClientAccess access =
-                    ClientAccess.read(null, bundle.secret(Bundle.READ_TOKEN), machine.path(bundle.namespace().caFile()), urls);
+            ClientAccess access = ClientAccess.read(
+                    null,
+                    bundle.secret(Bundle.READ_TOKEN),
+                    machine.path(bundle.namespace().caFile()),
+                    urls);
             status = Json.parse(new CoordinatorClient(urls, access).get("/v1/status"));
         } catch (CommandFailure e) {
             return Finding.fail("status", e.getMessage());

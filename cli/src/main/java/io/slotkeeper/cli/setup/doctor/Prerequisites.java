@@ -1,7 +1,5 @@
 package io.slotkeeper.cli.setup.doctor;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.slotkeeper.certs.Pem;
 import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.host.Machine;
@@ -20,8 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,7 +50,8 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         List<Finding> findings = new ArrayList<>();
         findings.add(Finding.ok("host", "This is " + bundle.host().name() + ", and its packages are installed."));
         List<Bundle> others = InstallPlan.installedBundles(machine).stream()
-                .filter(other -> !other.namespace().name().equals(bundle.namespace().name()))
+                .filter(other ->
+                        !other.namespace().name().equals(bundle.namespace().name()))
                 .toList();
         others.forEach(other -> overlap(other).ifPresent(findings::add));
         findings.addAll(unlistedServices(others));
@@ -100,14 +101,17 @@ public record Prerequisites(Machine machine, Bundle bundle) {
     }
 
     private Optional<Finding> overlap(Bundle other) {
-        Set<Integer> taken = Port.of(other, other.host()).stream().map(Port::number).collect(Collectors.toSet());
+        Set<Integer> taken =
+                Port.of(other, other.host()).stream().map(Port::number).collect(Collectors.toSet());
         return Port.of(bundle, bundle.host()).stream()
                 .filter(port -> taken.contains(port.number()))
                 .findFirst()
-                .map(port -> Finding.fail(
-                        "ports",
-                        "Port " + port + " belongs to the installation in " + other.namespace().file("") + ". Installations that share a host need"
-                                + " their own port-offset and server ports. The name and port-offset of an installation cannot change."));
+                .map(
+                        port -> Finding.fail(
+                                "ports",
+                                "Port " + port + " belongs to the installation in "
+                                        + other.namespace().file("") + ". Installations that share a host need"
+                                        + " their own port-offset and server ports. The name and port-offset of an installation cannot change."));
     }
 
     private List<Finding> unlistedServices(List<Bundle> others) throws IOException {
@@ -125,18 +129,21 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         // A named installation may share the host with one that was installed by hand.
         return !bundle.namespace().isDefault()
                 ? List.of()
-                : fileNames("/etc/systemd/system/multi-user.target.wants", "slotkeeper-{agent@*,coordinator}.service").stream()
+                : fileNames("/etc/systemd/system/multi-user.target.wants", "slotkeeper-{agent@*,coordinator}.service")
+                        .stream()
                         .filter(unit -> !known.contains(unit))
-                        .map(unit -> Finding.fail(
-                                "host",
-                                unit + " is enabled, but the inventory does not list it."
-                                        + " Add it to the inventory, or take it out of service and run `systemctl disable --now` on it."))
+                        .map(
+                                unit -> Finding.fail(
+                                        "host",
+                                        unit + " is enabled, but the inventory does not list it."
+                                                + " Add it to the inventory, or take it out of service and run `systemctl disable --now` on it."))
                         .toList();
     }
 
     private List<Finding> unlistedServerFiles() throws IOException {
         String directory = bundle.namespace().serverDirectory();
-        List<String> listed = bundle.nodes().stream().map(bundle.namespace()::serverFile).toList();
+        List<String> listed =
+                bundle.nodes().stream().map(bundle.namespace()::serverFile).toList();
         return fileNames(directory, "*.yaml").stream()
                 .map(name -> directory + "/" + name)
                 .filter(file -> !listed.contains(file))
@@ -164,7 +171,8 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         Set<Integer> ofRunningAgents = new HashSet<>();
         Set<Integer> ofOtherAgents = new HashSet<>();
         for (Node node : bundle.nodes()) {
-            boolean running = Files.exists(machine.path(bundle.namespace().serverFile(node))) || machine.isRunning(node.agentUnit());
+            boolean running = Files.exists(machine.path(bundle.namespace().serverFile(node)))
+                    || machine.isRunning(node.agentUnit());
             Port.of(bundle, node).forEach(port -> (running ? ofRunningAgents : ofOtherAgents).add(port.number()));
         }
         for (Port port : ports) {

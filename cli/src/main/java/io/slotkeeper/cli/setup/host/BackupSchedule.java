@@ -41,7 +41,10 @@ record BackupSchedule(Bundle bundle, Backups backups) {
 
     /** Returns the schedule if this host makes the backups. */
     static Optional<BackupSchedule> of(Bundle bundle) {
-        return bundle.inventory().backups().filter(backups -> backups.host().equals(bundle.host())).map(backups -> new BackupSchedule(bundle, backups));
+        return bundle.inventory()
+                .backups()
+                .filter(backups -> backups.host().equals(bundle.host()))
+                .map(backups -> new BackupSchedule(bundle, backups));
     }
 
     /** Returns the steps that start or stop the timer, once the files are written. */
@@ -51,7 +54,8 @@ record BackupSchedule(Bundle bundle, Backups backups) {
         List<Change> changes = new ArrayList<>();
         schedule.map(own -> own.backups.to())
                 .filter(to -> to.startsWith("/") && Files.notExists(machine.path(to)))
-                .ifPresent(to -> changes.add(new Change("create the directory " + to, List.of(), () -> createTarget(machine, to))));
+                .ifPresent(to -> changes.add(
+                        new Change("create the directory " + to, List.of(), () -> createTarget(machine, to))));
         boolean enabled = machine.property(timer, "UnitFileState").equals("enabled");
         if (schedule.isPresent() != enabled) {
             changes.add(Change.systemctl(machine, enabled ? "stop" : "start", timer));
@@ -72,7 +76,9 @@ record BackupSchedule(Bundle bundle, Backups backups) {
         String units = HostSettings.UNITS + namespace.backupUnits();
         List<HostFile> files = new ArrayList<>();
         files.add(unit(units + ".service", SERVICE.formatted(namespace.file("backup.env"), namespace.file("backups"))));
-        files.add(unit(units + ".timer", "[Timer]\nOnCalendar=" + calendar() + "\nPersistent=true\n\n[Install]\nWantedBy=timers.target"));
+        files.add(unit(
+                units + ".timer",
+                "[Timer]\nOnCalendar=" + calendar() + "\nPersistent=true\n\n[Install]\nWantedBy=timers.target"));
         Map<Optional<String>, Node> examples = new LinkedHashMap<>();
         bundle.inventory().nodes().forEach(node -> examples.putIfAbsent(node.group(), node));
         examples.values().forEach(node -> addDataSet(node, files));
@@ -81,7 +87,11 @@ record BackupSchedule(Bundle bundle, Backups backups) {
 
     private String calendar() {
         int hours = backups.everyHours();
-        return "*-*-* %02d%s:%02d:00".formatted(backups.at().getHour() % hours, hours == 24 ? "" : "/" + hours, backups.at().getMinute());
+        return "*-*-* %02d%s:%02d:00"
+                .formatted(
+                        backups.at().getHour() % hours,
+                        hours == 24 ? "" : "/" + hours,
+                        backups.at().getMinute());
     }
 
     private static HostFile unit(String path, String text) {
@@ -89,7 +99,8 @@ record BackupSchedule(Bundle bundle, Backups backups) {
     }
 
     private void addDataSet(Node node, List<HostFile> files) {
-        Map<String, String> settings = HostSettings.clientSettings(bundle.inventory(), addSecret(Bundle.ADMIN_TOKEN, files));
+        Map<String, String> settings =
+                HostSettings.clientSettings(bundle.inventory(), addSecret(Bundle.ADMIN_TOKEN, files));
         settings.put("to", backups.to() + node.group().map(group -> "/" + group).orElse(""));
         node.group().ifPresent(group -> settings.put("group", group));
         node.access().user().ifPresent(user -> settings.put("redis-user", user));
@@ -100,7 +111,10 @@ record BackupSchedule(Bundle bundle, Backups backups) {
         }
         settings.putAll(backups.settings());
         String file = node.group().map(group -> "group-" + group).orElse("cluster");
-        files.add(HostFile.settings(bundle.namespace().file("backups/" + file + ".yaml"), HostSettings.yaml(settings), HostSettings.READABLE));
+        files.add(HostFile.settings(
+                bundle.namespace().file("backups/" + file + ".yaml"),
+                HostSettings.yaml(settings),
+                HostSettings.READABLE));
     }
 
     private String addSecret(String name, List<HostFile> files) {

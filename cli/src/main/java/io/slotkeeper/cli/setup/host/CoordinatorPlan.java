@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.setup.host;
 
-import io.slotkeeper.cli.setup.inventory.Namespace;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.setup.inventory.Bundle;
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import io.slotkeeper.cli.setup.inventory.Port;
 import java.io.IOException;
 import java.net.URI;
@@ -76,7 +76,10 @@ final class CoordinatorPlan {
     /** Returns the Raft addresses of the inventory's coordinators. */
     static Map<String, String> peers(Bundle bundle) {
         Map<String, String> peers = new TreeMap<>();
-        bundle.inventory().coordinatorsBeside(bundle.host()).forEach(host -> peers.put(host.name(), host.endpoint(bundle.namespace().port(Port.RAFT))));
+        bundle.inventory()
+                .coordinatorsBeside(bundle.host())
+                .forEach(host ->
+                        peers.put(host.name(), host.endpoint(bundle.namespace().port(Port.RAFT))));
         return peers;
     }
 
@@ -139,8 +142,8 @@ final class CoordinatorPlan {
                     List.of(),
                     () -> Files.move(
                             data,
-                            data.resolveSibling(
-                                    data.getFileName() + "-removed-" + Instant.now().getEpochSecond()))));
+                            data.resolveSibling(data.getFileName() + "-removed-"
+                                    + Instant.now().getEpochSecond()))));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.setup.host;
 
-import io.slotkeeper.cli.setup.inventory.Namespace;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
 import io.slotkeeper.cli.setup.inventory.Inventory;
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.cli.setup.inventory.Port;
 import java.io.IOException;
@@ -56,7 +56,8 @@ public final class HostSettings {
         this.namespace = bundle.namespace();
         files.add(HostFile.certificate(namespace.caFile(), bundle.secret(Bundle.CA)));
         coordinator = bundle.hasCoordinator() ? Optional.of(addCoordinator()) : Optional.empty();
-        hostAgent = bundle.hasHostAgents() && !servers.isEmpty() ? Optional.of(addHostAgent(servers)) : Optional.empty();
+        hostAgent =
+                bundle.hasHostAgents() && !servers.isEmpty() ? Optional.of(addHostAgent(servers)) : Optional.empty();
         for (ServerProbe server : servers) {
             if (!serverFiles.containsKey(server.node())) {
                 addSidecar(server);
@@ -75,7 +76,8 @@ public final class HostSettings {
     /** Returns whether a Sentinel has the default topology port, or had it at the first installation, after which clients use the other. */
     public static boolean isBesideSentinel(Machine machine, Bundle bundle) throws IOException {
         Path yaml = machine.path(Namespace.DEFAULT.file(COORDINATOR_YAML));
-        return bundle.hasCoordinator() && bundle.namespace().isDefault()
+        return bundle.hasCoordinator()
+                && bundle.namespace().isDefault()
                 && bundle.inventory().topology().port().isEmpty()
                 && ((Files.exists(yaml) && Files.readAllLines(yaml).contains(BESIDE_SENTINEL))
                         || (!machine.isRunning(bundle.namespace().coordinatorUnit())
@@ -88,9 +90,13 @@ public final class HostSettings {
         Map<String, String> settings = common();
         settings.put("id", bundle.host().name());
         if (inventory.isStandby(bundle.host())) {
-settings.put("standby-site", bundle.host().zone());
-}
-settings.put("peers", joined(inventory.coordinatorsBeside(bundle.host()), host -> host.name() + "=" + host.endpoint(namespace.port(Port.RAFT))));
+            settings.put("standby-site", bundle.host().zone());
+        }
+        settings.put(
+                "peers",
+                joined(
+                        inventory.coordinatorsBeside(bundle.host()),
+                        host -> host.name() + "=" + host.endpoint(namespace.port(Port.RAFT))));
         settings.put("data-dir", namespace.dataDirectory());
         if (!namespace.isDefault()) {
             settings.put("http-port", Integer.toString(namespace.port(Port.API)));
@@ -125,7 +131,8 @@ settings.put("peers", joined(inventory.coordinatorsBeside(bundle.host()), host -
 
     /** The host agent runs as one user, so a server of another user gets a sidecar. So does one whose sidecar the operator has customized. */
     private Service addHostAgent(List<ServerProbe> servers) throws IOException {
-        List<String> users = servers.stream().map(server -> server.layout().user()).toList();
+        List<String> users =
+                servers.stream().map(server -> server.layout().user()).toList();
         String user = users.contains(inventory.server()) ? inventory.server() : users.getFirst();
         List<ServerLayout> hosted = new ArrayList<>();
         for (ServerProbe server : servers) {
@@ -133,7 +140,10 @@ settings.put("peers", joined(inventory.coordinatorsBeside(bundle.host()), host -
                 Map<String, String> own = new LinkedHashMap<>(inventory.agentSettings());
                 own.putAll(agentSettings(server));
                 own.keySet().removeIf(key -> key.equals("name") || key.startsWith("cluster-"));
-                serverFiles.put(server.node(), HostFile.settings(namespace.serverFile(server.node()), yaml(own), PRIVATE).ownedBy(user));
+                serverFiles.put(
+                        server.node(),
+                        HostFile.settings(namespace.serverFile(server.node()), yaml(own), PRIVATE)
+                                .ownedBy(user));
                 hosted.add(server.layout());
             }
         }
@@ -144,7 +154,8 @@ settings.put("peers", joined(inventory.coordinatorsBeside(bundle.host()), host -
         settings.put("cluster-port", Integer.toString(namespace.port(Port.HOST_AGENT)));
         settings.putAll(addCertificate(bundle.host().agentCertificate(), user, "cluster"));
         settings.put("servers", namespace.serverDirectory());
-        List<HostFile> own = new ArrayList<>(List.of(HostFile.settings(namespace.file("host-agent.yaml"), yaml(settings), READABLE)));
+        List<HostFile> own = new ArrayList<>(
+                List.of(HostFile.settings(namespace.file("host-agent.yaml"), yaml(settings), READABLE)));
         userDropIn(namespace.hostAgentUnit(), unitLines(user, hosted)).ifPresent(own::add);
         return service(namespace.hostAgentUnit(), "host-agent", own, Map.of());
     }
@@ -173,18 +184,22 @@ settings.put("peers", joined(inventory.coordinatorsBeside(bundle.host()), host -
                 environment.put("SLOTKEEPER_" + key.replace('-', '_').toUpperCase(Locale.ROOT), value));
         List<HostFile> settings = new ArrayList<>(List.of(
                 HostFile.settings(namespace.file("agent.yaml"), yaml(shared), READABLE),
-                HostFile.settings(Namespace.ROOT + "agent-" + node.name() + ".env", environmentFile(environment), PRIVATE)));
+                HostFile.settings(
+                        Namespace.ROOT + "agent-" + node.name() + ".env", environmentFile(environment), PRIVATE)));
         String start = namespace.isDefault()
                 ? ""
-                : "ExecStart=\nExecStart=/usr/bin/slotkeeper agent --config " + namespace.file("agent.yaml") + " --name %i\n";
-        userDropIn(node.agentUnit(), unitLines(server.layout().user(), List.of(server.layout())) + start).ifPresent(settings::add);
+                : "ExecStart=\nExecStart=/usr/bin/slotkeeper agent --config " + namespace.file("agent.yaml")
+                        + " --name %i\n";
+        userDropIn(node.agentUnit(), unitLines(server.layout().user(), List.of(server.layout())) + start)
+                .ifPresent(settings::add);
         sidecars.add(service(node.agentUnit(), "agent", settings, environment));
     }
 
     private static Optional<HostFile> userDropIn(String unit, String lines) {
         return lines.isEmpty()
                 ? Optional.empty()
-                : Optional.of(HostFile.settings(UNITS + unit + ".d/" + USER_DROP_IN, HEADER + "[Service]\n" + lines, READABLE));
+                : Optional.of(HostFile.settings(
+                        UNITS + unit + ".d/" + USER_DROP_IN, HEADER + "[Service]\n" + lines, READABLE));
     }
 
     /** Returns the end of the names of files and directories for a user other than the server's usual one. */
@@ -193,7 +208,9 @@ settings.put("peers", joined(inventory.coordinatorsBeside(bundle.host()), host -
     }
 
     private Map<String, String> zone() {
-        return bundle.host().zone().isEmpty() ? Map.of() : Map.of("zone", bundle.host().zone());
+        return bundle.host().zone().isEmpty()
+                ? Map.of()
+                : Map.of("zone", bundle.host().zone());
     }
 
     private Map<String, String> sharedAgentSettings() {
@@ -242,7 +259,10 @@ settings.put("peers", joined(inventory.coordinatorsBeside(bundle.host()), host -
             settings.put("redis-key-file", tls.get(ServerTls.KEY));
         }
         settings.put("api-tokens-file", addSecret("agent-tokens" + suffixOf(user), readTokens(), user));
-        node.access().passwordFile().ifPresent(name -> settings.put("redis-password-file", addSecret(name + suffixOf(user), bundle.secret(name), user)));
+        node.access()
+                .passwordFile()
+                .ifPresent(name -> settings.put(
+                        "redis-password-file", addSecret(name + suffixOf(user), bundle.secret(name), user)));
         return settings;
     }
 
@@ -271,7 +291,8 @@ settings.put("peers", joined(inventory.coordinatorsBeside(bundle.host()), host -
             Node node = server.node();
             if (!namespace.isDefault()) {
                 files.add(HostFile.settings(
-                        Namespace.ROOT + "drain-" + (node.isInstance() || server.layout().inPlace() ? node.name() : "default") + ".env",
+                        Namespace.ROOT + "drain-"
+                                + (node.isInstance() || server.layout().inPlace() ? node.name() : "default") + ".env",
                         HEADER + ". " + namespace.file("drain.env") + "\nNODE=" + node.name(),
                         PRIVATE));
             } else if (!node.isInstance()) {
@@ -286,9 +307,7 @@ settings.put("peers", joined(inventory.coordinatorsBeside(bundle.host()), host -
                         READABLE));
             }
         }
-        variables.put(
-                "SLOTKEEPER_COORDINATOR",
-                urls(inventory));
+        variables.put("SLOTKEEPER_COORDINATOR", urls(inventory));
         variables.put("SLOTKEEPER_API_CA_FILE", namespace.caFile());
         variables.put(
                 "SLOTKEEPER_API_TOKEN_FILE", addSecret(Bundle.DRAIN_TOKEN, bundle.secret(Bundle.DRAIN_TOKEN), "root"));

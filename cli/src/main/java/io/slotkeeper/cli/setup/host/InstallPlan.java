@@ -1,17 +1,16 @@
 package io.slotkeeper.cli.setup.host;
 
-
-import java.util.Map;
-import java.nio.file.Path;
-import io.slotkeeper.cli.setup.inventory.Namespace;
 import io.slotkeeper.cli.setup.inventory.Bundle;
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.cli.setup.inventory.Port;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -40,7 +39,9 @@ public final class InstallPlan {
         HostSettings settings = new HostSettings(machine, bundle, servers);
         InstalledFiles record = new InstalledFiles(machine, bundle.namespace(), this::installedFiles);
         List<Service> starting = new ArrayList<>();
-        for (Service service : Stream.of(settings.coordinator.stream(), settings.hostAgent.stream(), settings.sidecars.stream()).flatMap(services -> services)
+        for (Service service : Stream.of(
+                        settings.coordinator.stream(), settings.hostAgent.stream(), settings.sidecars.stream())
+                .flatMap(services -> services)
                 .toList()) {
             if (service.needsStart(machine)) {
                 starting.add(service);
@@ -65,7 +66,9 @@ public final class InstallPlan {
         changes.addAll(coordinator.afterStart);
         planAgents(settings, record);
         changes.addAll(BackupSchedule.changes(machine, bundle));
-        record.obsolete(settings.files).stream().filter(path -> !isServerFile(path)).forEach(path -> finalChanges.add(deletion(path, record)));
+        record.obsolete(settings.files).stream()
+                .filter(path -> !isServerFile(path))
+                .forEach(path -> finalChanges.add(deletion(path, record)));
         changes.addAll(finalChanges);
         HostFile.secret(bundle.namespace().installedBundle(), bundle.toJson(), "root")
                 .change(machine)
@@ -81,7 +84,9 @@ public final class InstallPlan {
 
     /** Returns the bundle of the last complete installation. */
     public static Optional<Bundle> installedBundle(Machine machine, Namespace namespace) {
-        return Optional.of(machine.path(namespace.installedBundle())).filter(Files::exists).map(Bundle::read);
+        return Optional.of(machine.path(namespace.installedBundle()))
+                .filter(Files::exists)
+                .map(Bundle::read);
     }
 
     /** Returns the bundles of all installations on the host. */
@@ -90,10 +95,15 @@ public final class InstallPlan {
         Path named = machine.path(Namespace.NAMED);
         if (Files.isDirectory(named)) {
             try (Stream<Path> directories = Files.list(named)) {
-                directories.sorted().forEach(directory -> namespaces.add(new Namespace(directory.getFileName().toString(), 0)));
+                directories
+                        .sorted()
+                        .forEach(directory -> namespaces.add(
+                                new Namespace(directory.getFileName().toString(), 0)));
             }
         }
-        return namespaces.stream().flatMap(namespace -> installedBundle(machine, namespace).stream()).toList();
+        return namespaces.stream()
+                .flatMap(namespace -> installedBundle(machine, namespace).stream())
+                .toList();
     }
 
     public List<Change> changes() {
@@ -162,7 +172,10 @@ public final class InstallPlan {
         }
         String servers = bundle.namespace().serverDirectory();
         if (settings.hostAgent.isPresent() && Files.notExists(machine.path(servers))) {
-            changes.add(new Change("create the directory " + servers, List.of(), () -> HostFile.createDirectory(machine.path(servers))));
+            changes.add(new Change(
+                    "create the directory " + servers,
+                    List.of(),
+                    () -> HostFile.createDirectory(machine.path(servers))));
         }
         for (Service service : starting) {
             changes.add(
@@ -182,7 +195,9 @@ public final class InstallPlan {
     }
 
     private void planAgents(HostSettings settings, InstalledFiles record) throws IOException {
-        record.obsolete(settings.files).stream().filter(this::isServerFile).forEach(path -> changes.add(deletion(path, record)));
+        record.obsolete(settings.files).stream()
+                .filter(this::isServerFile)
+                .forEach(path -> changes.add(deletion(path, record)));
         if (settings.hostAgent.isPresent()) {
             Service hostAgent = settings.hostAgent.get();
             changes.addAll(hostAgent.changes(machine));
@@ -191,7 +206,8 @@ public final class InstallPlan {
                 planHostedAgent(server.getKey(), server.getValue(), record);
             }
             if (changes.size() > before) {
-                changes.add(new Change("check the files of the servers", List.of(), () -> hostAgent.checkSettings(machine)));
+                changes.add(new Change(
+                        "check the files of the servers", List.of(), () -> hostAgent.checkSettings(machine)));
             }
         }
         for (Service sidecar : settings.sidecars) {
@@ -205,14 +221,16 @@ public final class InstallPlan {
         if (replacesSidecar) {
             changes.add(awaitPort("the host agent", bundle.namespace().port(Port.HOST_AGENT)));
         }
-        if (replacesSidecar || machine.property(node.agentUnit(), "UnitFileState").equals("enabled")) {
+        if (replacesSidecar
+                || machine.property(node.agentUnit(), "UnitFileState").equals("enabled")) {
             changes.add(Change.systemctl(machine, "disable", node.agentUnit()));
             changes.add(Change.systemctl(machine, "stop", node.agentUnit()));
         }
-        file.change(machine).ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
-            write.action().run();
-            record.record(List.of(file));
-        })));
+        file.change(machine)
+                .ifPresent(write -> changes.add(new Change(write.summary(), write.details(), () -> {
+                    write.action().run();
+                    record.record(List.of(file));
+                })));
         if (replacesSidecar) {
             changes.add(awaitPort("agent " + node.name(), node.httpPort()));
         }
@@ -221,7 +239,8 @@ public final class InstallPlan {
     private Change awaitPort(String owner, int port) {
         return Change.repeated("wait for " + owner, () -> {
             if (!machine.isListening(bundle.host().address(), port)) {
-                throw new IOException("it does not open port " + port + ". See `journalctl -u " + bundle.namespace().hostAgentUnit() + "`.");
+                throw new IOException("it does not open port " + port + ". See `journalctl -u "
+                        + bundle.namespace().hostAgentUnit() + "`.");
             }
         });
     }

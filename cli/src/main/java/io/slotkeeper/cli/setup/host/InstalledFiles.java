@@ -24,7 +24,7 @@ final class InstalledFiles {
 
     /** @param installed the files of the installed bundle, for a host that 0.4.0 has installed without digests */
     InstalledFiles(Machine machine, Namespace namespace, Renderer installed) throws IOException {
-this.digestFile = namespace.file("installed.sha256");
+        this.digestFile = namespace.file("installed.sha256");
         this.machine = machine;
         if (Files.exists(machine.path(digestFile))) {
             Files.readAllLines(machine.path(digestFile)).stream()

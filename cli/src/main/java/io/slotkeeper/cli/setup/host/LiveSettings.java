@@ -65,7 +65,8 @@ record LiveSettings(ServerProbe server, List<String> former) {
 
     private Map<String, String> tls() {
         return server.node().access().tlsPort().isPresent() && server.login().isPresent()
-                ? ServerTls.missing(server.node(), server.config(), server.bundle().namespace())
+                ? ServerTls.missing(
+                        server.node(), server.config(), server.bundle().namespace())
                 : new LinkedHashMap<>();
     }
 

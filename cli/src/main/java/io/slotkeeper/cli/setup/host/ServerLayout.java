@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.setup.host;
 
-import io.slotkeeper.cli.setup.inventory.Namespace;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;

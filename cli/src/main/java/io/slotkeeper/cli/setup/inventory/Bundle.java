@@ -88,8 +88,10 @@ public record Bundle(
         json.path("secrets")
                 .properties()
                 .forEach(entry -> secrets.put(entry.getKey(), entry.getValue().asText()));
-        Bundle bundle = new Bundle(inventory, host, secrets, texts(json.path("revisions")), texts(json.path("formerCoordinators")));
-        if (secrets.containsValue("") || !secrets.keySet().containsAll(secretNames(inventory, host, bundle.hasHostAgents()))) {
+        Bundle bundle = new Bundle(
+                inventory, host, secrets, texts(json.path("revisions")), texts(json.path("formerCoordinators")));
+        if (secrets.containsValue("")
+                || !secrets.keySet().containsAll(secretNames(inventory, host, bundle.hasHostAgents()))) {
             throw invalid(file);
         }
         return bundle;

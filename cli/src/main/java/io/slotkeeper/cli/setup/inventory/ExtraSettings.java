@@ -20,7 +20,8 @@ final class ExtraSettings {
             "id|name|host|seeds|peers|shards|replicas|group|zone(-file)?|data-dir|replace|standby-site|insecure"
                     + "|redis(-.*)?|rename-command|cluster-.*|api-.*|topology-passwords|(http|raft|topology|peer-lease|migration)-port");
 
-    private static final Pattern RESERVED_IN_BACKUPS = Pattern.compile("to|group|keep.*|coordinator|api-.*|redis-(user|password-file|tls)");
+    private static final Pattern RESERVED_IN_BACKUPS =
+            Pattern.compile("to|group|keep.*|coordinator|api-.*|redis-(user|password-file|tls)");
     private static final Pattern ONE_LINE = Pattern.compile("\\P{Cntrl}+");
 
     private ExtraSettings() {}
@@ -32,11 +33,15 @@ final class ExtraSettings {
     }
 
     static Map<String, String> ofAgent(Field field) {
-        return field.isSet() ? read(field, new RunAgentCommand(new ValidatingLauncher()), "--name=unused", RESERVED) : Map.of();
+        return field.isSet()
+                ? read(field, new RunAgentCommand(new ValidatingLauncher()), "--name=unused", RESERVED)
+                : Map.of();
     }
 
     static Map<String, String> ofBackup(Field field) {
-        return field.isSet() ? read(field, new DataBackupCommand(Map.of()), "--to=unused", RESERVED_IN_BACKUPS) : Map.of();
+        return field.isSet()
+                ? read(field, new DataBackupCommand(Map.of()), "--to=unused", RESERVED_IN_BACKUPS)
+                : Map.of();
     }
 
     private static Map<String, String> read(Field field, Object command, String requiredFlag, Pattern reserved) {

@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.setup.inventory;
 
-import java.time.LocalTime;
 import io.slotkeeper.cli.redis.NodeAddress;
 import java.net.URI;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,7 +89,9 @@ public record Inventory(
 
     /** Returns the coordinators of a host's site, which form one Raft group. */
     public List<Host> coordinatorsBeside(Host host) {
-        return coordinators.stream().filter(other -> isStandby(other) == isStandby(host)).toList();
+        return coordinators.stream()
+                .filter(other -> isStandby(other) == isStandby(host))
+                .toList();
     }
 
     public List<Node> nodesOn(Host host) {

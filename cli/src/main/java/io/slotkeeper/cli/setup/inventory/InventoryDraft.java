@@ -70,8 +70,8 @@ public final class InventoryDraft {
         root = (ObjectNode) YamlText.parse(file.toString(), text).value();
         inventory
                 .hosts()
-                .forEach(host ->
-                        Port.of(inventory, host, false).forEach(port -> usedPorts.add(host.name() + ":" + port.number())));
+                .forEach(host -> Port.of(inventory, host, false)
+                        .forEach(port -> usedPorts.add(host.name() + ":" + port.number())));
     }
 
     /**
@@ -292,7 +292,7 @@ public final class InventoryDraft {
                         Port.MEMBERSHIP,
                         Port.MEMBERSHIP + 10000,
                         Port.RAFT,
-Port.HOST_AGENT,
+                        Port.HOST_AGENT,
                         Port.TOPOLOGY,
                         Port.TOPOLOGY_BESIDE_SENTINEL,
                         port,

@@ -1,14 +1,14 @@
 package io.slotkeeper.cli.setup.inventory;
 
-import io.slotkeeper.cli.setup.inventory.Inventory.Backups;
-import java.time.LocalTime;
 import io.netty.util.NetUtil;
 import io.slotkeeper.cli.sentinel.Addresses;
 import io.slotkeeper.cli.sentinel.SentinelSet;
+import io.slotkeeper.cli.setup.inventory.Inventory.Backups;
 import io.slotkeeper.cli.setup.inventory.Inventory.Sentinels;
 import io.slotkeeper.cli.setup.inventory.Inventory.Token;
 import io.slotkeeper.cli.setup.inventory.Inventory.Topology;
 import io.slotkeeper.core.protocol.GroupReport;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -74,7 +74,10 @@ public final class InventoryReader {
         Optional<String> name = root.get("name").optionalText(NAME, NAME_RULE);
         name.ifPresent(given -> settings.put("cluster-name", given));
         Field standby = root.get("standby");
-        standbyZone = standby.isSet() ? Optional.of(standby.withKeys("zone", "coordinators").get("zone").text(NAME, NAME_RULE)) : Optional.empty();
+        standbyZone = standby.isSet()
+                ? Optional.of(
+                        standby.withKeys("zone", "coordinators").get("zone").text(NAME, NAME_RULE))
+                : Optional.empty();
         root.get("hosts")
                 .entries("a line per host, such as db1: {address: 10.0.0.1, zone: a}")
                 .forEach(this::addHost);
@@ -92,8 +95,10 @@ public final class InventoryReader {
         }
         settings.putAll(ExtraSettings.ofCoordinator(root.get("coordinator-settings")));
         checkCaches(root.get("coordinator-settings").get("allow-data-loss"));
-        Optional<Backups> backups = Optional.of(root.get("backups")).filter(Field::isSet).map(field -> backups(field, coordinators));
-        backups.ifPresent(schedule -> settings.putIfAbsent("backup-max-age", schedule.everyHours() + BACKUP_GRACE_HOURS + "h"));
+        Optional<Backups> backups =
+                Optional.of(root.get("backups")).filter(Field::isSet).map(field -> backups(field, coordinators));
+        backups.ifPresent(
+                schedule -> settings.putIfAbsent("backup-max-age", schedule.everyHours() + BACKUP_GRACE_HOURS + "h"));
         boolean drain = root.get("drain").flag(true);
         Inventory inventory = new Inventory(
                 text,
@@ -124,7 +129,8 @@ public final class InventoryReader {
         }
         for (Host host : group) {
             if (standbyZone.filter(host.zone()::equals).isPresent() != standby) {
-                throw list.error("names " + host.name() + ", which is " + (standby ? "not " : "") + "in the standby zone.");
+                throw list.error(
+                        "names " + host.name() + ", which is " + (standby ? "not " : "") + "in the standby zone.");
             }
         }
         return group;
@@ -142,19 +148,26 @@ public final class InventoryReader {
         field.withKeys("to", "host", "every", "at", "keep", "keep-daily", "keep-weekly", "settings");
         Host host = field.get("host").isSet() ? host(field.get("host")) : coordinators.getFirst();
         if (!coordinators.contains(host)) {
-            throw field.get("host").error("must be one of the coordinators, because only their hosts have all passwords.");
+            throw field.get("host")
+                    .error("must be one of the coordinators, because only their hosts have all passwords.");
         }
         Map<String, String> flags = new LinkedHashMap<>(Map.of("keep", "7"));
         for (String rule : List.of("keep", "keep-daily", "keep-weekly")) {
             field.get(rule).optionalNumber(1, 10_000).ifPresent(count -> flags.put(rule, Integer.toString(count)));
         }
         flags.putAll(ExtraSettings.ofBackup(field.get("settings")));
-        String every = field.get("every").optionalText(Pattern.compile("([1-468]|12|24)h"), "1h, 2h, 3h, 4h, 6h, 8h, 12h or 24h").orElse("24h");
+        String every = field.get("every")
+                .optionalText(Pattern.compile("([1-468]|12|24)h"), "1h, 2h, 3h, 4h, 6h, 8h, 12h or 24h")
+                .orElse("24h");
         return new Backups(
                 host,
-                field.get("to").text(Pattern.compile("(s3:/)?" + PATH), "an absolute path or s3://BUCKET/PREFIX").replaceFirst("/+$", ""),
+                field.get("to")
+                        .text(Pattern.compile("(s3:/)?" + PATH), "an absolute path or s3://BUCKET/PREFIX")
+                        .replaceFirst("/+$", ""),
                 Integer.parseInt(every.replace("h", "")),
-                LocalTime.parse(field.get("at").optionalText(Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]"), "a time such as \"02:30\"").orElse("02:00")),
+                LocalTime.parse(field.get("at")
+                        .optionalText(Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]"), "a time such as \"02:30\"")
+                        .orElse("02:00")),
                 flags);
     }
 
@@ -177,15 +190,19 @@ public final class InventoryReader {
             }
         }
         String zone = field.get("zone").optionalText(NAME, NAME_RULE).orElse("");
-        if (standbyZone.equals(Optional.of(zone)) && field.get("priority").optionalNumber(0, 999_999_999).orElse(0) != 0) {
- throw field.get("priority").error("must be 0 in the standby zone.");
-}
+        if (standbyZone.equals(Optional.of(zone))
+                && field.get("priority").optionalNumber(0, 999_999_999).orElse(0) != 0) {
+            throw field.get("priority").error("must be 0 in the standby zone.");
+        }
         hosts.put(
                 name,
                 new Host(
                         name,
                         address,
-                        zone, standbyZone.equals(Optional.of(zone)) ? OptionalInt.of(0) : field.get("priority").optionalNumber(0, 999_999_999)));
+                        zone,
+                        standbyZone.equals(Optional.of(zone))
+                                ? OptionalInt.of(0)
+                                : field.get("priority").optionalNumber(0, 999_999_999)));
     }
 
     static boolean isLocal(String address) {

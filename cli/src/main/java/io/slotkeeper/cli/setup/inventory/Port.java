@@ -65,9 +65,9 @@ public record Port(Host host, int number, String purpose, String unit, Predicate
         if (!node.access().tls()) {
             node.access().tlsPort().ifPresent(port -> ports.add(new Port(host, port, "TLS" + of, "", peers)));
         }
-if (!hostAgents) {
-ports.add(new Port(host, node.membershipPort(), "agent membership" + of, agent, other -> true));
-}
+        if (!hostAgents) {
+            ports.add(new Port(host, node.membershipPort(), "agent membership" + of, agent, other -> true));
+        }
         ports.add(new Port(host, node.peerLeasePort(), "peer leases" + of, agent, peers));
         ports.add(new Port(host, node.httpPort(), "metrics" + of, agent, other -> false));
         if (node.group().isEmpty()) {

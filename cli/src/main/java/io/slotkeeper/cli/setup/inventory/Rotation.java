@@ -83,7 +83,7 @@ public record Rotation(Secrets secrets, Installer installAll) {
         }
         for (Node node : inventory.nodes()) {
             secrets.delete(node.name() + ".key");
-secrets.delete(node.host().agentCertificate() + ".key");
+            secrets.delete(node.host().agentCertificate() + ".key");
         }
         installAll.run("Using new certificates");
     }

@@ -1,6 +1,5 @@
 package io.slotkeeper.cli.setup.inventory;
 
-import java.util.stream.Collectors;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.certs.Pem;
 import io.slotkeeper.cli.certs.CertificateAuthority;
@@ -16,7 +15,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The directory with the CA, the certificates, the tokens and the Redis passwords. Whatever exists and still fits is kept. */
@@ -75,14 +74,18 @@ public record Secrets(Path directory) {
             renew(authority, node.name(), scope, node.host(), now).ifPresent(issued::add);
         }
         for (Host host : inventory.nodes().stream().map(Node::host).distinct().toList()) {
-            Set<String> groups = inventory.nodesOn(host).stream().flatMap(node -> node.group().stream()).collect(Collectors.toSet());
-            renew(authority, host.agentCertificate(), new AgentScope(host.name(), groups), host, now).ifPresent(issued::add);
+            Set<String> groups = inventory.nodesOn(host).stream()
+                    .flatMap(node -> node.group().stream())
+                    .collect(Collectors.toSet());
+            renew(authority, host.agentCertificate(), new AgentScope(host.name(), groups), host, now)
+                    .ifPresent(issued::add);
         }
         return issued;
     }
 
     /** Issues an agent's certificate unless it still fits, and returns its name if it is new. */
-    private Optional<String> renew(CertificateAuthority authority, String name, AgentScope scope, Host host, Instant now) {
+    private Optional<String> renew(
+            CertificateAuthority authority, String name, AgentScope scope, Host host, Instant now) {
         if (fits(name, host, scope.groups(), now)) {
             return Optional.empty();
         }
@@ -183,7 +186,10 @@ public record Secrets(Path directory) {
             X509Certificate certificate = Pem.certificates(read(name + ".crt")).get(0);
             certificate.verify(Pem.certificates(read(Bundle.CA)).get(0).getPublicKey());
             Collection<List<?>> addresses = certificate.getSubjectAlternativeNames();
-            return ClusterRole.scopeOf(certificate).map(AgentScope::groups).orElse(Set.of()).equals(groups)
+            return ClusterRole.scopeOf(certificate)
+                            .map(AgentScope::groups)
+                            .orElse(Set.of())
+                            .equals(groups)
                     && addresses != null
                     && addresses.stream()
                             .anyMatch(entry -> host.address()

@@ -145,7 +145,8 @@ public record SetupDirectory(Path root) {
         if (nodes.size() > MAX_LISTED_NODES) {
             parts.add(nodes.size() + " nodes");
         } else {
-            nodes.forEach(node -> parts.add("node " + node.name() + node.group().map(group -> " of " + group).orElse("")));
+            nodes.forEach(node -> parts.add("node " + node.name()
+                    + node.group().map(group -> " of " + group).orElse("")));
         }
         return String.join(", ", parts);
     }

@@ -1,7 +1,5 @@
 package io.slotkeeper.cli.setup.doctor;
 
-import io.slotkeeper.cli.setup.inventory.Namespace;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,11 +8,13 @@ import io.slotkeeper.cli.setup.host.LocalMachine;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
 import io.slotkeeper.cli.setup.inventory.Inventory;
+import io.slotkeeper.cli.setup.inventory.Namespace;
 import io.slotkeeper.cli.setup.inventory.Port;
 import io.slotkeeper.local.FreePorts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -23,15 +23,18 @@ class NetworkChecksTest {
     private final Host callee = new Host("db2", "127.0.0.1", "", OptionalInt.empty());
     private final Inventory inventory = new Inventory(
             "",
- Optional.empty(), Namespace.DEFAULT,
+            Optional.empty(),
+            Namespace.DEFAULT,
             "redis",
             List.of(caller, callee),
-            List.of(), Optional.empty(),
+            List.of(),
+            Optional.empty(),
             List.of(),
             false,
             List.of(),
             new Inventory.Topology(OptionalInt.empty(), OptionalInt.empty(), false),
-            Map.of(), Optional.empty(),
+            Map.of(),
+            Optional.empty(),
             Map.of(),
             Map.of());
     private final List<Port> ports = List.of(new Port(callee, FreePorts.reserve(), "Raft", "unit", host -> true));

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.codec;
 
-import java.nio.ByteBuffer;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.slot.SlotSet;
 import java.lang.reflect.Constructor;
@@ -9,6 +8,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.repair.SupersededSite;
 import io.slotkeeper.core.adopt.Adoption;
 import io.slotkeeper.core.adopt.SettingChanges;
 import io.slotkeeper.core.declare.Declarations;
@@ -52,6 +51,7 @@ import io.slotkeeper.core.repair.ObservedRepairs;
 import io.slotkeeper.core.repair.Reconciler;
 import io.slotkeeper.core.repair.RepairDispatcher;
 import io.slotkeeper.core.repair.SlotRepairs;
+import io.slotkeeper.core.repair.SupersededSite;
 import io.slotkeeper.core.request.DrillRequest;
 import io.slotkeeper.core.request.MaintenanceRequest;
 import io.slotkeeper.core.request.ManagementRequest;

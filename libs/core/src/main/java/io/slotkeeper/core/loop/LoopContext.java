@@ -4,7 +4,6 @@ import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.diagnosis.Evidence;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
-import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.SlotMove;
 import io.slotkeeper.core.observation.ClusterModel;
 import io.slotkeeper.core.observation.ForgetBlacklist;

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.observation;
 
-import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.detect.AgentSession;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.NodeId;
@@ -9,6 +8,7 @@ import io.slotkeeper.core.map.SlotMap;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.raftlog.ClusterState;
@@ -58,18 +58,27 @@ public final class ReportTranslator {
 
     /** Translates the report and the priority of a heartbeat. */
     public Heartbeat translate(Heartbeat heartbeat) {
-        return withPriorityOfSite(isUnaffected(heartbeat.report()) ? heartbeat : heartbeat.withReport(translate(heartbeat.report(), heartbeat.group())));
+        return withPriorityOfSite(
+                isUnaffected(heartbeat.report())
+                        ? heartbeat
+                        : heartbeat.withReport(translate(heartbeat.report(), heartbeat.group())));
     }
 
     private Heartbeat withPriorityOfSite(Heartbeat heartbeat) {
         String site = model.state().sites().zone();
-        if (site.isEmpty() || model.shardOf(heartbeat.report()).filter(shard -> shard.primary().zone().equals(site)).isEmpty()) {
+        if (site.isEmpty()
+                || model.shardOf(heartbeat.report())
+                        .filter(shard -> shard.primary().zone().equals(site))
+                        .isEmpty()) {
             return heartbeat;
         }
         boolean inSite = heartbeat.report().identity().zone().equals(site);
-        return heartbeat.condition()
-                .filter(condition -> condition.priority().isPresent() && inSite == (condition.priority().getAsInt() == 0))
-                .map(condition -> heartbeat.withCondition(condition.withPriority(inSite ? NodeCondition.DEFAULT_PRIORITY : 0)))
+        return heartbeat
+                .condition()
+                .filter(condition -> condition.priority().isPresent()
+                        && inSite == (condition.priority().getAsInt() == 0))
+                .map(condition ->
+                        heartbeat.withCondition(condition.withPriority(inSite ? NodeCondition.DEFAULT_PRIORITY : 0)))
                 .orElse(heartbeat);
     }
 

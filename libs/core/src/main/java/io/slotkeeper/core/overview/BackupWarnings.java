@@ -26,11 +26,12 @@ record BackupWarnings(LoopContext context) {
     private Optional<ShardStatus.Finding> overdue(String group) {
         long good = context.state().maintenance().goodBackups().getOrDefault(group, 0L);
         long now = context.now().epochMillis();
-        // Without a backup, the time counts from the oldest event, so that a new cluster or group can take its first one.
+        // Without a backup, the time counts from the oldest event, so that a new cluster or group can take its first
+        // one.
         long since = good > 0
                 ? good
                 : context.state().history().stream()
-.filter(entry -> group.isEmpty() || entry.shard().equals(group))
+                        .filter(entry -> group.isEmpty() || entry.shard().equals(group))
                         .findFirst()
                         .map(HistoryEntry::atMillis)
                         .orElse(now);

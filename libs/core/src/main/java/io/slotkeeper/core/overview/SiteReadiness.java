@@ -41,7 +41,9 @@ public record SiteReadiness(String secondSite, List<Row> shards) {
         public Optional<String> problem() {
             return successor.isEmpty()
                     ? Optional.of("it has no node in that site")
-                    : successor.filter(node -> !node.isInSync()).map(node -> node.agent() + (node.agentAlive() ? " is not in sync" : " is unreachable"));
+                    : successor
+                            .filter(node -> !node.isInSync())
+                            .map(node -> node.agent() + (node.agentAlive() ? " is not in sync" : " is unreachable"));
         }
     }
 
@@ -51,7 +53,8 @@ public record SiteReadiness(String secondSite, List<Row> shards) {
      * @param zone a zone of that site; empty for the site that does not have the shard's primary
      */
     public static SiteReadiness of(ClusterOverview overview, Sites sites, Optional<String> zone) {
-        Map<String, NodeStatus> nodes = overview.nodes().stream().collect(Collectors.toMap(NodeStatus::agent, node -> node, (first, _) -> first));
+        Map<String, NodeStatus> nodes = overview.nodes().stream()
+                .collect(Collectors.toMap(NodeStatus::agent, node -> node, (first, _) -> first));
         List<Shard> shards = overview.shards().stream().map(ShardStatus::shard).toList();
         String second = sites.zone().isEmpty() ? standbyZone(shards, nodes) : sites.zone();
         return new SiteReadiness(
@@ -59,7 +62,8 @@ public record SiteReadiness(String secondSite, List<Row> shards) {
                 shards.stream()
                         .filter(shard -> nodes.containsKey(shard.primary().agent()))
                         .map(shard -> {
-                            boolean inSecond = zone.map(second::equals).orElse(!shard.primary().zone().equals(second));
+                            boolean inSecond = zone.map(second::equals)
+                                    .orElse(!shard.primary().zone().equals(second));
                             return row(shard, nodes, node -> node.zone().equals(second) == inSecond, zone);
                         })
                         .toList());
@@ -72,7 +76,9 @@ public record SiteReadiness(String secondSite, List<Row> shards) {
                 .flatMap(Shard::nodes)
                 .map(Node::zone)
                 .filter(zone -> shards.stream().allMatch(shard -> {
-                    List<Node> inZone = shard.nodes().filter(node -> node.zone().equals(zone)).toList();
+                    List<Node> inZone = shard.nodes()
+                            .filter(node -> node.zone().equals(zone))
+                            .toList();
                     return !inZone.isEmpty() && inZone.stream().allMatch(node -> isStandby(nodes.get(node.agent())));
                 }))
                 .findFirst()
@@ -93,7 +99,8 @@ public record SiteReadiness(String secondSite, List<Row> shards) {
                         .max(Comparator.comparing(NodeStatus::agentAlive)
                                 .thenComparing(NodeStatus::isInSync)
                                 .thenComparingLong(node -> node.isInSync() && primary.agentAlive() ? 0 : offsetOf(node))
-                                .thenComparing(node -> node.node().map(Node::zone).equals(zone)));
+                                .thenComparing(
+                                        node -> node.node().map(Node::zone).equals(zone)));
         return new Row(shard.id(), primary, successor);
     }
 

@@ -64,7 +64,8 @@ public record Heartbeat(
 
     /** Returns a copy with another condition. */
     public Heartbeat withCondition(NodeCondition other) {
-        return new Heartbeat(level, report, leaseStatus, data, Optional.of(other), externalAddress, load, capabilities, group);
+        return new Heartbeat(
+                level, report, leaseStatus, data, Optional.of(other), externalAddress, load, capabilities, group);
     }
 
     /** Returns a copy with another group section. */

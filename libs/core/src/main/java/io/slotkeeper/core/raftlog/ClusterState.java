@@ -18,7 +18,6 @@ import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.slot.SlotSet;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -151,7 +150,10 @@ public record ClusterState(
         Maintenance next = maintenance
                 .withManagement(maintenance.management().withMode(mode))
                 .withOperations(operations().ended())
-                .withReplicaRoles(maintenance.replicaRoles().withDataBounds(new TreeMap<>()).withSites(sites().withRole(Sites.Role.ACTIVE)));
+                .withReplicaRoles(maintenance
+                        .replicaRoles()
+                        .withDataBounds(new TreeMap<>())
+                        .withSites(sites().withRole(Sites.Role.ACTIVE)));
         for (Shard shard : settled) {
             next = next.withUnclaimedSlots(shard.id(), SlotSet.empty());
         }
@@ -199,7 +201,8 @@ public record ClusterState(
     }
 
     ClusterState withSites(Sites next) {
-        return withMaintenance(maintenance.withReplicaRoles(maintenance.replicaRoles().withSites(next)));
+        return withMaintenance(
+                maintenance.withReplicaRoles(maintenance.replicaRoles().withSites(next)));
     }
 
     ClusterState withGeneration(long generation) {

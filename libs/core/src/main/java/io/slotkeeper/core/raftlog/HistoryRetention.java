@@ -24,7 +24,8 @@ final class HistoryRetention {
         if (older > 0 && perGroup) {
             dropSurplusOfLast(next.subList(0, older));
         }
-        next.subList(0, Math.max(0, next.size() - (perGroup ? MAX_EVENTS : ClusterState.HISTORY_LIMIT))).clear();
+        next.subList(0, Math.max(0, next.size() - (perGroup ? MAX_EVENTS : ClusterState.HISTORY_LIMIT)))
+                .clear();
         return next;
     }
 

@@ -71,10 +71,10 @@ public enum RecordType {
     SETTINGS_REPLACED(72, SettingsReplaced.class),
     DATA_BOUNDS_CHANGED(73, DataBoundsChanged.class, FeatureLevel.V0_5),
     PEERS_DROPPED(74, PeersDropped.class, FeatureLevel.V0_5),
-SITE_DECLARED(75, SiteDeclared.class, FeatureLevel.V0_5),
-SITE_RETIRED(76, SiteRetired.class, FeatureLevel.V0_5),
-SITE_ACTIVATED(77, SiteActivated.class, FeatureLevel.V0_5),
-STATE_COPIED(78, StateCopied.class, FeatureLevel.V0_5);
+    SITE_DECLARED(75, SiteDeclared.class, FeatureLevel.V0_5),
+    SITE_RETIRED(76, SiteRetired.class, FeatureLevel.V0_5),
+    SITE_ACTIVATED(77, SiteActivated.class, FeatureLevel.V0_5),
+    STATE_COPIED(78, StateCopied.class, FeatureLevel.V0_5);
 
     private static final Map<Class<?>, RecordType> BY_CLASS =
             Arrays.stream(values()).collect(Collectors.toMap(type -> type.record, Function.identity()));

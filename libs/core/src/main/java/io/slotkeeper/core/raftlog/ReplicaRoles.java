@@ -19,7 +19,10 @@ import java.util.TreeMap;
  * @param dataBounds the bounds of each shard that has a data set
  */
 public record ReplicaRoles(
-        SortedMap<String, Checkpoint> checkpoints, List<NodeId> standbys, SortedMap<String, DataBounds> dataBounds, Sites sites) {
+        SortedMap<String, Checkpoint> checkpoints,
+        List<NodeId> standbys,
+        SortedMap<String, DataBounds> dataBounds,
+        Sites sites) {
     static final ReplicaRoles NONE = new ReplicaRoles(new TreeMap<>(), List.of(), new TreeMap<>(), Sites.NONE);
 
     public ReplicaRoles {

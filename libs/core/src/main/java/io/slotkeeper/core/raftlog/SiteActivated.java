@@ -1,9 +1,9 @@
 package io.slotkeeper.core.raftlog;
 
-import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.map.SlotMap;
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,7 +46,13 @@ public record SiteActivated(long generation, long atMillis) implements SlotMapRe
         }
         return ApplyOutcome.unpublished(next.withGeneration(generation)
                 .withSites(new Sites(sites.zone(), true, Sites.Role.ACTIVE, generation))
-                .withHistory(atMillis, "", type(), "SITE_ACTIVATED", "The coordinators of the other site have taken over.", Map.of()));
+                .withHistory(
+                        atMillis,
+                        "",
+                        type(),
+                        "SITE_ACTIVATED",
+                        "The coordinators of the other site have taken over.",
+                        Map.of()));
     }
 
     private static SlotMap settled(SlotMap map) {

@@ -14,7 +14,7 @@ public record SiteDeclared(String zone, boolean withCoordinators) implements Slo
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
         Sites sites = state.sites();
-        return ApplyOutcome.unpublished(
-                state.withSites(new Sites(zone, withCoordinators || sites.twoGroups(), sites.role(), sites.generation())));
+        return ApplyOutcome.unpublished(state.withSites(
+                new Sites(zone, withCoordinators || sites.twoGroups(), sites.role(), sites.generation())));
     }
 }

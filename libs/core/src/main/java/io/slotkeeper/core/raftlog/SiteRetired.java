@@ -2,6 +2,7 @@ package io.slotkeeper.core.raftlog;
 
 import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
 import java.util.Map;
+
 /** Ends the decisions of the active coordinator group, before a planned change to the other site's. */
 public record SiteRetired(long atMillis) implements SlotMapRecord {
     @Override
@@ -15,6 +16,12 @@ public record SiteRetired(long atMillis) implements SlotMapRecord {
             return ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "these coordinators are not active");
         }
         return ApplyOutcome.unpublished(state.withSites(state.sites().withRole(Sites.Role.RETIRED))
-                .withHistory(atMillis, "", type(), "SITE_RETIRED", "The coordinators hand over to those of the other site.", Map.of()));
+                .withHistory(
+                        atMillis,
+                        "",
+                        type(),
+                        "SITE_RETIRED",
+                        "The coordinators hand over to those of the other site.",
+                        Map.of()));
     }
 }

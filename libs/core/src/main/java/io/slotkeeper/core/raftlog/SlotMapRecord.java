@@ -61,7 +61,11 @@ public sealed interface SlotMapRecord
                 ExternalAddressChanged,
                 DeclarationChanged,
                 DownNodesChanged,
-                SentinelTargetChanged, SiteDeclared, SiteRetired, SiteActivated, StateCopied {
+                SentinelTargetChanged,
+                SiteDeclared,
+                SiteRetired,
+                SiteActivated,
+                StateCopied {
     default RecordType type() {
         return RecordType.of(this);
     }

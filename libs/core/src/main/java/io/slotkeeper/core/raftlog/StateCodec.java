@@ -66,6 +66,7 @@ public final class StateCodec {
 
     /** Format 11, followed by the {@link AllDataBounds}. Written only if a shard has any. */
     private static final int WITH_DATA_BOUNDS = 12;
+
     private static final int WITH_SITES = 13;
 
     private StateCodec() {}
@@ -117,16 +118,16 @@ public final class StateCodec {
             FieldCodec.write(out, new AllDataBounds(state.dataBounds()));
         }
         if (format >= WITH_SITES) {
- FieldCodec.write(out, state.sites());
-}
+            FieldCodec.write(out, state.sites());
+        }
         return out.toByteArray();
     }
 
     /** Returns the oldest format that can represent the state. */
     private static int format(ClusterState state) {
         if (!state.sites().equals(Sites.NONE)) {
-return WITH_SITES;
-}
+            return WITH_SITES;
+        }
         if (!state.dataBounds().isEmpty()) {
             return WITH_DATA_BOUNDS;
         }
@@ -200,10 +201,11 @@ return WITH_SITES;
             if (format >= WITH_OWN_SETTINGS) {
                 state = FieldCodec.read(i, AllOwnSettings.class).addTo(state);
             }
-if (format >= WITH_DATA_BOUNDS) {
-state = state.withDataBounds(FieldCodec.read(i, AllDataBounds.class).byShard());
-}
-return format >= WITH_SITES ? state.withSites(FieldCodec.read(i, Sites.class)) : state;
+            if (format >= WITH_DATA_BOUNDS) {
+                state = state.withDataBounds(
+                        FieldCodec.read(i, AllDataBounds.class).byShard());
+            }
+            return format >= WITH_SITES ? state.withSites(FieldCodec.read(i, Sites.class)) : state;
         });
     }
 
@@ -281,8 +283,8 @@ return format >= WITH_SITES ? state.withSites(FieldCodec.read(i, Sites.class)) :
             SortedMap<String, Checkpoint> read = new TreeMap<>();
             checkpoints.forEach((shard, stored) -> read.put(shard, stored.with(Safeguards.NONE)));
             return state.withInSyncSets(inSyncSets)
-                    .withMaintenance(
-                            state.maintenance().withReplicaRoles(new ReplicaRoles(read, standbys, new TreeMap<>(), Sites.NONE)));
+                    .withMaintenance(state.maintenance()
+                            .withReplicaRoles(new ReplicaRoles(read, standbys, new TreeMap<>(), Sites.NONE)));
         }
     }
 
@@ -302,7 +304,8 @@ return format >= WITH_SITES ? state.withSites(FieldCodec.read(i, Sites.class)) :
             SortedMap<String, Checkpoint> completed = new TreeMap<>(roles.checkpoints());
             completed.replaceAll((shard, checkpoint) -> checkpoint.with(byShard.getOrDefault(shard, Safeguards.NONE)));
             return state.withMaintenance(state.maintenance()
-                    .withReplicaRoles(new ReplicaRoles(completed, roles.standbys(), roles.dataBounds(), roles.sites())));
+                    .withReplicaRoles(
+                            new ReplicaRoles(completed, roles.standbys(), roles.dataBounds(), roles.sites())));
         }
     }
 

@@ -16,7 +16,8 @@ public record StateCopied(ByteBuffer encoded, boolean forced) implements SlotMap
     /** Encodes a state for a copy. */
     public static byte[] encode(ClusterState state) {
         List<HistoryEntry> history = state.history();
-        return StateCodec.encode(state.withHistory(history.subList(Math.max(0, history.size() - EVENTS), history.size()), state.nextSequence()));
+        return StateCodec.encode(state.withHistory(
+                history.subList(Math.max(0, history.size() - EVENTS), history.size()), state.nextSequence()));
     }
 
     /**
@@ -41,7 +42,9 @@ public record StateCopied(ByteBuffer encoded, boolean forced) implements SlotMap
         if (!own.clusterId().equals(clusterId)) {
             return !own.initialized() || (later && own.map().shards().stream().noneMatch(own::canHaveDataSet));
         }
-        return later || (own.sites().role() == Sites.Role.STANDBY && sites.generation() == own.sites().generation());
+        return later
+                || (own.sites().role() == Sites.Role.STANDBY
+                        && sites.generation() == own.sites().generation());
     }
 
     @Override
@@ -55,7 +58,8 @@ public record StateCopied(ByteBuffer encoded, boolean forced) implements SlotMap
         encoded.duplicate().get(bytes);
         ClusterState other = StateCodec.decode(bytes);
         if (!forced && (!isDue(state, other.clusterId(), other.sites()) || isOutdated(other, state))) {
-            return ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "the copy is not newer than this group's state");
+            return ApplyOutcome.rejected(
+                    state, RejectReason.STALE_EPOCH, "the copy is not newer than this group's state");
         }
         return ApplyOutcome.unpublished(other.withSites(other.sites().withRole(Sites.Role.STANDBY)));
     }
@@ -65,7 +69,8 @@ public record StateCopied(ByteBuffer encoded, boolean forced) implements SlotMap
         return other.clusterId().equals(own.clusterId())
                 && other.sites().generation() == own.sites().generation()
                 && (other.generation() == own.generation()
-                        ? other.nextSequence() < own.nextSequence() || other.map().version() < own.map().version()
+                        ? other.nextSequence() < own.nextSequence()
+                                || other.map().version() < own.map().version()
                         : other.generation() < own.generation());
     }
 }

@@ -27,16 +27,22 @@ public final class SupersededSite {
         if (!context.state().sites().twoGroups() || !context.isSuperseded(shard)) {
             return;
         }
-        List<ObservedNode> primaries = context.view(shard).nodes().filter(node -> node.isUpAs(NodeRole.PRIMARY)).toList();
+        List<ObservedNode> primaries = context.view(shard)
+                .nodes()
+                .filter(node -> node.isUpAs(NodeRole.PRIMARY))
+                .toList();
         primaries.stream()
-                .filter(node -> !context.obeysLaterGeneration(node.node()) && !node.reportedState().orElseThrow().fenced())
+                .filter(node -> !context.obeysLaterGeneration(node.node())
+                        && !node.reportedState().orElseThrow().fenced())
                 .filter(node -> primaries.stream().anyMatch(other -> hasReplaced(other, node)))
                 .forEach(node -> fence(shard, node));
     }
 
     private boolean hasReplaced(ObservedNode successor, ObservedNode node) {
         return context.obeysLaterGeneration(successor.node())
-                && !context.state().sites().isSameSite(successor.node().zone(), node.node().zone());
+                && !context.state()
+                        .sites()
+                        .isSameSite(successor.node().zone(), node.node().zone());
     }
 
     private void fence(Shard shard, ObservedNode node) {

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.reshard;
 
-import java.util.Set;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -8,6 +7,7 @@ import io.slotkeeper.core.operation.MoveSettings;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.core.raftlog.OperationStarted;
+import java.util.Set;
 
 /**
  * Adds nodes to the active group that their agents name, as replicas; {@link GroupMembership} decides which may join.
@@ -29,7 +29,7 @@ public final class GroupJoiner {
         }
         Set<String> named = planner.groupsWithSpares();
         state.map().shards().stream()
-.filter(group -> named.contains(group.id()))
+                .filter(group -> named.contains(group.id()))
                 .filter(this::acceptsNodes)
                 .flatMap(group -> planner.planAutomatic(group).stream())
                 .findFirst()

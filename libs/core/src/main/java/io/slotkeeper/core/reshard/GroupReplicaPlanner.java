@@ -1,6 +1,5 @@
 package io.slotkeeper.core.reshard;
 
-import java.util.Set;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.map.ShardState;
@@ -13,6 +12,7 @@ import io.slotkeeper.core.request.RefusalCode;
 import io.slotkeeper.core.request.RefusedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -67,7 +67,10 @@ final class GroupReplicaPlanner {
 
     /** Returns the IDs of the groups that spare nodes name. */
     Set<String> groupsWithSpares() {
-        return spares.available().stream().flatMap(node -> groups.namedBy(node).stream()).map(Shard::id).collect(Collectors.toSet());
+        return spares.available().stream()
+                .flatMap(node -> groups.namedBy(node).stream())
+                .map(Shard::id)
+                .collect(Collectors.toSet());
     }
 
     private boolean names(Node node, Shard group) {

@@ -13,16 +13,16 @@ class HostBudgetTest {
     @Test
     void aHostWithFewServersKeepsTheDefaultLease() {
         budget.setServers(6);
-report(6, 0, 0);
+        report(6, 0, 0);
 
         assertThat(budget.minMillis("a0")).isLessThanOrEqualTo(150);
-assertThat(budget.slowdown()).isOne();
+        assertThat(budget.slowdown()).isOne();
     }
 
     @Test
     void aBusyServerAmongIdleOnesKeepsAShortTimer() {
         budget.setServers(200);
-report(200, 0, 0);
+        report(200, 0, 0);
         report(10, 40, SECOND);
 
         assertThat(budget.minMillis("a0")).isEqualTo(60);
@@ -32,17 +32,17 @@ report(200, 0, 0);
     @Test
     void theTimersOfManyBusyServersStayBelowASecond() {
         budget.setServers(200);
-report(200, 0, 0);
+        report(200, 0, 0);
         report(200, 40, SECOND);
 
         assertThat(budget.minMillis("a0")).isEqualTo(800);
-assertThat(budget.slowdown()).isEqualTo(4);
+        assertThat(budget.slowdown()).isEqualTo(4);
     }
 
     @Test
     void replicationPingsDoNotKeepAServerBusy() {
         budget.setServers(100);
-report(100, 0, 0);
+        report(100, 0, 0);
         report(100, 40, SECOND);
         report(100, 54, 30 * SECOND);
         assertThat(budget.minMillis("a0")).isEqualTo(600);
@@ -54,7 +54,7 @@ report(100, 0, 0);
     @Test
     void aRemovedServerNoLongerCounts() {
         budget.setServers(2);
-report(2, 0, 0);
+        report(2, 0, 0);
         report(2, 40, SECOND);
 
         budget.remove("a1");

@@ -1,6 +1,5 @@
 package io.slotkeeper.core.raftlog;
 
-import java.nio.ByteBuffer;
 import static io.slotkeeper.core.fixture.Samples.AT;
 import static io.slotkeeper.core.fixture.Samples.id;
 import static io.slotkeeper.core.fixture.Samples.node;
@@ -43,6 +42,7 @@ import io.slotkeeper.core.protocol.TimerTarget;
 import io.slotkeeper.core.safety.DataSet;
 import io.slotkeeper.core.safety.StreamOffset;
 import io.slotkeeper.core.slot.SlotSet;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

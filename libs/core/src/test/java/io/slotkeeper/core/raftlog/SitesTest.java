@@ -59,18 +59,29 @@ class SitesTest {
     void aPromotionAbandonsElectionsAndOperations() {
         SiteActivated activation = new SiteActivated(PROMOTION, Samples.AT);
 
-        assertThat(Samples.after(STANDBY, copyOf(withTwoSites(Samples.electing())), activation).elections()).isEmpty();
-        assertThat(Samples.after(STANDBY, copyOf(withTwoSites(Samples.migrating())), activation).operations().hasLive()).isFalse();
+        assertThat(Samples.after(STANDBY, copyOf(withTwoSites(Samples.electing())), activation)
+                        .elections())
+                .isEmpty();
+        assertThat(Samples.after(STANDBY, copyOf(withTwoSites(Samples.migrating())), activation)
+                        .operations()
+                        .hasLive())
+                .isFalse();
     }
 
     @Test
     void onlyAnActiveGroupRetiresAndOnlyAnotherIsActivated() {
         assertThat(new SiteRetired(Samples.AT).applyTo(STANDBY).rejection()).isPresent();
-        assertThat(new SiteActivated(PROMOTION + 1, Samples.AT).applyTo(PROMOTED).rejection()).isPresent();
+        assertThat(new SiteActivated(PROMOTION + 1, Samples.AT)
+                        .applyTo(PROMOTED)
+                        .rejection())
+                .isPresent();
 
         ClusterState retired = Samples.after(PROMOTED, new SiteRetired(Samples.AT));
 
         assertThat(retired.sites().role()).isEqualTo(Role.RETIRED);
-        assertThat(Samples.after(retired, new SiteActivated(PROMOTION + 1, Samples.AT)).sites().role()).isEqualTo(Role.ACTIVE);
+        assertThat(Samples.after(retired, new SiteActivated(PROMOTION + 1, Samples.AT))
+                        .sites()
+                        .role())
+                .isEqualTo(Role.ACTIVE);
     }
 }

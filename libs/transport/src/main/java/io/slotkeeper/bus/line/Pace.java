@@ -17,7 +17,9 @@ public record Pace(long offsetMillis, IntSupplier slowdown) {
 
     /** Returns the pace of the caller's context. */
     public static Pace current() {
-        return Optional.ofNullable(Vertx.currentContext()).map(context -> context.<Pace>get(Pace.class)).orElse(NORMAL);
+        return Optional.ofNullable(Vertx.currentContext())
+                .map(context -> context.<Pace>get(Pace.class))
+                .orElse(NORMAL);
     }
 
     /** Applies this pace to the timers that a context starts from now on. */

@@ -66,8 +66,8 @@ public final class PeriodicTimer {
      */
     public static PeriodicTimer startAligned(Vertx vertx, long intervalMillis, Runnable task) {
         Pace pace = Pace.current();
-PeriodicTimer periodic = new PeriodicTimer(vertx, () -> pace.lengthen(intervalMillis), task);
-periodic.dueNanos = periodic.nextAligned(periodic.dueNanos, intervalMillis);
+        PeriodicTimer periodic = new PeriodicTimer(vertx, () -> pace.lengthen(intervalMillis), task);
+        periodic.dueNanos = periodic.nextAligned(periodic.dueNanos, intervalMillis);
         periodic.schedule();
         return periodic;
     }

@@ -1,7 +1,7 @@
 package io.slotkeeper.testkit.net;
 
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The permanent delay and loss of a {@link TestNetwork}. They apply once to each packet between two hosts, in each
@@ -12,10 +12,10 @@ import java.time.Duration;
  * @param remoteSite if not empty, only the packets between these hosts and the other hosts are affected, and none of this JVM
  */
 public record Impairment(Duration delay, double lossPercent, List<String> remoteSite) {
-/** Creates an impairment of all packets. */
-public Impairment(Duration delay, double lossPercent) {
-this(delay, lossPercent, List.of());
-}
+    /** Creates an impairment of all packets. */
+    public Impairment(Duration delay, double lossPercent) {
+        this(delay, lossPercent, List.of());
+    }
 
     /** Checks the ranges. */
     public Impairment {

@@ -1,11 +1,11 @@
 package io.slotkeeper.testkit.net;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.util.List;
-import java.nio.ByteBuffer;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
@@ -36,7 +36,8 @@ final class RelayMain {
                 if (inSite) {
                     remoteByAddress.putIfAbsent(ByteBuffer.wrap(frame, ADDRESS_BYTES, ADDRESS_BYTES), remote);
                 }
-                boolean crossesSites = inSite && remoteByAddress.getOrDefault(ByteBuffer.wrap(frame, 0, ADDRESS_BYTES), remote) != remote;
+                boolean crossesSites = inSite
+                        && remoteByAddress.getOrDefault(ByteBuffer.wrap(frame, 0, ADDRESS_BYTES), remote) != remote;
                 if (!args[2].isEmpty() && !crossesSites) {
                     port.deliver(frame);
                 } else if (ThreadLocalRandom.current().nextDouble(100) >= lossPercent) {
