@@ -23,7 +23,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Copies the end of the AOF of a primary that has restarted. All methods block. */
+/** Copies the end of the AOF of a former primary whose backlog cannot be read. All methods block. */
 final class AofTail {
     /** How far to go back if the successor's last marker is not known yet. Markers are half a second apart. */
     private static final int MARKERS_BACK = 8;
@@ -37,14 +37,15 @@ final class AofTail {
      * Copies the commands from a history marker on.
      *
      * @param received the offset of the last marker that the successor has; -1 if unknown
+     * @param restarted whether the process has started after it has served
      */
     static Tail copy(
-            BlockingNode node, Store store, ProcessFiles files, ServerProcess process, String stream, long received)
+            BlockingNode node, Store store, ProcessFiles files, ServerProcess process, String stream, long received, boolean restarted)
             throws IOException {
         Map<String, String> settings =
                 node.run(NodeRequests.configGet("*append*")).fields();
         if (!"yes".equals(settings.get("appendonly")) || !settings.containsKey("appenddirname")) {
-            return Tail.unreadable("the server has restarted without an AOF of Redis 7 or later");
+            return Tail.unreadable("the server has " + (restarted ? "restarted" : "become a replica") + " without an AOF of Redis 7 or later");
         }
         List<Path> parts = AofReader.incrementalFiles(files.resolve(Path.of(
                         process.directory(),
@@ -61,18 +62,20 @@ final class AofTail {
                 OutputStream out = store.create(store.commands())) {
             Tail.copy(Channels.newInputStream(channel.position(start.bytes())), out, size - start.bytes());
         }
+        if (restarted) {
         InfoReply stats = node.info("stats");
         removeLastDeletions(
                 store.commands(),
                 stats.number("expired_keys", 0) + stats.number("expired_subkeys", 0) + stats.number("evicted_keys", 0));
-        boolean syncsEveryWrite = "always".equals(settings.get("appendfsync"));
+        }
+        boolean complete = !restarted || "always".equals(settings.get("appendfsync"));
         return new Tail(
                 true,
                 start.position(),
                 -1,
                 OptionalInt.of(0),
                 "only the end of the AOF could be read",
-                syncsEveryWrite ? List.of() : List.of("without appendfsync always, the AOF may lack the last writes"));
+                complete ? List.of() : List.of("without appendfsync always, the AOF may lack the last writes"));
     }
 
     /** Removes what the restarted process has appended. It is fenced, so it only deletes, and it counts what has expired or was evicted. */

@@ -41,17 +41,26 @@ final class BlockingNode implements Closeable {
         this.connection = new SideConnection(loop.owner(), options);
     }
 
-    /** Runs read-only commands. They are repeated on a new connection, because a former primary's clients are disconnected. */
-    List<NodeReply> run(List<Request> requests) throws IOException {
-        for (int attempt = 1; ; attempt++) {
+    private interface Attempt<T> {
+        T run() throws IOException;
+    }
+
+    /** Repeats an attempt on a new connection, because a former primary's clients are disconnected. */
+    private static <T> T repeated(Attempt<T> attempt) throws IOException {
+        for (int number = 1; ; number++) {
             try {
-                return await(() -> connection.run(requests));
+                return attempt.run();
             } catch (IOException e) {
-                if (attempt == ATTEMPTS) {
+                if (number == ATTEMPTS) {
                     throw e;
                 }
             }
         }
+    }
+
+    /** Runs read-only commands. */
+    List<NodeReply> run(List<Request> requests) throws IOException {
+        return repeated(() -> await(() -> connection.run(requests)));
     }
 
     NodeReply run(Request request) throws IOException {
@@ -64,6 +73,10 @@ final class BlockingNode implements Closeable {
 
     /** Opens the replication stream after an offset. It announces no port and acknowledges nothing, so it is not taken for a replica. */
     InputStream replicate(String replicationId, long offset) throws IOException {
+        return repeated(() -> openStream(replicationId, offset));
+    }
+
+    private InputStream openStream(String replicationId, long offset) throws IOException {
         NodeSockets sockets = new NodeSockets(loop.owner(), options.tls());
         SocketInput input = new SocketInput(sockets);
         try {
@@ -121,7 +134,7 @@ final class BlockingNode implements Closeable {
         }
 
         void open(NetSocket opened) {
-            socket = opened.pause().handler(buffer -> next.tryComplete(buffer));
+            socket = opened.pause().handler(buffer -> next.tryComplete(buffer)).endHandler(_ -> next.tryFail("the server has closed the connection"));
         }
 
         void send(String... command) throws IOException {

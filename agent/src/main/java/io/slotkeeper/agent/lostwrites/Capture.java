@@ -19,11 +19,18 @@ final class Capture {
     /** Whether the replicas were asked a moment after the fence if they have caught up. */
     boolean rechecked;
 
+    /** Whether this attempt reads the AOF because the backlog could not be read. */
+    boolean isFallback;
+
     volatile boolean abandoned;
 
     Capture(String runId, Future<Tail> tail) {
         this.runId = runId;
         this.tail = tail;
+    }
+
+    boolean mayFallBack() {
+        return !isFallback && tail.succeeded() && tail.result().isUnreadable();
     }
 
     boolean isComplete() {

@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
  * serves as a primary                                                   note its stream, and drop any capture
  * has served, and is fenced or stays paused                             copy the backlog; see {@link BacklogTail}
  * has served, and has restarted                                         copy the end of the AOF; see {@link AofTail}
+ * was demoted before its backlog was read, and is past the fork         copy the end of the AOF
  * is a replica or is about to become one, or its replicas lag           read the values; see {@link EntryWriter}
  * has a successor, says the leader                                      keep what that lacks; see {@link Settlement}
  * </pre>
@@ -127,16 +128,20 @@ public final class LostWritesSaver {
         if (view.runId().equals(servedRunId) || view.synced()) {
             return Optional.empty();
         }
+        return Optional.of(copyAof(view, stream, true));
+    }
+
+    private Capture copyAof(ReportedNodeState view, String stream, boolean restarted) {
         ServerProcess process = node.server().orElseThrow();
         long received = fork.map(
                         known -> AofTail.offsetIn(known.history(), stream).orElse(-1))
                 .orElse(-1L);
-        return Optional.of(copy(view, (server, store) -> {
+        return copy(view, (server, store) -> {
             ProcessFiles files = server.await(() ->
                             node.process().inspect(view.runId(), Optional::of).otherwise(Optional.empty()))
-                    .orElseThrow(() -> new IOException("the agent cannot see the files of the restarted server"));
-            return AofTail.copy(server, store, files, process, stream, received);
-        }));
+                    .orElseThrow(() -> new IOException("the agent cannot see the files of the server"));
+            return AofTail.copy(server, store, files, process, stream, received, restarted);
+        });
     }
 
     private interface Job<T> {
@@ -230,10 +235,26 @@ public final class LostWritesSaver {
         // The first successor knows the fork best.
         fork = fork.filter(known -> known.previousReplicationId().equals(served.get()))
                 .or(() -> Optional.of(command));
+        if (settlement.isEmpty()) {
+            node.state().nodeState().ifPresent(view -> fallBackToAof(view, served.get(), fork.get()));
+        }
         settlement = settlement.or(() -> beginSettlement(served.get(), fork.get()));
         Optional<Outcome> result = settlement.filter(Future::isComplete).map(Future::result);
         result.ifPresent(done -> reset(Optional.empty()));
         return result.orElse(PENDING);
+    }
+
+    /** Gossip can demote a cluster primary before it is fenced, as when two sites meet again. A replica does not serve its backlog. */
+    private void fallBackToAof(ReportedNodeState view, String stream, AgentCommand.SettleLostWrites command) {
+        boolean hasLostWrites = view.role() != NodeRole.PRIMARY
+                && view.replicationId().equals(stream)
+                && command.previousReplicationId().equals(stream)
+                && view.offset() > command.successor().forkOffset();
+        if (hasLostWrites && node.server().isPresent() && capture.map(Capture::mayFallBack).orElse(true)) {
+            capture = Optional.of(copyAof(view, stream, false));
+            capture.get().isFallback = true;
+            readValues(capture.get());
+        }
     }
 
     private Optional<Future<Outcome>> beginSettlement(String stream, AgentCommand.SettleLostWrites command) {

@@ -26,6 +26,10 @@ record Tail(boolean fromAof, long start, long end, OptionalInt database, String 
         return new Tail(false, Long.MAX_VALUE, Long.MAX_VALUE, OptionalInt.empty(), reason, List.of());
     }
 
+    boolean isUnreadable() {
+        return end == Long.MAX_VALUE;
+    }
+
     boolean hasCommands() {
         return fromAof || start < end;
     }

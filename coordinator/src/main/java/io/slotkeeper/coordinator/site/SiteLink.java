@@ -70,7 +70,7 @@ public final class SiteLink implements SiteOperations {
         this.roles = roles;
     }
 
-    /** @param leaderContact learns whether this coordinator receives the decisions of the active group */
+    /** Starts the link, which tells the listener whether this coordinator receives the decisions of the active group. */
     public void start(Consumer<Boolean> leaderContact) {
         log.watchLeaderContact(now -> {
             hasRaftLeader = now;

@@ -231,21 +231,16 @@ public final class OverviewBuilder {
                 warnings);
     }
 
-    /** Describes the shards whose leases, and therefore failover times, have grown beyond the configured duration and beyond a second. */
+    /** Describes the shards whose leases, and therefore failover times, are longer than configured. */
     private String extendedLeaseNotice(List<ShardStatus> shards) {
         long configuredMillis = context.options().leases().leaseMillis();
-        List<ShardStatus> extended = shards.stream()
-                .filter(shard -> shard.leaseMillis() > configuredMillis)
-                .toList();
-        return extended.isEmpty()
-                ? ""
-                : " Leases were extended because renewals arrive late, so a primary on an unreachable host is replaced after up to "
-                        + extended.stream()
-                                .mapToLong(ShardStatus::failoverDelayMillis)
-                                .max()
-                                .orElse(0) + " ms ("
-                        + extended.stream().map(shard -> shard.shard().id()).collect(Collectors.joining(", "))
-                        + "). Give the agents and coordinators more CPU.";
+        List<ShardStatus> extended = shards.stream().filter(shard -> shard.leaseMillis() > configuredMillis).toList();
+        return extended.stream()
+                .max(Comparator.comparingLong(ShardStatus::failoverDelayMillis))
+                .map(longest -> " Leases were extended, so a primary on an unreachable host is replaced after up to " + longest.failoverDelayMillis()
+                        + " ms (" + (extended.size() == 1 ? "1 lease" : extended.size() + " leases")
+                        + "). Either renewals arrive late and the agents need more CPU, or a host has many servers.")
+                .orElse("");
     }
 
     /** Returns the first health problem as a clause, or empty if the cluster is healthy. */
