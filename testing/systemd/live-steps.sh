@@ -47,7 +47,7 @@ configure_client() { echo "${*:2}" >"$work/$1.part" && mv "$work/$1.part" "$work
 api() { curl -sSf -o /dev/null --cacert "$1" -H @<(echo "Authorization: Bearer $(<"$2")") https://10.0.0.2:8080/v1/status; }
 
 # Lists the process IDs of all servers, agents and coordinators.
-all_processes() { for host in 1 2 3; do on "$host" pgrep -f "${1:-redis-server|slotkeeper.cli.Main (agent|coordinator)}"; done; }
+all_processes() { for host in 1 2 3; do on "$host" pgrep -f "${1:-redis-server|slotkeeper.cli.Main (host-agent|agent|coordinator)}"; done; }
 
 # The group jobs has Debian's units. The group cache has TLS, an ACL file, units of its own, and Sentinels of its own.
 start_sentinel_groups() {
@@ -114,7 +114,7 @@ test_sentinel() {
   check_old_secrets_are_refused
 
   # The servers' files have the new passwords, and the connections that now open need the new certificates.
-  on 3 systemctl restart redis-server cache slotkeeper-coordinator 'slotkeeper-agent@*'
+  on 3 systemctl restart redis-server cache slotkeeper-coordinator slotkeeper-host-agent 'slotkeeper-agent@*'
   doctor_on 3 | grep status
   start_load jobs write_to jobs
   start_load cache write_to cache

@@ -27,7 +27,7 @@ install_on() { on "$1" slotkeeper install - "${@:2}" <"$work/production/bundles/
 doctor_on() { on "$1" slotkeeper doctor --wait 4m 2>&1 | tee -a "$work/output"; }
 redis() { on "$1" env REDISCLI_AUTH="$(<"$secrets/redis-password")" redis-cli -h "10.0.0.$1" "${@:2}" | tr -d '\r'; }
 primary() { redis 1 -p 26379 SENTINEL GET-MASTER-ADDR-BY-NAME "$1" | sed -n '1s/.*\.//p'; }
-processes() { on "$1" systemctl show -p MainPID redis-server "slotkeeper-agent@db$1-6379"; }
+processes() { on "$1" systemctl show -p MainPID redis-server slotkeeper-host-agent; }
 
 prepare_hosts() {
   local host

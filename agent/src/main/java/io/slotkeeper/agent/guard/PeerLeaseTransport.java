@@ -4,6 +4,7 @@ import io.slotkeeper.agent.AgentEndpoints;
 import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.bus.access.ClusterRole;
 import io.slotkeeper.bus.line.Framing;
+import io.slotkeeper.bus.line.Pace;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.LeasePeer;
@@ -20,8 +21,12 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * Sends and serves peer lease requests over direct connections between agents. Peer leases are needed exactly when no
  * coordinator is reachable, so the coordinator connections cannot be used.
  *
- * <p>Each request uses a new connection, so that no stale connection survives a network partition. Runs on the agent's
- * event loop.
+ * <p>A connection is reused, because a TLS handshake for each request would overload a host with many primaries. One that awaits a reply is
+ * not, so a connection that a partition has broken delays only one request. Runs on the agent's event loop.
  */
 final class PeerLeaseTransport {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLeaseTransport.class);
@@ -39,11 +44,39 @@ final class PeerLeaseTransport {
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
     private static final int MAX_MESSAGE_BYTES = 4096;
 
+    private static final long STALE_MILLIS = 3000;
+    private static final long HANDSHAKE_INTERVAL_NANOS = 100_000_000;
+    private static final AtomicBoolean WARMED_UP = new AtomicBoolean();
+    private static final AtomicLong LAST_CONNECT_NANOS = new AtomicLong(System.nanoTime());
+
+    private final Pace pace = Pace.current();
     private final Vertx vertx;
     private final AgentEndpoints endpoints;
     private final NetClientOptions clientOptions;
     private final NetClient client;
+    private final Map<LeasePeer, Link> idle = new HashMap<>();
     private Optional<NetServer> server = Optional.empty();
+
+    /** A connection with at most one request in flight. The peer closes it when it has been idle for a while. */
+    private final class Link {
+        private final NetSocket socket;
+        private Promise<PeerLeaseReply> reply = Promise.promise();
+
+        Link(LeasePeer peer, NetSocket socket) {
+            this.socket = socket;
+            socket.closeHandler(_ -> {
+                idle.remove(peer, this);
+                reply.tryFail("the peer closed the connection");
+            });
+            Framing.read(socket, MAX_MESSAGE_BYTES, bytes -> complete(reply, bytes));
+        }
+
+        Future<PeerLeaseReply> send(PeerLeaseRequest request) {
+            reply = Promise.promise();
+            Framing.write(socket, request.encode());
+            return reply.future();
+        }
+    }
 
     PeerLeaseTransport(Vertx vertx, AgentEndpoints endpoints) {
         this.vertx = vertx;
@@ -80,6 +113,9 @@ final class PeerLeaseTransport {
 
     private void onListening(NetServer listening) {
         server = Optional.of(listening);
+        if (WARMED_UP.getAndSet(true)) {
+            return;
+        }
         // Warm up with a request to this agent, because a JVM's first request would exceed the timeout. The request
         // names no real node, so no lease is granted.
         NodeId dummyId = new NodeId("0".repeat(40));
@@ -121,6 +157,32 @@ final class PeerLeaseTransport {
         }
         // A later reply would grant a lease that has already expired.
         long timeout = request.timing().leaseMillis();
+        return Optional.ofNullable(idle.remove(peer))
+                .map(Future::succeededFuture)
+                .orElseGet(() -> connect(peer, timeout))
+                .compose(link -> link.send(request)
+                        .timeout(Math.max(timeout, STALE_MILLIS), TimeUnit.MILLISECONDS)
+                        .andThen(result -> {
+                            if (result.failed() || idle.putIfAbsent(peer, link) != null) {
+                                link.socket.close();
+                            }
+                        })
+                        .timeout(timeout, TimeUnit.MILLISECONDS));
+    }
+
+    /** Handshakes for many primaries at once would delay the heartbeats, and that would cause more requests. */
+    private boolean mayConnect() {
+        long now = System.nanoTime();
+        long last = LAST_CONNECT_NANOS.get();
+        return !clientOptions.isSsl()
+                || pace.slowdown().getAsInt() == 1
+                || (now - last >= HANDSHAKE_INTERVAL_NANOS && LAST_CONNECT_NANOS.compareAndSet(last, now));
+    }
+
+    private Future<Link> connect(LeasePeer peer, long timeout) {
+        if (!mayConnect()) {
+            return Future.failedFuture("other agents of this host are connecting");
+        }
         // Requests are so frequent that their sockets would pile up during a partition.
         ConnectOptions target = new ConnectOptions()
                 .setSsl(clientOptions.isSsl())
@@ -129,15 +191,7 @@ final class PeerLeaseTransport {
         return HostNames.SYSTEM
                 .resolve(vertx, SocketAddress.inetSocketAddress(peer.port(), peer.host()))
                 .compose(remote -> client.connect(target.setRemoteAddress(remote)))
-                .compose(socket -> {
-                    Promise<PeerLeaseReply> reply = Promise.promise();
-                    socket.closeHandler(closed -> reply.tryFail("the peer closed the connection"));
-                    Framing.read(socket, MAX_MESSAGE_BYTES, bytes -> complete(reply, bytes));
-                    Framing.write(socket, request.encode());
-                    return reply.future()
-                            .timeout(timeout, TimeUnit.MILLISECONDS)
-                            .onComplete(result -> socket.close());
-                });
+                .map(socket -> new Link(peer, socket));
     }
 
     private static void complete(Promise<PeerLeaseReply> reply, byte[] bytes) {

@@ -40,12 +40,19 @@ final class AofTail {
      * @param restarted whether the process has started after it has served
      */
     static Tail copy(
-            BlockingNode node, Store store, ProcessFiles files, ServerProcess process, String stream, long received, boolean restarted)
+            BlockingNode node,
+            Store store,
+            ProcessFiles files,
+            ServerProcess process,
+            String stream,
+            long received,
+            boolean restarted)
             throws IOException {
         Map<String, String> settings =
                 node.run(NodeRequests.configGet("*append*")).fields();
         if (!"yes".equals(settings.get("appendonly")) || !settings.containsKey("appenddirname")) {
-            return Tail.unreadable("the server has " + (restarted ? "restarted" : "become a replica") + " without an AOF of Redis 7 or later");
+            return Tail.unreadable("the server has " + (restarted ? "restarted" : "become a replica")
+                    + " without an AOF of Redis 7 or later");
         }
         List<Path> parts = AofReader.incrementalFiles(files.resolve(Path.of(
                         process.directory(),
@@ -63,10 +70,12 @@ final class AofTail {
             Tail.copy(Channels.newInputStream(channel.position(start.bytes())), out, size - start.bytes());
         }
         if (restarted) {
-        InfoReply stats = node.info("stats");
-        removeLastDeletions(
-                store.commands(),
-                stats.number("expired_keys", 0) + stats.number("expired_subkeys", 0) + stats.number("evicted_keys", 0));
+            InfoReply stats = node.info("stats");
+            removeLastDeletions(
+                    store.commands(),
+                    stats.number("expired_keys", 0)
+                            + stats.number("expired_subkeys", 0)
+                            + stats.number("evicted_keys", 0));
         }
         boolean complete = !restarted || "always".equals(settings.get("appendfsync"));
         return new Tail(

@@ -134,7 +134,9 @@ final class BlockingNode implements Closeable {
         }
 
         void open(NetSocket opened) {
-            socket = opened.pause().handler(buffer -> next.tryComplete(buffer)).endHandler(_ -> next.tryFail("the server has closed the connection"));
+            socket = opened.pause()
+                    .handler(buffer -> next.tryComplete(buffer))
+                    .endHandler(_ -> next.tryFail("the server has closed the connection"));
         }
 
         void send(String... command) throws IOException {

@@ -250,7 +250,9 @@ public final class LostWritesSaver {
                 && view.replicationId().equals(stream)
                 && command.previousReplicationId().equals(stream)
                 && view.offset() > command.successor().forkOffset();
-        if (hasLostWrites && node.server().isPresent() && capture.map(Capture::mayFallBack).orElse(true)) {
+        if (hasLostWrites
+                && node.server().isPresent()
+                && capture.map(Capture::mayFallBack).orElse(true)) {
             capture = Optional.of(copyAof(view, stream, false));
             capture.get().isFallback = true;
             readValues(capture.get());

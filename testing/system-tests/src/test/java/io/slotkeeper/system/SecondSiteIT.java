@@ -109,7 +109,8 @@ class SecondSiteIT implements PrintLogs.Source {
                 ? SystemOptions.ofGroups("site-groups", List.of("s1", "s2"), 1)
                 : SystemOptions.of("site", 2, 1);
         cluster = SystemCluster.start(options.withHostLayout(HostLayout.on(network))
-                .withZones("main", "remote").withAppendOnly(true)
+                .withZones("main", "remote")
+                .withAppendOnly(true)
                 .withCoordinatorFlags(seed)
                 .withAgentFlags(seed)
                 .withFlagsOf("a2", "--priority=0")

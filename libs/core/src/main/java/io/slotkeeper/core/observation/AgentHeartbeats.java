@@ -158,11 +158,6 @@ public final class AgentHeartbeats {
         return releasesMatchAndGuarded.get();
     }
 
-    /** Returns whether any agent reports an unfinished import. */
-    public boolean isImportReported() {
-        return conditions().anyMatch(condition -> condition.unfinishedImport().isPresent());
-    }
-
     private boolean areEqual(Function<NodeCondition, Optional<SortedMap<String, String>>> kind) {
         return conditions().map(kind).flatMap(Optional::stream).distinct().count() <= 1;
     }

@@ -34,9 +34,6 @@ final class ImportWarnings {
     }
 
     private Optional<ShardStatus.Finding> unfinished() {
-        if (!cluster.heartbeats().isImportReported()) {
-            return Optional.empty();
-        }
         return scope.shards().stream()
                 .map(shard -> cluster.observed(shard.primary()))
                 .flatMap(primary -> primary.condition().flatMap(NodeCondition::unfinishedImport).stream())
@@ -58,14 +55,6 @@ final class ImportWarnings {
     }
 
     private Optional<ShardStatus.Finding> fenced() {
-        // This runs twice a second, and the heartbeats are cheaper to search than the nodes.
-        if (cluster.detector().sessions().stream()
-                .noneMatch(session -> session.report()
-                        .nodeState()
-                        .filter(nodeState -> nodeState.replicaRequirement().required() == FenceValue.CUT_OVER)
-                        .isPresent())) {
-            return Optional.empty();
-        }
         List<String> names = scope.nodes().stream()
                 .map(cluster::observed)
                 .filter(ObservedNode::isUp)

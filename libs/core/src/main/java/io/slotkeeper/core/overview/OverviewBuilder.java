@@ -234,10 +234,13 @@ public final class OverviewBuilder {
     /** Describes the shards whose leases, and therefore failover times, are longer than configured. */
     private String extendedLeaseNotice(List<ShardStatus> shards) {
         long configuredMillis = context.options().leases().leaseMillis();
-        List<ShardStatus> extended = shards.stream().filter(shard -> shard.leaseMillis() > configuredMillis).toList();
+        List<ShardStatus> extended = shards.stream()
+                .filter(shard -> shard.leaseMillis() > configuredMillis)
+                .toList();
         return extended.stream()
                 .max(Comparator.comparingLong(ShardStatus::failoverDelayMillis))
-                .map(longest -> " Leases were extended, so a primary on an unreachable host is replaced after up to " + longest.failoverDelayMillis()
+                .map(longest -> " Leases were extended, so a primary on an unreachable host is replaced after up to "
+                        + longest.failoverDelayMillis()
                         + " ms (" + (extended.size() == 1 ? "1 lease" : extended.size() + " leases")
                         + "). Either renewals arrive late and the agents need more CPU, or a host has many servers.")
                 .orElse("");

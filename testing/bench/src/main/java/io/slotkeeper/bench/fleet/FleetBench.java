@@ -31,6 +31,10 @@ public record FleetBench(BenchSetup layout, Duration rest, Duration window, Cons
     private static final Duration DOWN_AFTER = Duration.ofSeconds(1);
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration AFTERMATH = Duration.ofSeconds(3);
+
+    /** Three hosts share the cores, so starting all servers at once would starve the agents. */
+    private static final int GROUPS_PER_STEP = 12;
+
     private static final double KIB_PER_MIB = 1024;
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -67,8 +71,11 @@ public record FleetBench(BenchSetup layout, Duration rest, Duration window, Cons
         fleet.addGroups(0, first);
         Polls.pause(window.dividedBy(2));
         double smallMib = totalMib(fleet.agentPids());
-        progress.accept("slotkeeper: adding " + (layout.shards() - first) + " groups");
-        fleet.addGroups(first, layout.shards());
+        for (int from = first; from < layout.shards(); from += GROUPS_PER_STEP) {
+            int to = Math.min(layout.shards(), from + GROUPS_PER_STEP);
+            progress.accept("slotkeeper: growing to " + to + " groups");
+            fleet.addGroups(from, to);
+        }
         fleet.awaitHealthy();
         List<Long> all = new ArrayList<>(fleet.agentPids());
         all.addAll(fleet.coordinatorPids());

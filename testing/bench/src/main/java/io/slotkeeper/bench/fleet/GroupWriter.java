@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -35,7 +36,12 @@ final class GroupWriter implements AutoCloseable {
     }
 
     private static Jedis connect(HostAndPort node) {
-        Jedis connection = new Jedis(node.getHost(), node.getPort(), TIMEOUT_MILLIS);
+        Jedis connection = new Jedis(
+                node,
+                DefaultJedisClientConfig.builder()
+                        .serverDefaultProtocol()
+                        .timeoutMillis(TIMEOUT_MILLIS)
+                        .build());
         connection.ping();
         return connection;
     }

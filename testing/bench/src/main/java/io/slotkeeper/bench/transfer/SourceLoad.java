@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
@@ -44,7 +45,9 @@ final class SourceLoad implements AutoCloseable {
 
         @Override
         public void run() {
-            try (Jedis redis = new Jedis(server)) {
+            try (Jedis redis = new Jedis(
+                    server,
+                    DefaultJedisClientConfig.builder().serverDefaultProtocol().build())) {
                 for (int i = 0; !stopped; i++) {
                     long sent = System.nanoTime();
                     redis.set(prefix + i, Integer.toString(i));
