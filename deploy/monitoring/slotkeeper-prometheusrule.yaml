@@ -130,6 +130,19 @@ spec:
         description: "The coordinator's log has the error. Run `slotkeeper history`\
           \ to see the events that you missed."
         runbook_url: "docs/troubleshooting.md#slotkeepernotificationlost"
+    - alert: "SlotkeeperStandbyNotReady"
+      expr: "(slotkeeper_standby_ready == 0 or slotkeeper_standby_lag_bytes > 64 *\
+        \ 1024 * 1024) and on (cluster, namespace, instance) slotkeeper_leader ==\
+        \ 1"
+      for: "2m"
+      labels:
+        severity: "warning"
+      annotations:
+        summary: "The standby site{{ with $labels.cluster }} of cluster {{ . }}{{\
+          \ end }} could not take over now, or is far behind."
+        description: "Run `slotkeeper site status` to see the reasons and each shard's\
+          \ lag."
+        runbook_url: "docs/troubleshooting.md#slotkeeperstandbynotready"
     - alert: "SlotkeeperBackupTooOld"
       expr: "(\n  slotkeeper_finding{code=\"BACKUP_OVERDUE\"} == 1\n  or (time() -\
         \ slotkeeper_backup_timestamp_seconds > 26 * 3600 unless on (cluster, namespace,\

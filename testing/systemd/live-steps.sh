@@ -203,3 +203,38 @@ test_ipv6() {
     REDISCLI_AUTH=$old redis-cli -h fd00::1 --user "$user" --tls --cacert "$secrets/ca.crt" PING 2>&1 | grep WRONGPASS
   done
 }
+
+# A bundle without revisions is one of release 0.4.0, which gives each server a sidecar.
+test_fleet() {
+  local host servers
+  prepare_hosts 1 2 3
+  { block 2 && echo 'topology: {anonymous: true}'; } >"$work/production.yaml"
+  on_workstation <<<'slotkeeper setup production.yaml'
+  for host in 1 2 3; do
+    python3 -c 'import json, sys; bundle = json.load(sys.stdin); del bundle["revisions"]; print(json.dumps(bundle))' \
+      <"$work/production/bundles/db$host.bundle" | on "$host" slotkeeper install - >/dev/null
+  done
+  doctor_on 1 | grep status
+  on 1 systemctl is-active slotkeeper-agent@db1-6379
+
+  echo 'backups: {to: /var/backups/slotkeeper}' >>"$work/production.yaml"
+  on_workstation <<<'slotkeeper setup production.yaml'
+  servers=$(all_processes redis-server)
+  configure_client mymaster "port=26379 password=$secrets/redis-password"
+  start_load mymaster write_to mymaster
+  for host in 1 2 3; do install_on "$host"; done
+  doctor_on 1 | grep status
+  stop_load
+  [ "$(all_processes redis-server)" = "$servers" ]
+  on 1 systemctl is-active slotkeeper-host-agent slotkeeper-backup.timer
+  if on 1 systemctl is-active slotkeeper-agent@db1-6379; then false; fi
+  on 1 systemctl start slotkeeper-backup
+  on 1 slotkeeper backup list /var/backups/slotkeeper/mymaster
+
+  block 2 | sed '/^#/d; s/mymaster: {/pages: {port: 6380, /; $a name: second\nport-offset: 100' >"$work/second.yaml"
+  on_workstation <<<'slotkeeper setup second.yaml'
+  for host in 1 2 3; do on "$host" slotkeeper install - <"$work/second/bundles/db$host.bundle"; done
+  doctor_on 1 | grep status
+  on 1 slotkeeper status --installation second | grep pages
+  on 1 slotkeeper status | grep mymaster
+}
