@@ -38,6 +38,7 @@ final class LogInspection {
     private final long watermark;
     private long lastIndex = -1;
     private long lastTerm = -1;
+    private long lastConfigurationIndex = -1;
 
     /** A segment file with the index range from its name. {@code last} is -1 for an open segment. */
     private record Segment(Path file, long first, long last) {
@@ -60,6 +61,7 @@ final class LogInspection {
         requireDirectory(group);
         InterruptedRenames.repair(group);
         inspectSnapshots();
+        long snapshotIndex = lastIndex;
         List<Segment> segments = segments();
         for (Segment segment : segments) {
             inspect(segment);
@@ -69,6 +71,7 @@ final class LogInspection {
                     group.resolve("current"),
                     "ends at entry " + lastIndex + ", but entry " + watermark + " had been applied");
         }
+        inspectConfiguration(snapshotIndex);
         inspectMetadata(!segments.isEmpty() || lastIndex >= 0);
         // Ratis assumes that everything it reads has been flushed, including data that a killed process wrote without
         // flushing.
@@ -141,6 +144,19 @@ final class LogInspection {
         }
         lastIndex = Math.max(lastIndex, scan.lastIndex());
         lastTerm = Math.max(lastTerm, scan.lastTerm());
+        lastConfigurationIndex = Math.max(lastConfigurationIndex, scan.lastConfigurationIndex());
+    }
+
+    /** On a full disk, Ratis replaces its copy of the configuration with an empty file. It reads a configuration from the log again. */
+    private void inspectConfiguration(long snapshotIndex) throws IOException {
+        Path file = group.resolve("current").resolve("raft-meta.conf");
+        if (Files.exists(file) && Files.size(file) == 0) {
+            if (lastConfigurationIndex <= snapshotIndex) {
+                throw DataDirectoryException.damaged(file, "is empty");
+            }
+            LOG.warn("Deleting {}, which is empty, probably because the disk was full. The log has its content.", file);
+            Files.delete(file);
+        }
     }
 
     /**

@@ -25,6 +25,7 @@ final class SegmentScan {
     private int position;
     private long lastIndex;
     private long lastTerm = -1;
+    private long lastConfigurationIndex = -1;
     private String problem = "";
 
     private SegmentScan(Path file, byte[] bytes, long firstIndex) {
@@ -91,6 +92,9 @@ final class SegmentScan {
                 RecordCodec.requireKnown(
                         entry.getStateMachineLogEntry().getLogData().toByteArray());
             }
+            if (entry.hasConfigurationEntry()) {
+                lastConfigurationIndex = entry.getIndex();
+            }
             lastIndex = entry.getIndex();
             lastTerm = entry.getTerm();
             position = next;
@@ -131,6 +135,11 @@ final class SegmentScan {
     /** Returns the term of the last valid entry, or -1 if there is no valid entry. */
     long lastTerm() {
         return lastTerm;
+    }
+
+    /** Returns the index of the last valid entry that names the group's members, or -1 if there is none. */
+    long lastConfigurationIndex() {
+        return lastConfigurationIndex;
     }
 
     /** Returns a description of the damage after the last valid entry, or an empty string if the segment is intact. */

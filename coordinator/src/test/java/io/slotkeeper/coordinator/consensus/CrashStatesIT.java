@@ -1,6 +1,7 @@
 package io.slotkeeper.coordinator.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.coordinator.consensus.workaround.VoteFile;
 import io.slotkeeper.core.raftlog.ClusterState;
@@ -79,6 +80,23 @@ class CrashStatesIT {
         Files.move(files.resolve("sm"), files.resolve("sm.tmp20261231-120000_000"));
 
         assertThat(start().state().history()).isEqualTo(state.history());
+    }
+
+    @Test
+    void anEmptyConfigurationFileIsRestoredFromTheLog() throws IOException {
+        Files.write(files.resolve("current/raft-meta.conf"), new byte[0]);
+
+        assertThat(start().state().history()).isEqualTo(state.history());
+    }
+
+    @Test
+    void anEmptyConfigurationFileIsRefusedIfTheLogLacksItsContent() throws IOException {
+        SnapshotFile.write(files.resolve("sm/snapshot.1_100"), state);
+        Files.write(files.resolve("current/raft-meta.conf"), new byte[0]);
+
+        assertThatThrownBy(this::start)
+                .isInstanceOf(DataDirectoryException.class)
+                .hasMessageContaining("raft-meta.conf");
     }
 
     private RatisConsensusLog start() {

@@ -17,9 +17,11 @@ public final class Main {
     public static void main(String[] arguments) {
         try {
             List<String> words = List.of(arguments);
-            boolean passed = words.indexOf("differential") == 0
-                    ? DifferentialSuite.run(words.subList(1, words.size()), System.out)
-                    : run(Options.parse(words), System.out);
+            boolean passed = switch (words.isEmpty() ? "" : words.getFirst()) {
+                case "differential" -> DifferentialSuite.run(words.subList(1, words.size()), System.out);
+                case "fleet" -> FleetSuite.run(words.subList(1, words.size()), System.out);
+                default -> run(Options.parse(words), System.out);
+            };
             System.exit(passed ? 0 : 1);
         } catch (IllegalArgumentException | IOException e) {
             System.err.println(e.getMessage());

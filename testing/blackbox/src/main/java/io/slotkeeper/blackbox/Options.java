@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 record Options(Map<String, String> values) {
     static final String USAGE = """
             Usage: testing/blackbox/run [OPTION...]
-                   testing/blackbox/run differential --help
+                   testing/blackbox/run differential|fleet --help
 
               --launcher PATH     a slotkeeper launcher, or an archive to unpack (the archive in dist/target)
               --server PATH       the Redis or Valkey binary (redis-server)

@@ -8,6 +8,7 @@ import io.slotkeeper.core.map.Shard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandOutcome;
 import io.slotkeeper.core.raftlog.LeaderNoOp;
+import io.slotkeeper.core.raftlog.Sites;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.List;
 
@@ -54,6 +55,10 @@ final class FollowerWarmUp {
                 .map(context::observed)
                 .filter(ObservedNode::agentLost)
                 .forEach(primary -> context.emit(new Effect.Probe(primary.node())));
+        if (context.state().sites().role() != Sites.Role.ACTIVE) {
+            // This group's term with the copied generation could outrank the other site's leader.
+            return;
+        }
         List<Node> nodes = List.copyOf(context.state().nodes().values());
         turn = (turn + 1) % nodes.size();
         context.send(

@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
  * It is a violation if another server accepts a probe that was both sent and answered in such a period. A late reply
  * therefore proves nothing, and neither does a primary that loses its role and gets it back.
  */
-final class SingleWriter {
+public final class SingleWriter {
     /** Too short to move the role to another server and back without a refused or stalled probe. */
     private static final long ROUND_TRIP_MILLIS = 400;
 
     private SingleWriter() {}
 
-    static List<Violation> check(History history) {
+    public static List<Violation> check(History history) {
         List<Violation> violations = new ArrayList<>();
         for (String tag : history.tags()) {
             Map<String, List<Probe>> byServer = history.all(Probe.class)
