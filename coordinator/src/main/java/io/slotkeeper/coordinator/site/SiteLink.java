@@ -192,7 +192,8 @@ public final class SiteLink implements SiteOperations {
     }
 
     private Future<Void> propose(SlotMapRecord record) {
-        if (log.state().initialized() && log.state().featureLevel() < FeatureLevel.V0_5) {
+        // A standby's level is only that of its last copy.
+        if (isActive() && log.state().initialized() && log.state().featureLevel() < FeatureLevel.V0_5) {
             return refuse("not all coordinators run this release yet");
         }
         return Future.fromCompletionStage(log.propose(record), context)

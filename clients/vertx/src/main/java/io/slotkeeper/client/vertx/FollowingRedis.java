@@ -251,8 +251,9 @@ public final class FollowingRedis implements Redis {
         if (!identified.compareAndSet(null, done.future())) {
             return identified.get();
         }
-        cluster.unchanged()
-                .connect()
+        // A closed client throws.
+        Future.succeededFuture()
+                .compose(_ -> cluster.unchanged().connect())
                 .compose(node ->
                         node.send(Request.cmd(Command.CLUSTER).arg("SLOTS")).eventually(node::close))
                 .timeout(DISCOVERY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
