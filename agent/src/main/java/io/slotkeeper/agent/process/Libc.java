@@ -12,7 +12,7 @@ import java.lang.invoke.MethodHandle;
 
 /**
  * System calls for 64-bit Linux that the JDK does not offer. All arguments are passed as words, so that all functions
- * share one generated stub.
+ * share one downcall handle.
  */
 final class Libc {
     static final int ESRCH = 3;

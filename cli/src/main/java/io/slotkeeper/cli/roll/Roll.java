@@ -168,7 +168,7 @@ public final class Roll {
                         + cluster.latest().nameOf(node.shard())
                         + " from " + node.engine() + " to " + successor.get().engine() + ", whose files and full syncs "
                         + node.engine()
-                        + " may be unable to read. The way back is then `slotkeeper import` into new servers; see docs/operations.md.";
+                        + " may be unable to read. A rollback then needs `slotkeeper import` into new servers; see docs/operations.md.";
                 warnings.add(warning);
                 terminal.message("Warning: " + warning);
                 if (!settings.consent().getAsBoolean()) {
