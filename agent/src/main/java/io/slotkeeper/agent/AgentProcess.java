@@ -38,6 +38,18 @@ public final class AgentProcess {
         return budget.slowdown();
     }
 
+    synchronized boolean isCrowded() {
+        return budget.isCrowded();
+    }
+
+    synchronized void onHeartbeatSent() {
+        budget.onHeartbeatSent(System.nanoTime());
+    }
+
+    synchronized long quietMillis(String agent) {
+        return budget.quietMillis(agent, System.nanoTime());
+    }
+
     synchronized void onOffset(String agent, long offset) {
         budget.onOffset(agent, offset, System.nanoTime());
     }

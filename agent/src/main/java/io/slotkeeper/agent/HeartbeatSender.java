@@ -7,8 +7,8 @@ import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.StartFailureWatch;
 import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.line.MessageTransport;
-import io.slotkeeper.bus.line.Pace;
 import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.detect.SoleProcess;
@@ -19,8 +19,10 @@ import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.ExternalAddressReport;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeLoad;
+import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.protocol.ServerCapabilities;
 import io.slotkeeper.core.protocol.ServerRelease;
@@ -43,11 +45,10 @@ import java.util.function.Supplier;
 final class HeartbeatSender {
     private static final long OUTSIDE_RELOAD_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
-    private final Pace pace = Pace.current();
     private final Vertx vertx;
     private final Heartbeats sender;
     private final AgentOptions options;
-    private final Optional<String> member;
+    private final AgentProcess process;
     private final NodeDriver driver;
     private final NodeWatch node;
     private final Reporter reporter;
@@ -60,6 +61,7 @@ final class HeartbeatSender {
     private Optional<PeriodicTimer> outsideReload = Optional.empty();
     private final SoleProcess soleProcess = new SoleProcess();
     private boolean stopped;
+    private boolean announcedQuiet;
     private int sentApplyErrors;
     private Optional<DataReport> data = Optional.empty();
     private Optional<NodeLoad> load = Optional.empty();
@@ -81,13 +83,13 @@ final class HeartbeatSender {
             NodeDriver driver,
             Reporter reporter,
             AgentOptions options,
-            Optional<String> member,
+            AgentProcess process,
             LeaseGuard guard,
             Runnable onSent) {
         this.vertx = vertx;
         this.sender = new Heartbeats(transport);
         this.options = options;
-        this.member = member;
+        this.process = process;
         this.driver = driver;
         this.node = driver.node();
         this.reporter = reporter;
@@ -114,7 +116,7 @@ final class HeartbeatSender {
 
     /** On a host with many servers, the faster heartbeats after a change would slow down the reaction to it. */
     private long shortestIntervalMillis() {
-        return pace.slowdown().getAsInt() == 1 ? 0 : PeriodicTimer.IDLE_INTERVAL_MILLIS;
+        return process.isCrowded() ? PeriodicTimer.IDLE_INTERVAL_MILLIS : 0;
     }
 
     void stop() {
@@ -139,7 +141,9 @@ final class HeartbeatSender {
     }
 
     void onCondition(NodeCondition next) {
-        condition = Optional.of(member.map(next::withMember).orElse(next));
+        condition = Optional.of(process.member()
+                .map(name -> next.withMember(name, process.isCrowded() && driver.isStandalone()))
+                .orElse(next));
     }
 
     void onShardSettings(ShardSettings held, String lacking) {
@@ -168,7 +172,21 @@ final class HeartbeatSender {
                         .orElse(before.nodeState().isEmpty());
     }
 
+    private boolean mayOmitHeartbeat() {
+        Optional<LeaseTiming> lease = Optional.of(guard.decisions())
+                .filter(_ -> node.state()
+                        .nodeState()
+                        .filter(state -> state.role() == NodeRole.PRIMARY)
+                        .isPresent())
+                .filter(NodeGuard::enforcesLease)
+                .map(NodeGuard::timing);
+        return schedule.mayOmit(process.quietMillis(options.name()), lease, System.nanoTime());
+    }
+
     private void probeAndSend() {
+        if (announcedQuiet && mayOmitHeartbeat() && node.tryOmitProbe()) {
+            return;
+        }
         startFailure.check(
                 node.state().process(),
                 node.server()
@@ -208,6 +226,8 @@ final class HeartbeatSender {
                 capabilities(report),
                 driver.groupReport()));
         load = Optional.empty();
+        announcedQuiet = condition.filter(NodeCondition::isQuiet).isPresent();
+        process.onHeartbeatSent();
         onSent.run();
     }
 

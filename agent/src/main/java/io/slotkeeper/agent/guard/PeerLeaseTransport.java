@@ -45,7 +45,7 @@ final class PeerLeaseTransport {
     private static final int MAX_MESSAGE_BYTES = 4096;
 
     private static final long STALE_MILLIS = 3000;
-    private static final long HANDSHAKE_INTERVAL_NANOS = 100_000_000;
+    private static final long HANDSHAKE_INTERVAL_NANOS = 50_000_000;
     private static final AtomicBoolean WARMED_UP = new AtomicBoolean();
     private static final AtomicLong LAST_CONNECT_NANOS = new AtomicLong(System.nanoTime());
 

@@ -172,6 +172,18 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         return done.otherwiseEmpty();
     }
 
+    /** Takes the place of a {@link #tick} and returns true, unless the node needs attention. */
+    public boolean tryOmitProbe() {
+        boolean calm = viewFresh
+                && tracker.isConnected()
+                && !tracker.isProbePending()
+                && problems.problem() == NodeProblem.NONE;
+        if (calm) {
+            tracker.onTick(System.nanoTime());
+        }
+        return calm;
+    }
+
     @Override
     public Future<Void> refresh() {
         return sendProbe(NodeProbe.Depth.FULL);

@@ -19,7 +19,7 @@ final class FleetCommand implements Callable<Integer> {
     @Option(
             names = "--groups",
             paramLabel = "N",
-            defaultValue = "50",
+            defaultValue = "200",
             converter = Bounded.Groups.class,
             description = "Number of groups, with one replica each. Default: ${DEFAULT-VALUE}.")
     int groups;

@@ -1,17 +1,18 @@
 package io.slotkeeper.core.agent;
 
+import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the routine work of a process that runs many agents. Each renewal of a lease timer opens a connection, so a hundred servers with
- * timers of 150 ms would keep a core busy. Not thread-safe.
+ * Limits the routine work of a process that runs many agents. Each renewal of a lease timer opens a connection, and each heartbeat costs a probe
+ * and some work on every coordinator. Not thread-safe.
  *
  * <pre>
- * server                           shortest timer
- * was written to in the last 30 s  6 ms for each such server, and at most 800 ms
- * is idle                          25 ms for each server, and at most 4 s
+ * server                           shortest timer                                 heartbeats, above 25 servers
+ * was written to in the last 30 s  6 ms for each such server, and at most 800 ms  every 900 ms
+ * is idle                          25 ms for each server, and at most 4 s         every 2.4 s
  * </pre>
  */
 public final class HostBudget {
@@ -29,6 +30,12 @@ public final class HostBudget {
     /** The size of the {@code PING} that a primary sends to its replicas every ten seconds. */
     private static final long PING_BYTES = 14;
 
+    private static final long BUSY_QUIET_MILLIS = 3 * HeartbeatPacer.MAX_INTERVAL_MILLIS;
+
+    /** The ticks of the agents are spread evenly, so one of them is due before the process would seem late. */
+    private static final long PROCESS_INTERVAL_NANOS = (HeartbeatPacer.MAX_INTERVAL_MILLIS - 100) * 1_000_000;
+
+    private long heartbeatNanos;
     private final Map<String, Activity> activity = new HashMap<>();
     private int servers = 1;
     private int busyServers;
@@ -53,6 +60,29 @@ public final class HostBudget {
         busyServers += Boolean.compare(busy, before.busy);
     }
 
+    /** Returns whether the agents of groups are {@linkplain io.slotkeeper.core.protocol.NodeCondition#isQuiet quiet}. */
+    public boolean isCrowded() {
+        return servers > SERVERS_PER_SLOWDOWN;
+    }
+
+    /** Records a heartbeat of any agent. */
+    public void onHeartbeatSent(long now) {
+        heartbeatNanos = now;
+    }
+
+    /** Returns the longest time that an agent may leave between two heartbeats; 0 if the process needs one now. */
+    public long quietMillis(String agent, long now) {
+        if (!isCrowded() || now - heartbeatNanos >= PROCESS_INTERVAL_NANOS) {
+            return 0;
+        }
+        return isBusy(agent) ? BUSY_QUIET_MILLIS : HeartbeatPacer.MAX_QUIET_MILLIS;
+    }
+
+    private boolean isBusy(String agent) {
+        Activity own = activity.get(agent);
+        return own != null && own.busy;
+    }
+
     public void remove(String agent) {
         Activity removed = activity.remove(agent);
         if (removed != null && removed.busy) {
@@ -62,8 +92,7 @@ public final class HostBudget {
 
     /** Returns the length of the shortest timer that an agent may arm. */
     public long minMillis(String agent) {
-        Activity own = activity.get(agent);
-        return own != null && own.busy
+        return isBusy(agent)
                 ? Math.min(MAX_BUSY_MILLIS, MILLIS_PER_BUSY_SERVER * busyServers)
                 : Math.min(MAX_IDLE_MILLIS, MILLIS_PER_SERVER * servers);
     }

@@ -167,7 +167,9 @@ public final class TimerHolder {
                 renew();
             }
             long toRenewal = armed.map(Attempt::millisToRenewal).orElse(0L);
-            long interval = Math.min(toRenewal > 0 ? toRenewal : length / 6, RETRY_MILLIS);
+            long interval = toRenewal > 0
+                    ? Math.min(toRenewal, Math.max(length / 4, RETRY_MILLIS))
+                    : Math.min(length / 6, RETRY_MILLIS);
             long toTimeout = armed.map(Attempt::millisToTimeout).orElse(0L);
             clock.after(toTimeout > 0 ? Math.min(toTimeout, interval) : interval, this::tick);
         }

@@ -174,6 +174,9 @@ public final class ControlLoop {
         }
         boolean changed = checkForChange(report);
         FailureDetector.Verdict verdict = context.detector().onReport(report, context.now());
+        if (verdict == FailureDetector.Verdict.ACCEPTED) {
+            heartbeat.condition().ifPresent(condition -> context.detector().onCondition(condition, context.now()));
+        }
         Optional<Heartbeat> previous = context.heartbeats().latest(report.identity());
         if (context.heartbeats().accept(heartbeat, context.now())) {
             leadership.ifPresent(leader -> leader.onSections(heartbeat, previous));

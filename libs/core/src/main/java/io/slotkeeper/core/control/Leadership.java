@@ -106,6 +106,7 @@ final class Leadership {
     private final LostWriteReports lostWrites;
     private final IdleDetector idleDetector;
     private final LeaderWarmUp warmUp;
+    private final QuietAgents quietAgents;
 
     /**
      * Creates the components of a new leadership.
@@ -150,6 +151,7 @@ final class Leadership {
         drills = new Drills(context, promotions, overviews);
         lostWrites = new LostWriteReports(context);
         idleDetector = new IdleDetector(context);
+        quietAgents = new QuietAgents(context);
         warmUp = new LeaderWarmUp(context, idleDetector);
     }
 
@@ -281,6 +283,7 @@ final class Leadership {
         }
         registration.onReport(report);
         formation.onReport(changed);
+        context.shardOf(report).filter(_ -> changed).ifPresent(quietAgents::refresh);
         context.shardOf(report)
                 .filter(shard -> changed || shard.state() != ShardState.ACTIVE)
                 .ifPresent(this::reconcile);
@@ -288,6 +291,7 @@ final class Leadership {
 
     private void reconcile(Shard shard) {
         context.watchLinks(shard);
+        quietAgents.reconcile(shard);
         supersededSite.reconcile(shard);
         promotions.reconcile(shard);
         failovers.reconcile(shard);

@@ -1,6 +1,7 @@
 package io.slotkeeper.core.detect;
 
 import io.slotkeeper.core.protocol.AgentReport;
+import io.slotkeeper.core.protocol.NodeCondition;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,10 +30,20 @@ public final class FailureDetector {
     /** The longest delay of a heartbeat that is not mistaken for proof that its sender is still alive. */
     static final long MAX_DELAY_MILLIS = 1000;
 
+    private static final long QUIET_ALLOWANCE_MILLIS =
+            HeartbeatPacer.MAX_QUIET_MILLIS - HeartbeatPacer.MAX_INTERVAL_MILLIS;
+
     private final DetectionSettings settings;
     private final Map<String, AgentSession> sessions = new LinkedHashMap<>();
     private final Map<String, Contender> contenders = new TreeMap<>();
     private final Map<String, Suspicion> suspicions = new HashMap<>();
+    private final Map<String, Member> members = new HashMap<>();
+    private final Map<String, Member> quietAgents = new HashMap<>();
+
+    /** A process that runs many agents. */
+    private static final class Member {
+        private long heardNanos;
+    }
 
     /**
      * A second process that uses an agent's name.
@@ -101,7 +112,7 @@ public final class FailureDetector {
             contender = Contender.against(incumbent, instance, now);
             contenders.put(name, contender);
         }
-        if (incumbent.departed() || now.millisSince(incumbent.receivedNanos()) > TAKE_OVER_AFTER_MILLIS) {
+        if (incumbent.departed() || silentMillis(incumbent, now) > TAKE_OVER_AFTER_MILLIS) {
             contenders.remove(name);
             suspicions.remove(name);
             sessions.put(name, session(incumbent, report, now));
@@ -109,6 +120,32 @@ public final class FailureDetector {
         }
         sessions.put(name, incumbent.asContested());
         return contender.incumbentAlive ? Verdict.IMPOSTOR : Verdict.IGNORED;
+    }
+
+    /** Records the member of an agent whose heartbeat has been accepted, and whether the agent is quiet. */
+    public void onCondition(NodeCondition condition, Moment now) {
+        Member member = condition.isQuiet()
+                ? members.computeIfAbsent(condition.member(), _ -> new Member())
+                : members.get(condition.member());
+        if (member != null) {
+            member.heardNanos = now.nanos();
+        }
+        quietAgents.compute(condition.agent(), (_, _) -> condition.isQuiet() ? member : null);
+    }
+
+    public boolean isQuiet(String agent) {
+        return quietAgents.containsKey(agent);
+    }
+
+    /** Returns for how long an agent has given no sign of life. Its member's heartbeats count for a quiet agent until its own is due. */
+    public long silentMillis(AgentSession session, Moment now) {
+        long own = now.millisSince(session.receivedNanos());
+        Member member = quietAgents.isEmpty()
+                ? null
+                : quietAgents.get(session.report().identity().name());
+        return member == null
+                ? own
+                : Math.max(own - QUIET_ALLOWANCE_MILLIS, Math.min(own, now.millisSince(member.heardNanos)));
     }
 
     /** Shortens the silence timeout of an agent whose host has stopped answering another host, until the agent's next report. */
@@ -138,7 +175,7 @@ public final class FailureDetector {
             return false;
         }
         Suspicion suspicion = suspicions.isEmpty() ? null : suspicions.get(agent);
-        return now.millisSince(session.receivedNanos()) <= settings.silenceAfterMillis()
+        return silentMillis(session, now) <= settings.silenceAfterMillis()
                 && (suspicion == null || now.millisSince(suspicion.sinceNanos) < suspicion.millis);
     }
 
@@ -158,6 +195,7 @@ public final class FailureDetector {
     /** Removes an agent that is no longer part of the cluster. */
     public void forget(String agent) {
         sessions.remove(agent);
+        quietAgents.remove(agent);
         suspicions.remove(agent);
         contenders.remove(agent);
     }

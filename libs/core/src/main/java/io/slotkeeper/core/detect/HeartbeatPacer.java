@@ -2,6 +2,8 @@ package io.slotkeeper.core.detect;
 
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.LeaseTiming;
+import io.slotkeeper.core.protocol.NodeCondition;
+import io.slotkeeper.core.protocol.ProcessState;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -23,6 +25,9 @@ public final class HeartbeatPacer {
 
     /** The maximum interval between two heartbeats. The {@link FailureDetector} relies on it. */
     public static final long MAX_INTERVAL_MILLIS = 300;
+
+    /** The maximum interval of a {@linkplain NodeCondition#isQuiet quiet} agent. Its process still keeps {@link #MAX_INTERVAL_MILLIS}. */
+    public static final long MAX_QUIET_MILLIS = 8 * MAX_INTERVAL_MILLIS;
 
     private static final int REPORTS_PER_LEASE = 3;
     private static final int REPORTS_PER_LEASE_WHEN_IDLE = 2;
@@ -72,6 +77,27 @@ public final class HeartbeatPacer {
      */
     public OptionalLong probeTimeoutMillis(long now) {
         return isIdle(now) ? OptionalLong.of(LATE_MILLIS) : OptionalLong.empty();
+    }
+
+    /**
+     * Returns whether a quiet agent may omit the probe and the heartbeat that are due now.
+     *
+     * @param quietMillis the longest interval that the host needs
+     * @param lease the lease that the heartbeats renew, if any
+     */
+    public boolean mayOmit(long quietMillis, Optional<LeaseTiming> lease, long now) {
+        long allowedMillis = lease.map(
+                        timing -> Math.min(quietMillis, timing.renewWithinMillis() / REPORTS_PER_LEASE_WHEN_IDLE))
+                .orElse(quietMillis);
+        // The next chance comes one interval from now, give or take the jitter of the ticks.
+        return now - changedNanos >= STABLE_AFTER_MILLIS * NANOS_PER_MILLI
+                && last.filter(report -> report.process() == ProcessState.UP
+                                && report.nodeState()
+                                        .filter(state -> !state.fenced())
+                                        .isPresent()
+                                && (now - report.sentNanos()) / NANOS_PER_MILLI + MAX_INTERVAL_MILLIS
+                                        <= allowedMillis + LATE_MILLIS)
+                        .isPresent();
     }
 
     private boolean isIdle(long now) {

@@ -56,7 +56,7 @@ final class PrimaryProbes {
 
     private boolean isLate(ObservedNode primary) {
         return context.sessionOf(primary.node())
-                .filter(s -> context.now().millisSince(s.receivedNanos()) > PROBE_AFTER_MILLIS)
+                .filter(s -> context.detector().silentMillis(s, context.now()) > PROBE_AFTER_MILLIS)
                 .isPresent();
     }
 }

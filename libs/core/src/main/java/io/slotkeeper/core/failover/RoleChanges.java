@@ -107,7 +107,7 @@ final class RoleChanges {
     private void reinstate(ShardView view) {
         String shard = view.shard().id();
         long since = noPrimarySince.computeIfAbsent(shard, id -> context.now().nanos());
-        if (context.now().millisSince(since) <= context.options().detection().silenceAfterMillis()) {
+        if (!context.haveAllReportedSince(view.shard(), since)) {
             return;
         }
         if (view.checkpoint().isPresent()) {

@@ -200,6 +200,6 @@ final class LeasePeers {
     }
 
     private long leaseNanos() {
-        return context.options().leases().leaseNanos();
+        return context.grantedLeases().leaseNanos();
     }
 }

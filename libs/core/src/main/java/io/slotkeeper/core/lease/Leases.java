@@ -18,7 +18,6 @@ import io.slotkeeper.core.protocol.GuardStatus;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.LeaseGrant;
 import io.slotkeeper.core.protocol.LeasePeer;
-import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -70,7 +69,6 @@ public final class Leases {
     private static final long MAX_ROUND_INTERVAL_MILLIS = HeartbeatPacer.MAX_INTERVAL_MILLIS + 50;
 
     private final LoopContext context;
-    private final LeaseTiming timing;
     private final LeaseGrants grants;
     private final LeasePeers peers;
     private final LeaseTimers timers;
@@ -81,11 +79,10 @@ public final class Leases {
 
     public Leases(LoopContext context) {
         this.context = context;
-        this.timing = context.options().leases();
         this.peers = new LeasePeers(context);
         this.timers = new LeaseTimers(context, peers);
         this.fences = new FenceHistory(context);
-        this.grants = new LeaseGrants(timing, context.now());
+        this.grants = new LeaseGrants(context.grantedLeases(), context.now());
     }
 
     /** Begins a round, unless one is in progress. */
@@ -249,7 +246,7 @@ public final class Leases {
         if (nodeState.isEmpty() || session.departed() || session.report().process() == ProcessState.GONE) {
             return;
         }
-        grants.onGranted(session, timing);
+        grants.onGranted(session, context.grantedLeases());
         send(
                 shard,
                 session.report(),
@@ -275,7 +272,8 @@ public final class Leases {
                 : Optional.empty();
         context.emit(new Effect.Grant(
                 report.identity().leaseAddress(),
-                new LeaseGrant(context.fencingToken(), shard.id(), sentNanos, runId, timing, all, terms)));
+                new LeaseGrant(
+                        context.fencingToken(), shard.id(), sentNanos, runId, context.grantedLeases(), all, terms)));
     }
 
     /**
@@ -290,7 +288,7 @@ public final class Leases {
                 .ifPresent(nodeState -> send(
                         shard,
                         report,
-                        report.sentNanos() - timing.leaseNanos(),
+                        report.sentNanos() - context.grantedLeases().leaseNanos(),
                         nodeState.runId(),
                         List.of(UNREACHABLE_PEER),
                         List.of(UNREACHABLE_PEER.node())));
@@ -321,7 +319,9 @@ public final class Leases {
 
     /** Returns whether a quorum has confirmed the leadership within the last lease. */
     public boolean isLeadershipFresh() {
-        return everConfirmed && context.now().millisSince(confirmedNanos) <= timing.leaseMillis();
+        return everConfirmed
+                && context.now().millisSince(confirmedNanos)
+                        <= context.options().leases().leaseMillis();
     }
 
     /**
@@ -340,7 +340,10 @@ public final class Leases {
         }
         if (record instanceof PrimaryActivated activated) {
             context.state().map().shard(activated.shard()).ifPresent(shard -> {
-                grants.recordLease(shard.primary().agent(), context.now().nanos(), timing);
+                grants.recordLease(
+                        shard.primary().agent(),
+                        context.now().nanos(),
+                        context.options().leases());
                 sendPeers(shard);
                 timers.reconcile(shard);
             });
@@ -365,7 +368,7 @@ public final class Leases {
             send(
                     shard,
                     report,
-                    report.sentNanos() - timing.leaseNanos(),
+                    report.sentNanos() - context.grantedLeases().leaseNanos(),
                     promoted.get().runId());
         }
     }

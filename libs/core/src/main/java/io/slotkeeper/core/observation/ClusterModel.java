@@ -19,6 +19,7 @@ import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.protocol.GroupReport;
 import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.LostWrites;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ObservedWrites;
@@ -43,6 +44,12 @@ import java.util.TreeMap;
  */
 @SuppressWarnings("this-escape") // The components that receive this model only store it.
 public abstract class ClusterModel {
+    /** Two hosts with quiet agents have more nodes than this. */
+    private static final int FLEET_NODES = 50;
+
+    /** Two heartbeats of a quiet agent fit before it would ask its peers. */
+    private static final long FLEET_LEASE_MILLIS = 8000;
+
     /**
      * The time within which an agent sends a data report for a new node process. An agent that has sent none by then
      * cannot read the node's data.
@@ -211,6 +218,22 @@ public abstract class ClusterModel {
                 .map(ReportedNodeState::id)
                 .or(() -> state().nodeOfAgent(report.identity().name()).map(Node::id))
                 .flatMap(state().map()::shardOf);
+    }
+
+    /** Returns whether a silence timeout has passed since a time, and every live agent of the shard has reported since. */
+    public boolean haveAllReportedSince(Shard shard, long nanos) {
+        return now.millisSince(nanos) > options.detection().silenceAfterMillis()
+                && shard.nodes()
+                        .filter(node -> detector.isAlive(node.agent(), now))
+                        .allMatch(node ->
+                                detector.session(node.agent()).orElseThrow().receivedNanos() - nanos >= 0);
+    }
+
+    /** Returns the timing of the leases that the leader grants. In a fleet of groups they are longer, so that the agents can be quiet. */
+    public LeaseTiming grantedLeases() {
+        return state.nodes().size() > FLEET_NODES && state.map().isStandalone()
+                ? options.leases().atLeast(FLEET_LEASE_MILLIS)
+                : options.leases();
     }
 
     /** Returns whether a node's agent has accepted a later coordinator generation. */

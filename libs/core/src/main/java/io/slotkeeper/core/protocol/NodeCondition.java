@@ -54,6 +54,7 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     private static final String FAILED_CHECK = "failed-check:";
     private static final String AGENT_HOST = "agent-host";
     private static final String MEMBER = "member";
+    private static final String QUIET = "quiet";
     private static final String KNOWN_NODES = "known-nodes";
     private static final String OWNER_ADDRESSES = "owner-addresses";
     private static final String START_FAILURE = "start-failure";
@@ -372,11 +373,23 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
         return new NodeCondition(agent, instance, updated);
     }
 
-    /** Returns a copy that names the Hazelcast member of an agent that shares its process with others. */
-    public NodeCondition withMember(String name) {
+    /**
+     * Returns a copy that names the Hazelcast member of an agent that shares its process with others.
+     *
+     * @param quiet see {@link #isQuiet}
+     */
+    public NodeCondition withMember(String name, boolean quiet) {
         SortedMap<String, String> updated = new TreeMap<>(facts);
         updated.put(MEMBER, name);
+        if (quiet) {
+            updated.put(QUIET, "");
+        }
         return new NodeCondition(agent, instance, updated);
+    }
+
+    /** Returns whether the agent omits heartbeats while nothing changes, and lets the other agents of its member show that it is alive. */
+    public boolean isQuiet() {
+        return facts.containsKey(QUIET);
     }
 
     /** Returns the name of the agent's Hazelcast member. */

@@ -66,8 +66,7 @@ record RepairCase(LoopContext context, ShardView shard, ObservedNode observed, R
      */
     boolean isProcessKnown() {
         return context.sessionOf(observed.node())
-                .filter(session -> context.now().millisSince(session.processSinceNanos())
-                        > context.options().detection().silenceAfterMillis())
+                .filter(session -> context.haveAllReportedSince(shard.shard(), session.processSinceNanos()))
                 .isPresent();
     }
 

@@ -12,11 +12,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A group of three coordinators, each in its own JVM on a host of a {@link Site}. Thread-safe. */
 public final class CoordinatorJvms implements Disposable {
 
     private final Site site;
+    private final List<String> priority;
     private final List<String> flags;
     private final List<Endpoint> endpoints;
     private final BenchDirectory directory = BenchDirectory.create();
@@ -35,6 +37,12 @@ public final class CoordinatorJvms implements Disposable {
      * @param flags additional command-line flags for every coordinator, besides its addresses
      */
     public CoordinatorJvms(Site site, List<String> flags) {
+        this(site, List.of(), flags);
+    }
+
+    /** Like the other constructor, with a command prefix that sets the priority. */
+    CoordinatorJvms(Site site, List<String> priority, List<String> flags) {
+        this.priority = priority;
         this.site = site;
         this.flags = List.copyOf(flags);
         this.endpoints = IntStream.rangeClosed(1, Site.CONTROL_HOSTS)
@@ -51,7 +59,8 @@ public final class CoordinatorJvms implements Disposable {
                 running.put(
                         endpoint.id(),
                         ChildJvm.start(
-                                site.enterControlHost(endpoint.number()),
+                                Stream.concat(priority.stream(), site.enterControlHost(endpoint.number()).stream())
+                                        .toList(),
                                 endpoint.id(),
                                 directory.path(),
                                 LauncherOptions.unlimited(LauncherOptions.COORDINATOR),

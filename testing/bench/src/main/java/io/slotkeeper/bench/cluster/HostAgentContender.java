@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Groups on {@linkplain Site#ofSharedHosts three hosts}, each of which runs a coordinator and a host agent. */
 public final class HostAgentContender extends SlotkeeperContender implements OwnServers {
@@ -53,8 +54,8 @@ public final class HostAgentContender extends SlotkeeperContender implements Own
                     .withoutClusterMode();
             servers.add(new RedisServer(layout.binary(), site.place(options, i)));
         }
-        HostAgentContender contender =
-                new HostAgentContender(layout, site, directory, new CoordinatorJvms(site, flags), servers);
+        HostAgentContender contender = new HostAgentContender(
+                layout, site, directory, new CoordinatorJvms(site, LauncherOptions.HIGH_PRIORITY, flags), servers);
         try {
             contender.coordinators.start();
             IntStream.rangeClosed(1, Site.CONTROL_HOSTS).forEach(host -> contender.startAgent(host, tls));
@@ -75,7 +76,8 @@ public final class HostAgentContender extends SlotkeeperContender implements Own
                 "--seeds=" + coordinators.seeds()));
         arguments.addAll(tls.agent());
         agents.add(ChildJvm.start(
-                site.enterControlHost(host),
+                Stream.concat(LauncherOptions.HIGH_PRIORITY.stream(), site.enterControlHost(host).stream())
+                        .toList(),
                 "agent-w" + host,
                 directory.path(),
                 LauncherOptions.HOST_AGENT,
