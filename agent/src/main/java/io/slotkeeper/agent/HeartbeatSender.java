@@ -1,5 +1,6 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.agent.node.ReplicaAckRequester;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.node.NodeWatch;
@@ -56,6 +57,7 @@ final class HeartbeatSender {
     private Optional<NodeState> lastSentState = Optional.empty();
     private final HeartbeatPacer schedule;
     private final LeaseGuard guard;
+    private final ReplicaAckRequester acks;
     private final StartFailureWatch startFailure;
     private Optional<PeriodicTimer> ticker = Optional.empty();
     private Optional<PeriodicTimer> outsideReload = Optional.empty();
@@ -85,6 +87,7 @@ final class HeartbeatSender {
             AgentOptions options,
             AgentProcess process,
             LeaseGuard guard,
+            ReplicaAckRequester acks,
             Runnable onSent) {
         this.vertx = vertx;
         this.sender = new Heartbeats(transport);
@@ -95,6 +98,7 @@ final class HeartbeatSender {
         this.reporter = reporter;
         this.schedule = new HeartbeatPacer(options.timing().heartbeat().toMillis());
         this.guard = guard;
+        this.acks = acks;
         this.startFailure = new StartFailureWatch(vertx);
         this.onSent = onSent;
     }
@@ -180,7 +184,7 @@ final class HeartbeatSender {
                         .isPresent())
                 .filter(NodeGuard::enforcesLease)
                 .map(NodeGuard::timing);
-        return schedule.mayOmit(process.quietMillis(options.name()), lease, System.nanoTime());
+        return !guard.decisions().hasTimerExpired() && node.state().nodeState().filter(acks::needsAcks).isEmpty() && schedule.mayOmit(process.quietMillis(options.name()), lease, System.nanoTime());
     }
 
     private void probeAndSend() {

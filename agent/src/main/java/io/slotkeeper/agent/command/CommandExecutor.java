@@ -240,7 +240,10 @@ public final class CommandExecutor {
 
     private void recordOutcome(GuardedCommand command, Outcome outcome, long micros) {
         metrics.recordCommand(command.command().type(), outcome.result(), micros);
-        if (outcome.result() != Result.DONE) {
+        if (command.command().type() == CommandType.LOOK) {
+            // The leader repeats a probe for as long as a node is lost.
+            LOG.debug("A probe of another node has ended ({}): {}", outcome.result(), outcome.text());
+        } else if (outcome.result() != Result.DONE) {
             LOG.info("Command {} did not succeed ({}): {}", command.command().type(), outcome.result(), outcome.text());
         } else if (!UNLOGGED.contains(command.command().type())) {
             LOG.info(

@@ -45,7 +45,8 @@ public final class ReplicaAckRequester {
         }
     }
 
-    private boolean needsAcks(ReportedNodeState nodeState) {
+    /** Returns whether the node must be probed in every second. */
+    public boolean needsAcks(ReportedNodeState nodeState) {
         return nodeState.configured()
                 && !nodeState.fenced()
                 && nodeState.replicaRequirement().required() > 0

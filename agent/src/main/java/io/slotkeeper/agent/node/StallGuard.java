@@ -1,5 +1,7 @@
 package io.slotkeeper.agent.node;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -63,6 +65,12 @@ public final class StallGuard {
     private final Supplier<Optional<Long>> leaseMillis;
     private Optional<Timers> armed = Optional.empty();
     private boolean running;
+
+    /** Defusers whose timers have ended. Only a guard needs a new connection, because only closing it cancels the guard. */
+    private final Deque<Defuser> idleDefusers = new ArrayDeque<>();
+
+    private record Defuser(Pipeline connection, boolean singleThreaded) {}
+
     private int slot = -1;
     private String key = "";
 
@@ -99,6 +107,7 @@ public final class StallGuard {
         running = lease.isPresent() && primary.isPresent();
         if (!running) {
             replaceWith(Optional.empty());
+            List.copyOf(idleDefusers).forEach(defuser -> defuser.connection.close());
             return;
         }
         if (slot < 0 || !primary.get().slots().contains(slot)) {
@@ -137,10 +146,26 @@ public final class StallGuard {
         armed = next;
     }
 
+    private Future<Defuser> takeDefuser() {
+        if (!idleDefusers.isEmpty()) {
+            return Future.succeededFuture(idleDefusers.remove());
+        }
+        return sockets.connect(address).compose(open -> open.run(sockets.afterLogin(NodeRequests.configGet("io-threads"), ServerPort.CLIENT_INFO)).compose(replies -> {
+            // A proxy would not pass a reset on.
+            if (!TimerSockets.fromEnd(replies, 1).text().contains(":" + open.localAddress().port() + " laddr=")) {
+                open.close();
+                return Future.failedFuture("the server does not confirm a direct connection");
+            }
+            Defuser defuser = new Defuser(open, "1".equals(TimerSockets.fromEnd(replies, 2).fields().get("io-threads")));
+            open.onClose(() -> idleDefusers.remove(defuser));
+            return Future.succeededFuture(defuser);
+        }));
+    }
+
     /** A guard and its defuser. */
     private final class Timers {
         private final long millis;
-        private final List<Pipeline> connections = new ArrayList<>();
+        private Optional<Pipeline> guardConnection = Optional.empty();
         private long sentNanos;
         private boolean sent;
         private boolean closed;
@@ -151,37 +176,25 @@ public final class StallGuard {
         }
 
         Future<?> arm() {
-            return connect()
+            return sockets.connect(address)
+                    .onSuccess(guard -> guardConnection = Optional.of(guard))
                     .compose(guard -> guard.run(sockets.afterLogin(TimerRequests.CLIENT_ID))
                             .compose(id -> armDefuser(TimerSockets.fromEnd(id, 1)))
                             .compose(defusing -> armGuard(guard)));
         }
 
-        private Future<Pipeline> connect() {
-            return sockets.connect(address).onSuccess(connections::add);
-        }
-
-        private Future<Void> armDefuser(NodeReply guardId) {
-            List<Request> first = sockets.afterLogin(NodeRequests.configGet("io-threads"), ServerPort.CLIENT_INFO);
-            List<Request> timer = List.of(
-                    TimerRequests.delay(key, millis / 2),
-                    TimerRequests.delay(key, 1),
-                    TimerRequests.cancel(guardId.text()));
-            return connect()
-                    .compose(defuser -> defuser.runBoth(first, timer, ended -> {})
-                            .compose(replies -> {
-                                singleThreaded = "1"
-                                        .equals(TimerSockets.fromEnd(replies, 2)
-                                                .fields()
-                                                .get("io-threads"));
-                                // A proxy would not pass a reset on.
-                                return TimerSockets.fromEnd(replies, 1)
-                                                .text()
-                                                .contains(":"
-                                                        + defuser.localAddress().port() + " laddr=")
-                                        ? Future.succeededFuture()
-                                        : Future.failedFuture("the server does not confirm a direct connection");
-                            }));
+        private Future<?> armDefuser(NodeReply guardId) {
+            List<Request> timer = List.of(TimerRequests.delay(key, millis / 2), TimerRequests.delay(key, 1), TimerRequests.cancel(guardId.text()));
+            return takeDefuser().compose(defuser -> {
+                singleThreaded = defuser.singleThreaded;
+                return defuser.connection.runBoth(List.of(NodeRequests.of("PING")), timer, ended -> {
+                    if (ended.succeeded() && running) {
+                        idleDefusers.add(defuser);
+                    } else {
+                        defuser.connection.close();
+                    }
+                });
+            });
         }
 
         /**
@@ -216,7 +229,7 @@ public final class StallGuard {
 
         void close() {
             closed = true;
-            connections.forEach(Pipeline::close);
+            guardConnection.ifPresent(Pipeline::close);
         }
     }
 }

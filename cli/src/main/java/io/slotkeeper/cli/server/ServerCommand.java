@@ -64,6 +64,7 @@ abstract class ServerCommand implements Callable<Integer> {
         }
         RunningServer server = ServerLifecycle.awaitStart(starting.server(), serverName(), START_TIMEOUT);
         terminal.message(serverName() + " runs; Ctrl-C stops it");
+        HeapTrimmer.start();
         CompletableFuture.anyOf(signal.received(), server.ended(), server.dismissed(), switched)
                 .join();
         if (signal.isStopped() || switched.isDone()) {

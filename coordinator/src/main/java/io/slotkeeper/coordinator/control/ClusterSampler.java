@@ -9,7 +9,7 @@ import io.slotkeeper.core.overview.ClusterOverview;
  * interval grows from one second to five with the size of the cluster. Runs on the control loop's context.
  */
 final class ClusterSampler {
-    private static final int NODES_PER_SECOND = 200;
+    private static final int NODES_PER_SECOND = 50;
 
     /** Leaves two samples for each step of the trend. */
     private static final int MAX_INTERVAL_SECONDS = 5;

@@ -61,9 +61,9 @@ final class CommandSender {
     private void onFailure(Effect.Send effect, Throwable cause) {
         boolean delivered = !RequestFailedException.isUndelivered(cause);
         CommandType type = effect.command().command().type();
-        // Log the cause, because the history does not distinguish a slow agent from a broken connection. REPORT
-        // commands repeat constantly, so they stay at DEBUG.
-        LOG.atLevel(delivered && type != CommandType.REPORT ? Level.INFO : Level.DEBUG)
+        // Log the cause, because the history does not distinguish a slow agent from a broken connection. Reports and
+        // probes repeat constantly, so they stay at DEBUG.
+        LOG.atLevel(delivered && type != CommandType.REPORT && type != CommandType.LOOK ? Level.INFO : Level.DEBUG)
                 .log("Command {} to {} got no reply: {}", type, effect.agent(), cause.getMessage());
         loop.accept(new ControlEvent.CommandLost(effect.command().id(), delivered));
     }

@@ -86,6 +86,7 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
     private LeaderConnectivityMonitor connectivity;
     private long nextRequest = 1;
     private long lastTickNanos;
+    private long lastWakeUpNanos = System.nanoTime();
     private long ticks;
     private long term;
     private volatile boolean leading;
@@ -381,7 +382,14 @@ final class ControlVerticle extends VerticleBase implements Effect.Handler {
 
     @Override
     public void wakeUp(Effect.WakeUp effect) {
-        vertx.setTimer(effect.afterMillis(), timer -> step(new ControlEvent.Tick(0)));
+        long dueNanos = System.nanoTime() + effect.afterMillis() * 1_000_000;
+        vertx.setTimer(effect.afterMillis(), _ -> {
+            // A lost host makes the shards of all its primaries ask for a tick at about the same time.
+            if (lastWakeUpNanos - dueNanos < 0) {
+                lastWakeUpNanos = System.nanoTime();
+                step(new ControlEvent.Tick(0));
+            }
+        });
     }
 
     @Override

@@ -24,6 +24,10 @@ final class FleetCommand implements Callable<Integer> {
             description = "Number of groups, with one replica each. Default: ${DEFAULT-VALUE}.")
     int groups;
 
+    @Option(names = "--busy", paramLabel = "N", defaultValue = "50", converter = Bounded.Groups.class,
+            description = "How many of them receive writes before the loss of the host. Default: ${DEFAULT-VALUE}.")
+    int busy;
+
     @Option(
             names = "--seconds",
             paramLabel = "N",
@@ -54,6 +58,7 @@ final class FleetCommand implements Callable<Integer> {
     public Integer call() {
         return output.measure((session, progress) -> new FleetBench(
                         redis.layout(groups, 1).withoutClusterMode().withTls(),
+                        Math.min(busy, groups),
                         rest,
                         Duration.ofSeconds(seconds),
                         progress)

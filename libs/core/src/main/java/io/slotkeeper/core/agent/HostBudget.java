@@ -16,12 +16,19 @@ import java.util.Map;
  * </pre>
  */
 public final class HostBudget {
-    private static final long MILLIS_PER_BUSY_SERVER = 6;
-    private static final long MAX_BUSY_MILLIS = 800;
+    private static final long MILLIS_PER_BUSY_SERVER = 18;
+    private static final long MIN_MILLIS_PER_CROWDED_SERVER = 9;
+    private static final long MAX_BUSY_MILLIS = 2400;
     private static final long MILLIS_PER_SERVER = 25;
-    private static final long MAX_IDLE_MILLIS = 4000;
+    private static final long MILLIS_PER_CROWDED_SERVER = 75;
+    private static final long MAX_IDLE_MILLIS = 8000;
     private static final long IDLE_AFTER_NANOS = 30_000_000_000L;
 
+
+    /** When writes begin on all servers at once, the count of busy ones lags. Timers that followed it would overload the host. */
+    private static final long SETTLE_NANOS = 4_000_000_000L;
+
+    private static final int STEP_SERVERS = 20;
     private static final int SERVERS_PER_SLOWDOWN = 25;
 
     /** A coordinator discards load reports after 10 s. */
@@ -30,7 +37,7 @@ public final class HostBudget {
     /** The size of the {@code PING} that a primary sends to its replicas every ten seconds. */
     private static final long PING_BYTES = 14;
 
-    private static final long BUSY_QUIET_MILLIS = 3 * HeartbeatPacer.MAX_INTERVAL_MILLIS;
+    private static final long BUSY_QUIET_MILLIS = 4 * HeartbeatPacer.MAX_INTERVAL_MILLIS;
 
     /** The ticks of the agents are spread evenly, so one of them is due before the process would seem late. */
     private static final long PROCESS_INTERVAL_NANOS = (HeartbeatPacer.MAX_INTERVAL_MILLIS - 100) * 1_000_000;
@@ -40,7 +47,7 @@ public final class HostBudget {
     private int servers = 1;
     private int busyServers;
 
-    private record Activity(long offset, long writtenNanos, boolean busy) {}
+    private record Activity(long offset, long writtenNanos, boolean busy, long busySinceNanos, boolean settled) {}
 
     public void setServers(int count) {
         servers = count;
@@ -53,10 +60,11 @@ public final class HostBudget {
 
     /** Records the {@link ReportedNodeState#offset replication offset} of an agent's server. A new server counts as idle. */
     public void onOffset(String agent, long offset, long now) {
-        Activity before = activity.getOrDefault(agent, new Activity(offset, now, false));
+        Activity before = activity.getOrDefault(agent, new Activity(offset, now, false, now, false));
         boolean written = offset != before.offset && offset != before.offset + PING_BYTES;
         boolean busy = written || (before.busy && now - before.writtenNanos < IDLE_AFTER_NANOS);
-        activity.put(agent, new Activity(offset, written ? now : before.writtenNanos, busy));
+        long since = before.busy ? before.busySinceNanos : now;
+        activity.put(agent, new Activity(offset, written ? now : before.writtenNanos, busy, since, busy && now - since >= SETTLE_NANOS));
         busyServers += Boolean.compare(busy, before.busy);
     }
 
@@ -92,8 +100,13 @@ public final class HostBudget {
 
     /** Returns the length of the shortest timer that an agent may arm. */
     public long minMillis(String agent) {
-        return isBusy(agent)
-                ? Math.min(MAX_BUSY_MILLIS, MILLIS_PER_BUSY_SERVER * busyServers)
-                : Math.min(MAX_IDLE_MILLIS, MILLIS_PER_SERVER * servers);
+        return (isCrowded() ? activity.containsKey(agent) && activity.get(agent).settled : isBusy(agent))
+                ? Math.min(MAX_BUSY_MILLIS, Math.max(MILLIS_PER_BUSY_SERVER * inSteps(busyServers), isCrowded() ? MIN_MILLIS_PER_CROWDED_SERVER * inSteps(servers) : 0))
+                : Math.min(MAX_IDLE_MILLIS, (isCrowded() ? MILLIS_PER_CROWDED_SERVER : MILLIS_PER_SERVER) * inSteps(servers));
+    }
+
+    /** Each change of a timer's length is news for the leader, so one more server must not change the length of all others. */
+    private static int inSteps(int count) {
+        return count < STEP_SERVERS ? count : count - count % STEP_SERVERS;
     }
 }

@@ -195,7 +195,9 @@ final class Leadership {
     private void reconcileCluster(IdleDetector.Check check) {
         boolean standalone = context.state().map().isStandalone();
         formation.planIfEnoughNodes();
-        groups.tick();
+        if (check.beginsRound()) {
+            groups.tick();
+        }
         if (!standalone) {
             context.findForgottenOwners();
         }
@@ -263,7 +265,10 @@ final class Leadership {
             idleDetector.onNodeChanged(heartbeat.report());
         }
         if (timerChanged) {
-            context.shardOf(heartbeat.report()).ifPresent(failovers::reconcile);
+            context.shardOf(heartbeat.report()).ifPresent(shard -> {
+ quietAgents.reconcile(shard);
+ failovers.reconcile(shard);
+});
         }
     }
 

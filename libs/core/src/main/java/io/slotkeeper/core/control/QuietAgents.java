@@ -1,5 +1,7 @@
 package io.slotkeeper.core.control;
 
+import io.slotkeeper.core.diagnosis.ObservedNode;
+import io.slotkeeper.core.protocol.TimerStatus;
 import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
@@ -29,9 +31,16 @@ final class QuietAgents {
     void reconcile(Shard shard) {
         ShardView view = context.view(shard);
         boolean promoting = shard.state() == ShardState.FAILING_OVER || shard.state() == ShardState.SWITCHING_OVER;
-        if (promoting || !view.primary().isUpAs(NodeRole.PRIMARY) || view.isPrimaryUnverified()) {
+        if (promoting || !view.primary().isUpAs(NodeRole.PRIMARY) || view.isPrimaryUnverified() || view.anyReplica(this::mayPausePrimary)) {
             refresh(shard);
         }
+    }
+
+    /** Only a probe shows the primary's agent that a lease timer has expired. */
+    private boolean mayPausePrimary(ObservedNode replica) {
+        return replica.agentLost()
+                ? !context.state().maintenance().membership().joining().contains(replica.id())
+                : replica.timer().filter(TimerStatus::expired).isPresent();
     }
 
     void refresh(Shard shard) {

@@ -1,5 +1,11 @@
 package io.slotkeeper.core.control;
 
+import io.slotkeeper.core.map.ShardState;
+import io.slotkeeper.core.raftlog.DataSetChanged;
+import java.util.Optional;
+import io.slotkeeper.core.raftlog.DataBoundsChanged;
+import io.slotkeeper.core.raftlog.PeersDropped;
+import io.slotkeeper.core.raftlog.ReplicasAdmitted;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
@@ -25,14 +31,19 @@ import java.util.Map;
  * shard                                                           checked
  * an agent is silent, or other primaries have forgotten its own   on every tick
  * it has changed, or a check has found it unhealthy               on every tick, for {@link IdleDetector#IDLE_AFTER_MILLIS}
- * any, after a record that may concern all shards                 the same
+ * any, after a record that may concern all shards                 the same, except in a fleet of groups
  * otherwise                                                       in turn, {@code shardsPerTick} on each tick
  * </pre>
+ *
+ * <p>If more groups have changed than fit into a tick, as after the loss of a host, only those that may be failing over are checked on every tick.
  *
  * <p>Each tick therefore checks all shards of a small cluster. With 500 shards a round takes one second, which is also
  * the check interval of an idle cluster. An instance belongs to one leadership.
  */
 final class ShardSweep {
+    /** Quiet agents report no more often than a round then takes. */
+    private static final int FLEET_SLOWDOWN = 3;
+
     private final LoopContext context;
 
     /** The time of the last activity, by shard ID. A quiet shard has no entry. */
@@ -54,11 +65,25 @@ final class ShardSweep {
     }
 
     void onApplied(SlotMapRecord record, ApplyOutcome outcome) {
-        if (isLocal(record)) {
+        Optional<String> subject = shardOf(record);
+        if (subject.isPresent()) {
+            activityNanos.put(subject.get(), context.now().nanos());
+        } else if (isLocal(record)) {
             outcome.delta().ifPresent(delta -> delta.shards().forEach(this::markDirty));
         } else {
             clusterActivityNanos = context.now().nanos();
         }
+    }
+
+    /** Returns the only shard that a record concerns, if the record does not change the slot map. */
+    private static Optional<String> shardOf(SlotMapRecord record) {
+        return switch (record) {
+            case PeersDropped dropped -> Optional.of(dropped.shard());
+            case ReplicasAdmitted admitted -> Optional.of(admitted.shard());
+            case DataBoundsChanged changed -> Optional.of(changed.shard());
+            case DataSetChanged changed -> Optional.of(changed.shard());
+            default -> Optional.empty();
+        };
     }
 
     /** Returns whether the record causes no work outside the shards that it changes in the slot map. */
@@ -80,15 +105,16 @@ final class ShardSweep {
     Collection<Shard> next() {
         Collection<Shard> all = context.state().map().shards();
         activityNanos.values().removeIf(nanos -> !isRecent(nanos));
-        if (isRecent(clusterActivityNanos)) {
+        if (isRecent(clusterActivityNanos) && !context.isFleet()) {
             position = 0;
             return all;
         }
-        int end = position + context.options().detection().shardsPerTick();
+        int end = position + Math.ceilDiv(context.options().detection().shardsPerTick(), context.isFleet() ? FLEET_SLOWDOWN : 1);
+        boolean few = activityNanos.size() <= context.options().detection().shardsPerTick() || !context.isFleet();
         List<Shard> due = new ArrayList<>();
         int index = 0;
         for (Shard shard : all) {
-            if ((index >= position && index < end) || needsAttention(shard)) {
+            if ((index >= position && index < end) || (few ? needsAttention(shard) : mayBeFailingOver(shard))) {
                 due.add(shard);
             }
             index++;
@@ -110,6 +136,10 @@ final class ShardSweep {
         return isSilent(shard.primary())
                 || activityNanos.containsKey(shard.id())
                 || context.isBlacklisted(shard.primary());
+    }
+
+    private boolean mayBeFailingOver(Shard shard) {
+        return isSilent(shard.primary()) || shard.state() == ShardState.FAILING_OVER || shard.state() == ShardState.SWITCHING_OVER;
     }
 
     private boolean isSilent(Node node) {

@@ -19,6 +19,9 @@ final class PrimaryProbes {
 
     private static final long INTERVAL_MILLIS = 300;
 
+    /** A host with quiet agents has many primaries, which all need probes at once. */
+    private static final long QUIET_INTERVAL_MILLIS = 1000;
+
     private final LoopContext context;
     private final Map<String, Long> lastNanos = new HashMap<>();
     private final Map<NodeId, Long> replicaOffsets = new HashMap<>();
@@ -31,7 +34,7 @@ final class PrimaryProbes {
         ObservedNode primary = view.primary();
         view.replicas().forEach(replica -> watchStream(primary, replica));
         Long last = lastNanos.get(view.shard().id());
-        boolean due = last == null || context.now().millisSince(last) >= INTERVAL_MILLIS;
+        boolean due = last == null || context.now().millisSince(last) >= (context.detector().isQuiet(primary.node().agent()) ? QUIET_INTERVAL_MILLIS : INTERVAL_MILLIS);
         if (!due || !(primary.agentLost() || primary.isUnusable() || isLate(primary))) {
             return;
         }

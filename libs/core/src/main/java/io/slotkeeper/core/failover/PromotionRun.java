@@ -190,7 +190,7 @@ abstract class PromotionRun {
                 minOffset,
                 expectedData,
                 fencedRunId,
-                context.options().leases(),
+                context.grantedLeases(),
                 replicationId);
     }
 

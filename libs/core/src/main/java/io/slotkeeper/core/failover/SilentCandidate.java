@@ -67,7 +67,7 @@ final class SilentCandidate {
         }
         probe();
         long leaseExpiredNanos =
-                promoteDeadlineNanos + context.options().leases().fencedAfterNanos();
+                promoteDeadlineNanos + context.grantedLeases().fencedAfterNanos();
         if (observed.reachable().orElse(true) || context.now().nanos() - leaseExpiredNanos < 0) {
             return Verdict.OPEN;
         }

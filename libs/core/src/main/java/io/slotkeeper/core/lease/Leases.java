@@ -343,7 +343,7 @@ public final class Leases {
                 grants.recordLease(
                         shard.primary().agent(),
                         context.now().nanos(),
-                        context.options().leases());
+                        context.grantedLeases());
                 sendPeers(shard);
                 timers.reconcile(shard);
             });

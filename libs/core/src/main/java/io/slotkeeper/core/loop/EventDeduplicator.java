@@ -1,5 +1,6 @@
 package io.slotkeeper.core.loop;
 
+import io.slotkeeper.core.candidate.SkipReason;
 import io.slotkeeper.core.candidate.Decision;
 import io.slotkeeper.core.diagnosis.AnalysisCode;
 import io.slotkeeper.core.diagnosis.Finding;
@@ -46,6 +47,11 @@ public final class EventDeduplicator {
     private final Map<Subject, Long> flappingNanos = new HashMap<>();
 
     private final Map<String, RecordedEvent> lastSkips = new HashMap<>();
+
+    /** The shard whose events report the leader's own problems, and when it last had one. */
+    private String leaderProblemShard = "";
+
+    private Long leaderProblemNanos;
 
     /** A current finding: its text, when it began, and the last event that was recorded for it, if any. */
     private record ActiveFinding(String text, long sinceNanos, Optional<RecordedEvent> recorded) {}
@@ -139,6 +145,9 @@ public final class EventDeduplicator {
     public void onDecision(String shard, Decision decision) {
         if (decision instanceof Decision.Skip skip) {
             context.setFailoverBlocker(shard, skip.text());
+            if (isReportedForAnotherShard(shard, skip.reason())) {
+                return;
+            }
             RecordedEvent last = lastSkips.get(shard);
             String text = skip.reason() + " " + skip.text();
             boolean same = last != null
@@ -152,6 +161,19 @@ public final class EventDeduplicator {
         } else {
             clearSkip(shard);
         }
+    }
+
+    /** A leader that is overloaded must not commit that for each of a hundred shards. */
+    private boolean isReportedForAnotherShard(String shard, SkipReason reason) {
+        if (reason != SkipReason.LEADER_ISOLATED && reason != SkipReason.LEADER_OVERLOADED) {
+            return false;
+        }
+        if (isRecent(leaderProblemNanos) && !shard.equals(leaderProblemShard)) {
+            return true;
+        }
+        leaderProblemShard = shard;
+        leaderProblemNanos = context.now().nanos();
+        return false;
     }
 
     private void clearSkip(String shard) {

@@ -229,9 +229,14 @@ public abstract class ClusterModel {
                                 detector.session(node.agent()).orElseThrow().receivedNanos() - nanos >= 0);
     }
 
+    /** Returns whether there are so many groups that their agents may be quiet. */
+    public boolean isFleet() {
+        return state.nodes().size() > FLEET_NODES && state.map().isStandalone();
+    }
+
     /** Returns the timing of the leases that the leader grants. In a fleet of groups they are longer, so that the agents can be quiet. */
     public LeaseTiming grantedLeases() {
-        return state.nodes().size() > FLEET_NODES && state.map().isStandalone()
+        return isFleet()
                 ? options.leases().atLeast(FLEET_LEASE_MILLIS)
                 : options.leases();
     }

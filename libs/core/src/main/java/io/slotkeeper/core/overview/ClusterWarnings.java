@@ -46,6 +46,11 @@ public final class ClusterWarnings {
      */
     private static final long MIN_DURATION_MILLIS = 1000;
 
+    /** A check examines every node, and delays the control loop meanwhile. */
+    private static final long MILLIS_PER_NODE = 20;
+
+    private static final long MAX_INTERVAL_MILLIS = 5000;
+
     private static final int MAX_NAMES = 5;
 
     private final LoopContext context;
@@ -66,7 +71,8 @@ public final class ClusterWarnings {
 
     /** Records new warnings in the history. */
     public void tick() {
-        if (context.now().millisSince(lastCheckNanos) < MIN_DURATION_MILLIS) {
+        long intervalMillis = Math.clamp(MILLIS_PER_NODE * context.state().nodes().size(), MIN_DURATION_MILLIS, MAX_INTERVAL_MILLIS);
+        if (context.now().millisSince(lastCheckNanos) < intervalMillis) {
             return;
         }
         lastCheckNanos = context.now().nanos();

@@ -1,5 +1,8 @@
 package io.slotkeeper.bench.cluster;
 
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.Path;
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.net.Host;
 import io.slotkeeper.testkit.net.Impairment;
@@ -144,6 +147,27 @@ public final class Site implements Disposable {
     public long cutNode(int index) {
         TestNetwork hosts = network.orElseThrow();
         return hosts.cut(hosts.host(hostNames.apply(index)));
+    }
+
+    /**
+     * Cuts a node's host off, and then kills its processes. They would otherwise compete for the cores with the hosts that are left.
+     *
+     * @return {@link System#nanoTime()} just before the cut
+     */
+    public long powerOffNode(int index) {
+        Path namespace = Path.of("/run/netns", network.orElseThrow().host(hostNames.apply(index)).namespace().orElseThrow());
+        List<ProcessHandle> processes = ProcessHandle.current().descendants().filter(process -> runsIn(process, namespace)).toList();
+        long cut = cutNode(index);
+        processes.forEach(ProcessHandle::destroyForcibly);
+        return cut;
+    }
+
+    private static boolean runsIn(ProcessHandle process, Path namespace) {
+        try {
+            return Files.isSameFile(Path.of("/proc", Long.toString(process.pid()), "ns/net"), namespace);
+        } catch (IOException exited) {
+            return false;
+        }
     }
 
     /**

@@ -21,13 +21,14 @@ import java.util.stream.IntStream;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * Measures many groups of two on three hosts, first at rest and then while a host is cut off. Slotkeeper and the Sentinels run one after the
+ * Measures many groups of two on three hosts, first at rest and then while a host loses power. Slotkeeper and the Sentinels run one after the
  * other, because they would otherwise compete for the cores.
  *
+ * @param busy the number of groups that receive writes before the cut. All do after it
  * @param rest the idle time before the CPU is measured
  * @param window the duration of that measurement, and of the writes before the cut
  */
-public record FleetBench(BenchSetup layout, Duration rest, Duration window, Consumer<String> progress) {
+public record FleetBench(BenchSetup layout, int busy, Duration rest, Duration window, Consumer<String> progress) {
     private static final Duration DOWN_AFTER = Duration.ofSeconds(1);
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration AFTERMATH = Duration.ofSeconds(3);
@@ -55,7 +56,7 @@ public record FleetBench(BenchSetup layout, Duration rest, Duration window, Cons
                             () -> new Sentinels(SentinelGroup.start(layout, site, DOWN_AFTER)),
                             set -> measure(set.group, site))));
         }
-        return new FleetReport(layout.shards(), rows);
+        return new FleetReport(layout.shards(), busy, rows);
     }
 
     private record Sentinels(SentinelGroup group) implements Disposable {
@@ -124,7 +125,7 @@ public record FleetBench(BenchSetup layout, Duration rest, Duration window, Cons
                 .sum();
     }
 
-    /** Cuts off the host whose share of the primaries is nearest to a third. */
+    /** Loses the host whose share of the primaries is nearest to a third. */
     private HostLoss loseHost(String name, StandaloneNodes nodes, Site site) {
         List<HostAndPort> primaries = IntStream.range(0, layout.shards())
                 .mapToObj(group ->
@@ -141,14 +142,18 @@ public record FleetBench(BenchSetup layout, Duration rest, Duration window, Cons
             for (int group = 0; group < primaries.size(); group++) {
                 HostAndPort primary = primaries.get(group);
                 List<HostAndPort> pair = nodes.of(group);
-                (primary.getHost().equals(site.node(victim)) ? lost : others)
-                        .add(new GroupWriter(primary, pair.get(1 - pair.indexOf(primary))));
+                GroupWriter writer = new GroupWriter(primary, pair.get(1 - pair.indexOf(primary)));
+                (primary.getHost().equals(site.node(victim)) ? lost : others).add(writer);
+                if (group < busy) {
+                    writer.start();
+                }
             }
             progress.accept(
-                    name + ": writing to all groups, then cutting off a host with " + lost.size() + " primaries");
+                    name + ": writing to " + busy + " groups, then losing a host with " + lost.size() + " primaries");
             Polls.pause(window);
-            long cut = site.cutNode(victim);
+            long cut = site.powerOffNode(victim);
             lost.forEach(GroupWriter::moveToReplica);
+            others.forEach(GroupWriter::start);
             return awaitRecovery(cut, lost, others);
         } finally {
             lost.forEach(GroupWriter::close);

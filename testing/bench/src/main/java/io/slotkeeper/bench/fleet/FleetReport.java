@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The results of {@link FleetBench}. The component names are JSON fields. */
-public record FleetReport(int groups, List<Row> systems) implements Report {
+public record FleetReport(int groups, int busyGroups, List<Row> systems) implements Report {
     /**
      * One system.
      *
@@ -43,7 +43,7 @@ public record FleetReport(int groups, List<Row> systems) implements Report {
 
     @Override
     public void print(Terminal terminal) {
-        terminal.line(groups + " groups of two on three hosts");
+        terminal.line(groups + " groups of two on three hosts, of which " + busyGroups + " are busy");
         Table table = new Table(Stream.concat(Stream.of(""), systems.stream().map(row -> row.name + ">"))
                 .toArray(String[]::new));
         add(table, "memory of a host's agent or Sentinel, MiB", Row::watcherMib);

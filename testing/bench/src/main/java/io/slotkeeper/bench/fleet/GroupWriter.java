@@ -24,7 +24,7 @@ final class GroupWriter implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 20_000;
 
     private final List<Jedis> connections;
-    private volatile Thread thread;
+    private volatile Thread thread = Thread.ofVirtual().unstarted(this::writeToPrimary);
     private volatile boolean closed;
     private final AtomicInteger errors = new AtomicInteger();
     private final AtomicLong slowestNanos = new AtomicLong();
@@ -32,7 +32,13 @@ final class GroupWriter implements AutoCloseable {
 
     GroupWriter(HostAndPort primary, HostAndPort replica) {
         connections = List.of(connect(primary), connect(replica));
-        thread = Thread.startVirtualThread(this::writeToPrimary);
+    }
+
+    /** Starts writing to the primary, unless that has begun. */
+    void start() {
+        if (!thread.isAlive()) {
+            thread.start();
+        }
     }
 
     private static Jedis connect(HostAndPort node) {
