@@ -127,8 +127,8 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
         metrics.trackLostWrites(lostWrites.records()::unreviewedWrites);
         gate = new ImportGate(vertx, options, new SideConnection(vertx, options));
         Reporter reporter = new Reporter(this::identity, node::state, this::guardStatus);
-        heartbeats =
-                new HeartbeatSender(vertx, transport, driver, reporter, options, process, guard, acks, this::onHeartbeatSent);
+        heartbeats = new HeartbeatSender(
+                vertx, transport, driver, reporter, options, process, guard, acks, this::onHeartbeatSent);
         // FUNCTION LOAD blocks while writes are paused, so it must not share the driver's connection.
         client = new ClientConnection(vertx, options);
         declared = new DeclaredReconciler(client, new SideConnection(vertx, options), options.credentials());

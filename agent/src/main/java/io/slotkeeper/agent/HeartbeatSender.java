@@ -1,9 +1,9 @@
 package io.slotkeeper.agent;
 
-import io.slotkeeper.agent.node.ReplicaAckRequester;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.guard.LeaseGuard;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.ReplicaAckRequester;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.StartFailureWatch;
 import io.slotkeeper.bus.Heartbeats;
@@ -184,7 +184,9 @@ final class HeartbeatSender {
                         .isPresent())
                 .filter(NodeGuard::enforcesLease)
                 .map(NodeGuard::timing);
-        return !guard.decisions().hasTimerExpired() && node.state().nodeState().filter(acks::needsAcks).isEmpty() && schedule.mayOmit(process.quietMillis(options.name()), lease, System.nanoTime());
+        return !guard.decisions().hasTimerExpired()
+                && node.state().nodeState().filter(acks::needsAcks).isEmpty()
+                && schedule.mayOmit(process.quietMillis(options.name()), lease, System.nanoTime());
     }
 
     private void probeAndSend() {

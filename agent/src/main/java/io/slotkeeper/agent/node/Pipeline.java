@@ -30,8 +30,9 @@ final class Pipeline implements NodeCommands {
     /** The number of bytes that a server reads at a time. */
     private static final int WRITE_BYTES = 16 * 1024;
 
-    /** The size limit of a bulk reply. The receiver copies the reply, and running out of heap terminates the agent. */
-    private static final long MAX_BULK_BYTES = Runtime.getRuntime().maxMemory() / 3;
+    /** The size limit of a bulk reply. The receiver copies the reply, and a full heap terminates all agents of the process. */
+    private static final long MAX_BULK_BYTES =
+            Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 3);
 
     private final Thread eventLoop = Thread.currentThread();
     private final Context context = Vertx.currentContext();

@@ -1,13 +1,13 @@
 package io.slotkeeper.agent.node;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -150,16 +150,26 @@ public final class StallGuard {
         if (!idleDefusers.isEmpty()) {
             return Future.succeededFuture(idleDefusers.remove());
         }
-        return sockets.connect(address).compose(open -> open.run(sockets.afterLogin(NodeRequests.configGet("io-threads"), ServerPort.CLIENT_INFO)).compose(replies -> {
-            // A proxy would not pass a reset on.
-            if (!TimerSockets.fromEnd(replies, 1).text().contains(":" + open.localAddress().port() + " laddr=")) {
-                open.close();
-                return Future.failedFuture("the server does not confirm a direct connection");
-            }
-            Defuser defuser = new Defuser(open, "1".equals(TimerSockets.fromEnd(replies, 2).fields().get("io-threads")));
-            open.onClose(() -> idleDefusers.remove(defuser));
-            return Future.succeededFuture(defuser);
-        }));
+        return sockets.connect(address)
+                .compose(open -> open.run(
+                                sockets.afterLogin(NodeRequests.configGet("io-threads"), ServerPort.CLIENT_INFO))
+                        .compose(replies -> {
+                            // A proxy would not pass a reset on.
+                            if (!TimerSockets.fromEnd(replies, 1)
+                                    .text()
+                                    .contains(":" + open.localAddress().port() + " laddr=")) {
+                                open.close();
+                                return Future.failedFuture("the server does not confirm a direct connection");
+                            }
+                            Defuser defuser = new Defuser(
+                                    open,
+                                    "1"
+                                            .equals(TimerSockets.fromEnd(replies, 2)
+                                                    .fields()
+                                                    .get("io-threads")));
+                            open.onClose(() -> idleDefusers.remove(defuser));
+                            return Future.succeededFuture(defuser);
+                        }));
     }
 
     /** A guard and its defuser. */
@@ -184,7 +194,10 @@ public final class StallGuard {
         }
 
         private Future<?> armDefuser(NodeReply guardId) {
-            List<Request> timer = List.of(TimerRequests.delay(key, millis / 2), TimerRequests.delay(key, 1), TimerRequests.cancel(guardId.text()));
+            List<Request> timer = List.of(
+                    TimerRequests.delay(key, millis / 2),
+                    TimerRequests.delay(key, 1),
+                    TimerRequests.cancel(guardId.text()));
             return takeDefuser().compose(defuser -> {
                 singleThreaded = defuser.singleThreaded;
                 return defuser.connection.runBoth(List.of(NodeRequests.of("PING")), timer, ended -> {

@@ -16,7 +16,8 @@ final class HeapTrimmer {
 
     /** Starts the checks, which last as long as the process. */
     static void start() {
-        var _ = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("heap-trimmer").daemon().factory())
+        var _ = Executors.newSingleThreadScheduledExecutor(
+                        Thread.ofPlatform().name("heap-trimmer").daemon().factory())
                 .scheduleWithFixedDelay(new HeapTrimmer()::check, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 

@@ -24,7 +24,11 @@ final class FleetCommand implements Callable<Integer> {
             description = "Number of groups, with one replica each. Default: ${DEFAULT-VALUE}.")
     int groups;
 
-    @Option(names = "--busy", paramLabel = "N", defaultValue = "50", converter = Bounded.Groups.class,
+    @Option(
+            names = "--busy",
+            paramLabel = "N",
+            defaultValue = "200",
+            converter = Bounded.Groups.class,
             description = "How many of them receive writes before the loss of the host. Default: ${DEFAULT-VALUE}.")
     int busy;
 

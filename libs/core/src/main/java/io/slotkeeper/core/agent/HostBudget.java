@@ -7,29 +7,24 @@ import java.util.Map;
 
 /**
  * Limits the routine work of a process that runs many agents. Each renewal of a lease timer opens a connection, and each heartbeat costs a probe
- * and some work on every coordinator. Not thread-safe.
+ * and some work on every coordinator. A server is busy if it was written to in the last 30 s. Not thread-safe.
  *
  * <pre>
- * server                           shortest timer                                 heartbeats, above 25 servers
- * was written to in the last 30 s  6 ms for each such server, and at most 800 ms  every 900 ms
- * is idle                          25 ms for each server, and at most 4 s         every 2.4 s
+ * host                         server  shortest timer                                          heartbeats
+ * has up to 25 servers         busy    6 ms for each busy server                               as usual
+ *                              idle    25 ms for each server                                   as usual
+ * has more, and is "crowded"   busy    18 ms per busy server or 9 ms per server, up to 2.4 s   every 1.2 s
+ *                              idle    75 ms for each server, up to 8 s                        every 2.4 s
  * </pre>
  */
 public final class HostBudget {
-    private static final long MILLIS_PER_BUSY_SERVER = 18;
-    private static final long MIN_MILLIS_PER_CROWDED_SERVER = 9;
-    private static final long MAX_BUSY_MILLIS = 2400;
-    private static final long MILLIS_PER_SERVER = 25;
-    private static final long MILLIS_PER_CROWDED_SERVER = 75;
-    private static final long MAX_IDLE_MILLIS = 8000;
+    private static final int UNCROWDED_SERVERS = 25;
     private static final long IDLE_AFTER_NANOS = 30_000_000_000L;
-
 
     /** When writes begin on all servers at once, the count of busy ones lags. Timers that followed it would overload the host. */
     private static final long SETTLE_NANOS = 4_000_000_000L;
 
     private static final int STEP_SERVERS = 20;
-    private static final int SERVERS_PER_SLOWDOWN = 25;
 
     /** A coordinator discards load reports after 10 s. */
     private static final int MAX_SLOWDOWN = 4;
@@ -42,10 +37,10 @@ public final class HostBudget {
     /** The ticks of the agents are spread evenly, so one of them is due before the process would seem late. */
     private static final long PROCESS_INTERVAL_NANOS = (HeartbeatPacer.MAX_INTERVAL_MILLIS - 100) * 1_000_000;
 
-    private long heartbeatNanos;
     private final Map<String, Activity> activity = new HashMap<>();
     private int servers = 1;
     private int busyServers;
+    private long heartbeatNanos;
 
     private record Activity(long offset, long writtenNanos, boolean busy, long busySinceNanos, boolean settled) {}
 
@@ -55,7 +50,7 @@ public final class HostBudget {
 
     /** Returns the factor by which the agents lengthen the intervals of their background checks. */
     public int slowdown() {
-        return Math.clamp(Math.ceilDiv(servers, SERVERS_PER_SLOWDOWN), 1, MAX_SLOWDOWN);
+        return Math.clamp(Math.ceilDiv(servers, UNCROWDED_SERVERS), 1, MAX_SLOWDOWN);
     }
 
     /** Records the {@link ReportedNodeState#offset replication offset} of an agent's server. A new server counts as idle. */
@@ -64,13 +59,16 @@ public final class HostBudget {
         boolean written = offset != before.offset && offset != before.offset + PING_BYTES;
         boolean busy = written || (before.busy && now - before.writtenNanos < IDLE_AFTER_NANOS);
         long since = before.busy ? before.busySinceNanos : now;
-        activity.put(agent, new Activity(offset, written ? now : before.writtenNanos, busy, since, busy && now - since >= SETTLE_NANOS));
+        activity.put(
+                agent,
+                new Activity(
+                        offset, written ? now : before.writtenNanos, busy, since, busy && now - since >= SETTLE_NANOS));
         busyServers += Boolean.compare(busy, before.busy);
     }
 
     /** Returns whether the agents of groups are {@linkplain io.slotkeeper.core.protocol.NodeCondition#isQuiet quiet}. */
     public boolean isCrowded() {
-        return servers > SERVERS_PER_SLOWDOWN;
+        return servers > UNCROWDED_SERVERS;
     }
 
     /** Records a heartbeat of any agent. */
@@ -98,15 +96,18 @@ public final class HostBudget {
         }
     }
 
-    /** Returns the length of the shortest timer that an agent may arm. */
+    /** Returns the length of the shortest timer that an agent may arm; see the table above. */
     public long minMillis(String agent) {
-        return (isCrowded() ? activity.containsKey(agent) && activity.get(agent).settled : isBusy(agent))
-                ? Math.min(MAX_BUSY_MILLIS, Math.max(MILLIS_PER_BUSY_SERVER * inSteps(busyServers), isCrowded() ? MIN_MILLIS_PER_CROWDED_SERVER * inSteps(servers) : 0))
-                : Math.min(MAX_IDLE_MILLIS, (isCrowded() ? MILLIS_PER_CROWDED_SERVER : MILLIS_PER_SERVER) * inSteps(servers));
+        if (!isCrowded()) {
+            return isBusy(agent) ? 6L * busyServers : 25L * servers;
+        }
+        return activity.containsKey(agent) && activity.get(agent).settled
+                ? Math.min(2400, Math.max(18L * inSteps(busyServers), 9L * inSteps(servers)))
+                : Math.min(8000, 75L * inSteps(servers));
     }
 
-    /** Each change of a timer's length is news for the leader, so one more server must not change the length of all others. */
+    /** The leader checks a group whenever the length of its timer changes, so one more server must not change the length of all others. */
     private static int inSteps(int count) {
-        return count < STEP_SERVERS ? count : count - count % STEP_SERVERS;
+        return count - count % STEP_SERVERS;
     }
 }

@@ -266,9 +266,9 @@ final class Leadership {
         }
         if (timerChanged) {
             context.shardOf(heartbeat.report()).ifPresent(shard -> {
- quietAgents.reconcile(shard);
- failovers.reconcile(shard);
-});
+                quietAgents.reconcile(shard);
+                failovers.reconcile(shard);
+            });
         }
     }
 

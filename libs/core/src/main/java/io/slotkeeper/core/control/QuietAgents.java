@@ -1,8 +1,7 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.diagnosis.ObservedNode;
-import io.slotkeeper.core.protocol.TimerStatus;
 import io.slotkeeper.core.detect.HeartbeatPacer;
+import io.slotkeeper.core.diagnosis.ObservedNode;
 import io.slotkeeper.core.diagnosis.ShardView;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
@@ -11,6 +10,7 @@ import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.NodeRole;
+import io.slotkeeper.core.protocol.TimerStatus;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -31,7 +31,10 @@ final class QuietAgents {
     void reconcile(Shard shard) {
         ShardView view = context.view(shard);
         boolean promoting = shard.state() == ShardState.FAILING_OVER || shard.state() == ShardState.SWITCHING_OVER;
-        if (promoting || !view.primary().isUpAs(NodeRole.PRIMARY) || view.isPrimaryUnverified() || view.anyReplica(this::mayPausePrimary)) {
+        if (promoting
+                || !view.primary().isUpAs(NodeRole.PRIMARY)
+                || view.isPrimaryUnverified()
+                || view.anyReplica(this::mayPausePrimary)) {
             refresh(shard);
         }
     }

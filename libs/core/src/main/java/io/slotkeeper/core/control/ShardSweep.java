@@ -1,27 +1,27 @@
 package io.slotkeeper.core.control;
 
-import io.slotkeeper.core.map.ShardState;
-import io.slotkeeper.core.raftlog.DataSetChanged;
-import java.util.Optional;
-import io.slotkeeper.core.raftlog.DataBoundsChanged;
-import io.slotkeeper.core.raftlog.PeersDropped;
-import io.slotkeeper.core.raftlog.ReplicasAdmitted;
 import io.slotkeeper.core.loop.LoopContext;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardState;
 import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.DataBoundsChanged;
+import io.slotkeeper.core.raftlog.DataSetChanged;
 import io.slotkeeper.core.raftlog.DecisionRecorded;
 import io.slotkeeper.core.raftlog.DownNodesChanged;
 import io.slotkeeper.core.raftlog.LeaderNoOp;
+import io.slotkeeper.core.raftlog.PeersDropped;
 import io.slotkeeper.core.raftlog.PrimaryActivated;
 import io.slotkeeper.core.raftlog.PrimaryElected;
 import io.slotkeeper.core.raftlog.PublishTimed;
+import io.slotkeeper.core.raftlog.ReplicasAdmitted;
 import io.slotkeeper.core.raftlog.SlotMapRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Selects the shards that a tick checks, so that trouble in one shard does not make the leader check hundreds of others
@@ -109,7 +109,8 @@ final class ShardSweep {
             position = 0;
             return all;
         }
-        int end = position + Math.ceilDiv(context.options().detection().shardsPerTick(), context.isFleet() ? FLEET_SLOWDOWN : 1);
+        int end = position
+                + Math.ceilDiv(context.options().detection().shardsPerTick(), context.isFleet() ? FLEET_SLOWDOWN : 1);
         boolean few = activityNanos.size() <= context.options().detection().shardsPerTick() || !context.isFleet();
         List<Shard> due = new ArrayList<>();
         int index = 0;
@@ -139,7 +140,9 @@ final class ShardSweep {
     }
 
     private boolean mayBeFailingOver(Shard shard) {
-        return isSilent(shard.primary()) || shard.state() == ShardState.FAILING_OVER || shard.state() == ShardState.SWITCHING_OVER;
+        return isSilent(shard.primary())
+                || shard.state() == ShardState.FAILING_OVER
+                || shard.state() == ShardState.SWITCHING_OVER;
     }
 
     private boolean isSilent(Node node) {

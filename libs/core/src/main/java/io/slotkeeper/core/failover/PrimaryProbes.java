@@ -34,7 +34,11 @@ final class PrimaryProbes {
         ObservedNode primary = view.primary();
         view.replicas().forEach(replica -> watchStream(primary, replica));
         Long last = lastNanos.get(view.shard().id());
-        boolean due = last == null || context.now().millisSince(last) >= (context.detector().isQuiet(primary.node().agent()) ? QUIET_INTERVAL_MILLIS : INTERVAL_MILLIS);
+        boolean due = last == null
+                || context.now().millisSince(last)
+                        >= (context.detector().isQuiet(primary.node().agent())
+                                ? QUIET_INTERVAL_MILLIS
+                                : INTERVAL_MILLIS);
         if (!due || !(primary.agentLost() || primary.isUnusable() || isLate(primary))) {
             return;
         }

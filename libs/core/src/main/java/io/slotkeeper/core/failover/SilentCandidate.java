@@ -66,8 +66,7 @@ final class SilentCandidate {
             return Verdict.PROMOTED;
         }
         probe();
-        long leaseExpiredNanos =
-                promoteDeadlineNanos + context.grantedLeases().fencedAfterNanos();
+        long leaseExpiredNanos = promoteDeadlineNanos + context.grantedLeases().fencedAfterNanos();
         if (observed.reachable().orElse(true) || context.now().nanos() - leaseExpiredNanos < 0) {
             return Verdict.OPEN;
         }

@@ -340,10 +340,7 @@ public final class Leases {
         }
         if (record instanceof PrimaryActivated activated) {
             context.state().map().shard(activated.shard()).ifPresent(shard -> {
-                grants.recordLease(
-                        shard.primary().agent(),
-                        context.now().nanos(),
-                        context.grantedLeases());
+                grants.recordLease(shard.primary().agent(), context.now().nanos(), context.grantedLeases());
                 sendPeers(shard);
                 timers.reconcile(shard);
             });

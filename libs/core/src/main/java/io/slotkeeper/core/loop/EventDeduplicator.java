@@ -1,7 +1,7 @@
 package io.slotkeeper.core.loop;
 
-import io.slotkeeper.core.candidate.SkipReason;
 import io.slotkeeper.core.candidate.Decision;
+import io.slotkeeper.core.candidate.SkipReason;
 import io.slotkeeper.core.diagnosis.AnalysisCode;
 import io.slotkeeper.core.diagnosis.Finding;
 import io.slotkeeper.core.loop.Effect.ReportEvent.Level;

@@ -236,9 +236,7 @@ public abstract class ClusterModel {
 
     /** Returns the timing of the leases that the leader grants. In a fleet of groups they are longer, so that the agents can be quiet. */
     public LeaseTiming grantedLeases() {
-        return isFleet()
-                ? options.leases().atLeast(FLEET_LEASE_MILLIS)
-                : options.leases();
+        return isFleet() ? options.leases().atLeast(FLEET_LEASE_MILLIS) : options.leases();
     }
 
     /** Returns whether a node's agent has accepted a later coordinator generation. */

@@ -71,7 +71,8 @@ public final class ClusterWarnings {
 
     /** Records new warnings in the history. */
     public void tick() {
-        long intervalMillis = Math.clamp(MILLIS_PER_NODE * context.state().nodes().size(), MIN_DURATION_MILLIS, MAX_INTERVAL_MILLIS);
+        long intervalMillis =
+                Math.clamp(MILLIS_PER_NODE * context.state().nodes().size(), MIN_DURATION_MILLIS, MAX_INTERVAL_MILLIS);
         if (context.now().millisSince(lastCheckNanos) < intervalMillis) {
             return;
         }

@@ -20,23 +20,40 @@ class HostBudgetTest {
     }
 
     @Test
-    void aBusyServerAmongIdleOnesKeepsAShortTimer() {
+    void aBusyServerAmongIdleOnesGetsAShorterTimerOnceTheCountHasSettled() {
         budget.setServers(200);
         report(200, 0, 0);
         report(10, 40, SECOND);
+        assertThat(budget.minMillis("a0")).isEqualTo(8000);
 
-        assertThat(budget.minMillis("a0")).isEqualTo(60);
-        assertThat(budget.minMillis("a10")).isEqualTo(4000);
+        report(10, 40, 5 * SECOND);
+        assertThat(budget.minMillis("a0")).isEqualTo(1800);
+        assertThat(budget.minMillis("a10")).isEqualTo(8000);
     }
 
     @Test
-    void theTimersOfManyBusyServersStayBelowASecond() {
+    void theTimersOfManyBusyServersAreBounded() {
         budget.setServers(200);
         report(200, 0, 0);
         report(200, 40, SECOND);
+        report(200, 80, 5 * SECOND);
 
-        assertThat(budget.minMillis("a0")).isEqualTo(800);
+        assertThat(budget.minMillis("a0")).isEqualTo(2400);
         assertThat(budget.slowdown()).isEqualTo(4);
+    }
+
+    @Test
+    void agentsAreQuietOnlyOnACrowdedHostThatHasJustSentAHeartbeat() {
+        budget.setServers(25);
+        report(2, 0, 0);
+        report(1, 40, SECOND);
+        budget.onHeartbeatSent(SECOND);
+        assertThat(budget.quietMillis("a1", SECOND)).isZero();
+
+        budget.setServers(26);
+        assertThat(budget.quietMillis("a0", SECOND)).isEqualTo(1200);
+        assertThat(budget.quietMillis("a1", SECOND)).isEqualTo(2400);
+        assertThat(budget.quietMillis("a1", SECOND + SECOND / 5)).isZero();
     }
 
     @Test
@@ -45,10 +62,10 @@ class HostBudgetTest {
         report(100, 0, 0);
         report(100, 40, SECOND);
         report(100, 54, 30 * SECOND);
-        assertThat(budget.minMillis("a0")).isEqualTo(600);
+        assertThat(budget.minMillis("a0")).isEqualTo(1800);
 
         report(100, 68, 32 * SECOND);
-        assertThat(budget.minMillis("a0")).isEqualTo(2500);
+        assertThat(budget.minMillis("a0")).isEqualTo(7500);
     }
 
     @Test

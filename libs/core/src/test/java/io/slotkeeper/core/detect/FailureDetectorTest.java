@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.core.detect.FailureDetector.Verdict;
 import io.slotkeeper.core.fixture.Samples;
+import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.core.protocol.ProcessState;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class FailureDetectorTest {
@@ -113,6 +115,39 @@ class FailureDetectorTest {
 
         assertThat(detector.session("a1")).isEmpty();
         assertThat(receive("i2", 1, 1)).isEqualTo(Verdict.ACCEPTED);
+    }
+
+    @Test
+    void aQuietAgentIsLostOneSilenceTimeoutAfterItsMember() {
+        receive("i1", 1, 0);
+        hearFromMember("a1", 0);
+        hearFromMember("a2", 1500);
+
+        assertThat(detector.isAlive("a1", at(2500))).isTrue();
+        assertThat(detector.isAlive("a1", at(2501))).isFalse();
+    }
+
+    @Test
+    void aQuietAgentIsLostWhenItsOwnHeartbeatIsOverdue() {
+        receive("i1", 1, 0);
+        hearFromMember("a1", 0);
+        hearFromMember("a2", 3000);
+
+        assertThat(detector.isAlive("a1", at(3100))).isTrue();
+        assertThat(detector.isAlive("a1", at(3101))).isFalse();
+    }
+
+    @Test
+    void aQuietAgentKeepsItsNameBetweenItsHeartbeats() {
+        receive("i1", 1, 0);
+        hearFromMember("a1", 0);
+        hearFromMember("a2", 1900);
+
+        assertThat(receive("i2", 1, 2000)).isEqualTo(Verdict.IGNORED);
+    }
+
+    private void hearFromMember(String agent, long millis) {
+        detector.onCondition(new NodeCondition(agent, "i1", new TreeMap<>()).withMember("db1", true), at(millis));
     }
 
     private Verdict receive(String instance, long sequence, long millis) {

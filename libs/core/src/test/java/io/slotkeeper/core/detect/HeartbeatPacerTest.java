@@ -6,6 +6,7 @@ import io.slotkeeper.core.fixture.Samples;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.LeaseTiming;
 import io.slotkeeper.core.protocol.ProcessState;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +94,25 @@ class HeartbeatPacerTest {
 
         assertThat(intervalMillis(LeaseTiming.ofLease(500), 9000)).isEqualTo(100);
         assertThat(intervalMillis(LeaseTiming.ofLease(8000), 9000)).isEqualTo(300);
+    }
+
+    @Test
+    void aQuietAgentOmitsHeartbeatsOnlyWhileNothingChangesAndItsLeaseAllowsIt() {
+        report(1, ProcessState.UP);
+        assertThat(mayOmit(8000, 301)).isFalse();
+
+        report(5000, ProcessState.UP);
+        assertThat(mayOmit(8000, 7100)).isTrue();
+        assertThat(mayOmit(8000, 7400)).isFalse();
+        assertThat(mayOmit(1000, 5300)).isFalse();
+
+        report(8000, ProcessState.GONE);
+        assertThat(mayOmit(8000, 10_100)).isFalse();
+    }
+
+    private boolean mayOmit(long leaseMillis, long nowMillis) {
+        return pacer.mayOmit(
+                HeartbeatPacer.MAX_QUIET_MILLIS, Optional.of(LeaseTiming.ofLease(leaseMillis)), nowMillis * 1_000_000);
     }
 
     private long intervalMillis(LeaseTiming lease, long nowMillis) {

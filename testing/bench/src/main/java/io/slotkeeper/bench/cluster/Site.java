@@ -1,12 +1,12 @@
 package io.slotkeeper.bench.cluster;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.file.Path;
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.net.Host;
 import io.slotkeeper.testkit.net.Impairment;
 import io.slotkeeper.testkit.net.TestNetwork;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -155,8 +155,13 @@ public final class Site implements Disposable {
      * @return {@link System#nanoTime()} just before the cut
      */
     public long powerOffNode(int index) {
-        Path namespace = Path.of("/run/netns", network.orElseThrow().host(hostNames.apply(index)).namespace().orElseThrow());
-        List<ProcessHandle> processes = ProcessHandle.current().descendants().filter(process -> runsIn(process, namespace)).toList();
+        Path namespace = Path.of(
+                "/run/netns",
+                network.orElseThrow().host(hostNames.apply(index)).namespace().orElseThrow());
+        List<ProcessHandle> processes = ProcessHandle.current()
+                .descendants()
+                .filter(process -> runsIn(process, namespace))
+                .toList();
         long cut = cutNode(index);
         processes.forEach(ProcessHandle::destroyForcibly);
         return cut;
