@@ -89,6 +89,8 @@
     <hazelcast.version>5.7.0</hazelcast.version>
     <ratis.version>3.3.1</ratis.version>
     <micrometer.version>1.18.1</micrometer.version>
+    <!-- The version that this Micrometer release depends on. -->
+    <prometheus.version>1.10.0</prometheus.version>
     <jackson.version>2.23.1</jackson.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -364,6 +366,23 @@
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-registry-prometheus</artifactId>
+        <version>${micrometer.version}</version>
+        <exclusions>
+          <!-- Only the protobuf format needs it, and the metrics are served as text. -->
+          <exclusion>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-exposition-formats</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -28,11 +28,9 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- Used only to build the packages, and not shipped. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -347,8 +345,6 @@
                 <configuration>
                   <outputDirectory>${project.build.directory}/kubernetes</outputDirectory>
                   <includeScope>provided</includeScope>
-                  <!-- Used only by the build. -->
-                  <excludeArtifactIds>commons-compress,commons-codec,commons-io,commons-lang3</excludeArtifactIds>
                   <useRepositoryLayout>true</useRepositoryLayout>
                   <overWriteSnapshots>true</overWriteSnapshots>
                 </configuration>

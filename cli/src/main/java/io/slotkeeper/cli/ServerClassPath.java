@@ -15,7 +15,7 @@ public enum ServerClassPath {
     AGENT("ratis"),
     COORDINATOR("vertx-redis-client");
 
-    private static final String UNUSED_BY_SERVERS = "kubernetes|embedded-redis|slotkeeper-client"
+    private static final String UNUSED_BY_SERVERS = "kubernetes|commons|embedded-redis|slotkeeper-client"
             // The AWS SDK.
             + "|s3|sts|aws|sdk-core|annotations|arns|auth|checksums|crt-core|endpoints-spi|eventstream|http-auth|http-client-spi"
             + "|identity-spi|metrics-spi|profiles|protocol-core|regions|retries|third-party-jackson-core|url-connection-client|utils";

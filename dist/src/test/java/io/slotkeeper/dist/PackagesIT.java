@@ -102,6 +102,12 @@ class PackagesIT {
                 line = out.readLine();
             }
             assertThat(line).as(String.join("\n", lines)).startsWith("READY http://127.0.0.1:" + http);
+            // No other test runs the data commands with the libraries that are shipped.
+            String backup = directory.resolve("backup").toString();
+            for (String command : List.of("backup --to " + backup, "restore " + backup)) {
+                Outcome outcome = run((program + " " + command + " --coordinator 127.0.0.1:" + http).split(" ", -1));
+                assertThat(outcome.code()).as(outcome.output()).isZero();
+            }
             // Process.destroy() would close the output before it is fully read.
             process.toHandle().destroy();
             while (line != null) {

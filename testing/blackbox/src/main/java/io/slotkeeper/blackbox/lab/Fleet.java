@@ -103,7 +103,7 @@ public final class Fleet {
     private String servers(Host host) {
         return GROUPS.values().stream()
                 .map(port ->
-                        "mkdir -p %s/%d; %s --port %d --dir %s/%d --protected-mode no --appendonly yes %s --replicaof 127.0.0.1 0 %s & "
+                        "mkdir -p %s/%d; %s --port %d --dir %s/%d --protected-mode no %s --replicaof 127.0.0.1 0 %s & "
                                 .formatted(
                                         host.data(),
                                         port,
