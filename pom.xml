@@ -17,7 +17,12 @@
   </licenses>
 
   <modules>
-    <module>libs/core</module>
+    <module>libs/core/model</module>
+    <module>libs/core/ha</module>
+    <module>libs/core/membership</module>
+    <module>libs/core/reshard</module>
+    <module>libs/core/manage</module>
+    <module>libs/core/control</module>
     <module>libs/resp</module>
     <module>libs/net</module>
     <module>libs/certs</module>
@@ -52,12 +57,12 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The project modules that a module may depend on, besides core, resp, net, the transport and, in tests, testkit.
          Higher-level modules override this property. -->
-    <layer.may-use>io.slotkeeper:slotkeeper-core</layer.may-use>
+    <layer.may-use>io.slotkeeper:slotkeeper-model</layer.may-use>
     <!-- The module that all modules may depend on. The client libraries override this property, because they must
          not pull in Hazelcast. -->
     <layer.shared>io.slotkeeper:slotkeeper-bus</layer.shared>
     <!-- The modules that the allowed modules may pull in transitively. -->
-    <layer.transitive>io.slotkeeper:slotkeeper-core</layer.transitive>
+    <layer.transitive>io.slotkeeper:slotkeeper-model</layer.transitive>
     <classes.directory>classes</classes.directory>
     <!-- The number of integration test classes that run in parallel: more in modules whose tests mostly wait, one
          where they need the whole machine. -->
@@ -162,8 +167,39 @@
       </dependency>
       <dependency>
         <groupId>io.slotkeeper</groupId>
-        <artifactId>slotkeeper-core</artifactId>
+        <artifactId>slotkeeper-model</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-ha</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-membership</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-reshard</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-manage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-control</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-model</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.slotkeeper</groupId>
@@ -659,7 +695,12 @@
                       <include>${layer.shared}</include>
                       <include>${layer.may-use}</include>
                       <include>${layer.transitive}</include>
-                      <include>io.slotkeeper:slotkeeper-core</include>
+                      <include>io.slotkeeper:slotkeeper-model</include>
+                      <include>io.slotkeeper:slotkeeper-ha</include>
+                      <include>io.slotkeeper:slotkeeper-membership</include>
+                      <include>io.slotkeeper:slotkeeper-reshard</include>
+                      <include>io.slotkeeper:slotkeeper-manage</include>
+                      <include>io.slotkeeper:slotkeeper-control</include>
                       <include>io.slotkeeper:slotkeeper-resp</include>
                       <include>io.slotkeeper:slotkeeper-net</include>
                       <include>io.slotkeeper:slotkeeper-certs</include>

@@ -27,7 +27,19 @@
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-core</artifactId>
+      <artifactId>slotkeeper-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-ha</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-reshard</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-control</artifactId>
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>

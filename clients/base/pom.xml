@@ -15,13 +15,13 @@
   <properties>
     <!-- Core has no dependencies of its own. It provides the same key-to-slot calculation that all other modules
          use. -->
-    <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>
+    <layer.shared>io.slotkeeper:slotkeeper-model</layer.shared>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-core</artifactId>
+      <artifactId>slotkeeper-model</artifactId>
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>

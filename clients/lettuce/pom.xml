@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-core</artifactId>
+      <artifactId>slotkeeper-model</artifactId>
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>

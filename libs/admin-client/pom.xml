@@ -14,7 +14,7 @@
 
   <properties>
     <layer.may-use>io.slotkeeper:slotkeeper-command-line</layer.may-use>
-    <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>
+    <layer.shared>io.slotkeeper:slotkeeper-model</layer.shared>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
   <description>Issues X.509 certificates. JDK only.</description>
 
   <properties>
-    <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>
+    <layer.shared>io.slotkeeper:slotkeeper-model</layer.shared>
   </properties>
 
   <dependencies>

@@ -13,13 +13,13 @@
   <description>Shared code for all commands: exit codes, terminal output, secret files and signals.</description>
 
   <properties>
-    <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>
+    <layer.shared>io.slotkeeper:slotkeeper-model</layer.shared>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-core</artifactId>
+      <artifactId>slotkeeper-model</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

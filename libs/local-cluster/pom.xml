@@ -13,13 +13,13 @@
   <description>Finds, starts and stops Redis servers on this machine, for quickstart and for tests.</description>
 
   <properties>
-    <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>
+    <layer.shared>io.slotkeeper:slotkeeper-model</layer.shared>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-core</artifactId>
+      <artifactId>slotkeeper-model</artifactId>
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>

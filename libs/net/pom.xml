@@ -13,7 +13,7 @@
   <description>URLs and TLS for host names that the JDK rejects. JDK only.</description>
 
   <properties>
-    <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>
+    <layer.shared>io.slotkeeper:slotkeeper-model</layer.shared>
   </properties>
 
   <dependencies>

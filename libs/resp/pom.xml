@@ -13,7 +13,7 @@
   <description>Reads and writes the Redis protocol. JDK only.</description>
 
   <properties>
-    <layer.shared>io.slotkeeper:slotkeeper-core</layer.shared>
+    <layer.shared>io.slotkeeper:slotkeeper-model</layer.shared>
   </properties>
 
   <dependencies>

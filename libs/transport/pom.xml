@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-core</artifactId>
+      <artifactId>slotkeeper-model</artifactId>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>

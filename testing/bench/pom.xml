@@ -22,7 +22,11 @@
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-core</artifactId>
+      <artifactId>slotkeeper-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-ha</artifactId>
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>

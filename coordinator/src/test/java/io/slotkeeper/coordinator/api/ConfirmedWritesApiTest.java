@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.core.diagnosis.Checkpoint;
-import io.slotkeeper.core.diagnosis.Safeguards;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.raftlog.Checkpoint;
 import io.slotkeeper.core.raftlog.CheckpointTaken;
 import io.slotkeeper.core.raftlog.Election;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.raftlog.InSyncSetEnded;
 import io.slotkeeper.core.raftlog.PrimaryElected;
+import io.slotkeeper.core.raftlog.Safeguards;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.WebSocketClient;

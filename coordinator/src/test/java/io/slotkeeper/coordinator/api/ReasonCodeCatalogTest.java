@@ -16,8 +16,10 @@ import io.slotkeeper.core.raftlog.RecordType;
 import io.slotkeeper.core.raftlog.Severity;
 import io.slotkeeper.core.request.RefusalCode;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -35,8 +37,11 @@ import org.junit.jupiter.api.Test;
  */
 class ReasonCodeCatalogTest {
     private static final Path GUIDE = Path.of("../docs/troubleshooting.md");
-    private static final Path CORE = Path.of("../libs/core/src/main/java");
+    private static final Path CORE = Path.of("../libs/core");
     private static final Path COORDINATOR = Path.of("src/main/java");
+
+    private static final PathMatcher MAIN_SOURCE =
+            FileSystems.getDefault().getPathMatcher("glob:**src/main/java/**.java");
 
     private static final Pattern LITERAL = Pattern.compile("\"([A-Z][A-Z_]+[A-Z])\"");
     private static final Pattern HEADING = Pattern.compile("(?m)^### ([A-Z_]+)$");
@@ -138,8 +143,7 @@ class ReasonCodeCatalogTest {
     private static Set<String> literals(Path sources) throws IOException {
         Set<String> found = new TreeSet<>();
         try (Stream<Path> files = Files.walk(sources)) {
-            for (Path file :
-                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
+            for (Path file : files.filter(MAIN_SOURCE::matches).toList()) {
                 LITERAL.matcher(Files.readString(file)).results().forEach(literal -> found.add(literal.group(1)));
             }
         }

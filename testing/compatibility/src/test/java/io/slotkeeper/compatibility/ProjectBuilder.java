@@ -34,7 +34,7 @@ final class ProjectBuilder {
     private static final Map<String, String> MODULES = Map.of(
             "slotkeeper", ".",
             "slotkeeper-bom", "clients/bom",
-            "slotkeeper-core", "libs/core",
+            "slotkeeper-model", "libs/core/model",
             "slotkeeper-net", "libs/net",
             "slotkeeper-client", "clients/base",
             "slotkeeper-client-jedis", "clients/jedis",

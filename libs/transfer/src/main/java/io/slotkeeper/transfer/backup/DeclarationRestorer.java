@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.core.declare.AclRules;
+import io.slotkeeper.core.settings.AclRules;
 import io.slotkeeper.transfer.node.DataSet;
 import java.time.Duration;
 import java.util.ArrayList;

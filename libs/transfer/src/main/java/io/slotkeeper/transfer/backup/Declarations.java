@@ -2,8 +2,8 @@ package io.slotkeeper.transfer.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.core.declare.AclRules;
-import io.slotkeeper.core.declare.MemoryRules;
+import io.slotkeeper.core.settings.AclRules;
+import io.slotkeeper.core.settings.Sizes;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.DataSet;
 import io.slotkeeper.transfer.node.NodeAccess;
@@ -141,6 +141,6 @@ public record Declarations(Map<String, String> users, Map<String, String> settin
 
     /** Returns the managed {@code maxmemory} in bytes, or 0 if there is none. */
     long maxmemory() {
-        return MemoryRules.bytes(settings.getOrDefault("maxmemory", "0")).orElse(0);
+        return Sizes.bytes(settings.getOrDefault("maxmemory", "0")).orElse(0);
     }
 }

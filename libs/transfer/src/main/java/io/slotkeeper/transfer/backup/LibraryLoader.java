@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.commandline.CommandFailure;
-import io.slotkeeper.core.agent.HistoryMarker;
+import io.slotkeeper.core.safety.HistoryMarker;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;

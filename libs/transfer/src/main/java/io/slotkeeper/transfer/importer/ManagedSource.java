@@ -1,6 +1,6 @@
 package io.slotkeeper.transfer.importer;
 
-import io.slotkeeper.core.agent.HistoryMarker;
+import io.slotkeeper.core.safety.HistoryMarker;
 import io.slotkeeper.transfer.node.NodeLink;
 import java.io.IOException;
 

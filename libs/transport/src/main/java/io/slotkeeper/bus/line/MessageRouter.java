@@ -2,7 +2,6 @@ package io.slotkeeper.bus.line;
 
 import io.slotkeeper.bus.line.ControlFrame.Kind;
 import io.slotkeeper.core.codec.MalformedEncodingException;
-import io.slotkeeper.core.membership.Registration;
 import io.slotkeeper.core.protocol.AgentScope;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

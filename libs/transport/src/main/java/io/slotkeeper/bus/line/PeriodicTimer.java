@@ -1,6 +1,6 @@
 package io.slotkeeper.bus.line;
 
-import io.slotkeeper.core.detect.HeartbeatPacer;
+import io.slotkeeper.core.protocol.Heartbeat;
 import io.vertx.core.Vertx;
 import java.util.function.LongSupplier;
 
@@ -18,7 +18,7 @@ public final class PeriodicTimer {
      * The heartbeat interval of an idle agent. All other periodic work of an idle process runs at a multiple of this
      * interval.
      */
-    public static final long IDLE_INTERVAL_MILLIS = HeartbeatPacer.MAX_INTERVAL_MILLIS;
+    public static final long IDLE_INTERVAL_MILLIS = Heartbeat.MAX_INTERVAL_MILLIS;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long ORIGIN_NANOS = System.nanoTime();

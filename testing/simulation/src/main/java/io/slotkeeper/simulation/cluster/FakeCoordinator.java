@@ -2,7 +2,6 @@ package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.control.ControlLoop;
 import io.slotkeeper.core.detect.Moment;
-import io.slotkeeper.core.diagnosis.Checkpoint;
 import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.loop.Effect;
 import io.slotkeeper.core.map.NodeId;
@@ -12,6 +11,7 @@ import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.Heartbeat;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.raftlog.Checkpoint;
 import io.slotkeeper.core.raftlog.CheckpointTaken;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.raftlog.PrimaryElected;

@@ -1,10 +1,10 @@
 package io.slotkeeper.simulation.cluster;
 
 import io.slotkeeper.core.agent.DataTracker;
-import io.slotkeeper.core.agent.HistoryMarker;
 import io.slotkeeper.core.protocol.DataReport;
 import io.slotkeeper.core.protocol.GuardedCommand;
 import io.slotkeeper.core.protocol.ReportedNodeState;
+import io.slotkeeper.core.safety.HistoryMarker;
 import io.slotkeeper.core.safety.ReplicationHistory;
 import io.slotkeeper.simulation.redis.FakeNode;
 import io.slotkeeper.simulation.redis.Write;

@@ -1,7 +1,7 @@
 package io.slotkeeper.simulation.scenario;
 
-import io.slotkeeper.core.diagnosis.Checkpoint;
 import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.raftlog.Checkpoint;
 import io.slotkeeper.core.raftlog.ClusterState;
 import io.slotkeeper.simulation.cluster.FakeCluster;
 import io.slotkeeper.simulation.redis.FakeNode;

@@ -1,0 +1,75 @@
+package io.slotkeeper.core.raftlog;
+
+import io.slotkeeper.core.map.Node;
+import io.slotkeeper.core.map.Shard;
+import io.slotkeeper.core.map.ShardNames;
+import io.slotkeeper.core.raftlog.ApplyOutcome.RejectReason;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Completes an election. The candidate is verified to have the primary role and the shard's slots.
+ *
+ * @param shard the shard id
+ * @param epoch the shard epoch of the election
+ * @param stats the duration of each phase in microseconds and the data loss in bytes, by name
+ * @param atMillis wall-clock time, in milliseconds since 1970
+ */
+public record PrimaryActivated(String shard, long epoch, Map<String, Long> stats, long atMillis)
+        implements SlotMapRecord {
+    public PrimaryActivated {
+        stats = new TreeMap<>(stats);
+    }
+
+    @Override
+    public String subject() {
+        return ProposalSubject.shard(shard);
+    }
+
+    @Override
+    public ApplyOutcome applyTo(ClusterState state) {
+        Election election = state.elections().get(shard);
+        if (election == null || election.epoch() != epoch) {
+            return ApplyOutcome.rejected(
+                    state,
+                    RejectReason.NO_OPEN_ELECTION,
+                    "shard " + shard + " has no open election for epoch " + epoch);
+        }
+        Shard before = state.map().shard(shard).orElseThrow();
+        Shard after = before.withPrimary(election.candidate(), epoch);
+        var delta = state.deltaOf(election.cause(), List.of(after));
+        // The other replicas do not follow the new primary yet, so its writes must not depend on them.
+        Maintenance maintenance = state.maintenance().withNoReplicasRequired(shard);
+        return ApplyOutcome.changed(
+                restartInSyncSet(state.withMap(delta).withMaintenance(maintenance), election)
+                        .withoutElection(shard)
+                        .withHistory(
+                                atMillis, shard, type(), election.cause(), historyText(before.primary(), after), stats),
+                delta);
+    }
+
+    /**
+     * Empties the in-sync set until the new primary's first checkpoint. After a failover, clients do not wait for the old primary.
+     * Nothing is known about a primary that was promoted outside Slotkeeper, so its set begins anew.
+     */
+    private ClusterState restartInSyncSet(ClusterState state, Election election) {
+        Optional<Checkpoint> before = state.checkpoint(shard);
+        if (before.isEmpty()) {
+            return state;
+        }
+        if (election.isExternal()) {
+            return state.withoutInSyncSet(shard);
+        }
+        int published = state.map().inSyncSets().get(shard).acks();
+        int acks = election.kind() == ElectionKind.SWITCHOVER ? published : Math.max(1, published - 1);
+        return state.withInSyncSet(
+                shard, Checkpoint.pending(Math.min(acks, before.get().minAcks())), acks);
+    }
+
+    private static String historyText(Node oldPrimary, Shard after) {
+        return after.primary().label() + " replaced " + oldPrimary.label() + " as primary of " + ShardNames.of(after)
+                + ", epoch " + after.epoch() + ".";
+    }
+}

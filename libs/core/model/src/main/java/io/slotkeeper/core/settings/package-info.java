@@ -1,0 +1,2 @@
+/** The syntax of a server's settings and ACL rules. */
+package io.slotkeeper.core.settings;
