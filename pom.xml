@@ -73,7 +73,7 @@
     <tier.unit-tests>!full</tier.unit-tests>
     <tier.integration-tests>quick</tier.integration-tests>
     <!-- Whether to skip the CDS archives (dist, and the JVMs of system tests) and the packages (dist). -->
-    <rehearsal.skip>true</rehearsal.skip>
+    <cds.skip>true</cds.skip>
     <packages.skip>true</packages.skip>
     <!-- Most tests finish before the optimising JIT compiler pays off. Modules with CPU-heavy tests override this
          property. -->
@@ -858,7 +858,7 @@
       <properties>
         <tier.unit-tests>full</tier.unit-tests>
         <tier.integration-tests>!quick</tier.integration-tests>
-        <rehearsal.skip>false</rehearsal.skip>
+        <cds.skip>false</cds.skip>
         <packages.skip>false</packages.skip>
       </properties>
     </profile>
@@ -868,7 +868,7 @@
       <properties>
         <tier.unit-tests/>
         <tier.integration-tests/>
-        <rehearsal.skip>false</rehearsal.skip>
+        <cds.skip>false</cds.skip>
         <packages.skip>false</packages.skip>
       </properties>
     </profile>
@@ -893,7 +893,7 @@
       </activation>
       <properties>
         <tier.integration-tests/>
-        <rehearsal.skip>false</rehearsal.skip>
+        <cds.skip>false</cds.skip>
         <packages.skip>false</packages.skip>
       </properties>
     </profile>
@@ -907,7 +907,7 @@
       <properties>
         <tier.unit-tests>${groups}</tier.unit-tests>
         <tier.integration-tests>${groups}</tier.integration-tests>
-        <rehearsal.skip>false</rehearsal.skip>
+        <cds.skip>false</cds.skip>
         <packages.skip>false</packages.skip>
       </properties>
     </profile>
@@ -920,7 +920,7 @@
         </property>
       </activation>
       <properties>
-        <rehearsal.skip>false</rehearsal.skip>
+        <cds.skip>false</cds.skip>
         <packages.skip>false</packages.skip>
       </properties>
     </profile>
@@ -932,7 +932,7 @@
         </property>
       </activation>
       <properties>
-        <rehearsal.skip>false</rehearsal.skip>
+        <cds.skip>false</cds.skip>
         <packages.skip>false</packages.skip>
       </properties>
     </profile>

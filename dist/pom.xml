@@ -131,9 +131,9 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${rehearsal.skip}</skip>
+              <skip>${cds.skip}</skip>
               <target>
-                <exec executable="${project.basedir}/../slotkeeper" osfamily="unix" failifexecutionfails="false" timeout="180000" output="${project.build.directory}/rehearse.log">
+                <exec executable="${project.basedir}/../slotkeeper" osfamily="unix" failifexecutionfails="false" timeout="180000" output="${project.build.directory}/build-cds.log">
                   <arg value="build-cds"/>
                   <env key="JAVA_HOME" value="${java.home}"/>
                   <env key="SLOTKEEPER_SKIP_BUILD" value="1"/>

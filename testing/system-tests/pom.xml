@@ -92,7 +92,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <slotkeeper.tests.skip-cds>${rehearsal.skip}</slotkeeper.tests.skip-cds>
+            <slotkeeper.tests.skip-cds>${cds.skip}</slotkeeper.tests.skip-cds>
           </systemPropertyVariables>
           <excludes>
             <exclude>**/*$*</exclude>

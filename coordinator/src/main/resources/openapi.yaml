@@ -329,13 +329,13 @@ paths:
         Checks the cluster, disables its built-in failover with CONFIG SET, and saves the previous settings in the Raft
         log. The response is sent when the change is committed. /v1/status shows the phase taking-over until all nodes
         are configured.
-      requestBody: {$ref: '#/components/requestBodies/Custody'}
+      requestBody: {$ref: '#/components/requestBodies/ManagementRequest'}
       responses:
         '200':
           description: The change is committed, or the dry run found no obstacle
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/CustodyTold'}
+              schema: {$ref: '#/components/schemas/ManagementResult'}
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Problem'}
         '403': {$ref: '#/components/responses/Problem'}
@@ -354,13 +354,13 @@ paths:
       description: >-
         Publishes the cluster's slot map and follows the failovers that the cluster performs itself. Slotkeeper reports
         what it would do, but takes no action.
-      requestBody: {$ref: '#/components/requestBodies/Custody'}
+      requestBody: {$ref: '#/components/requestBodies/ManagementRequest'}
       responses:
         '200':
           description: The change is committed, or the dry run found no obstacle
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/CustodyTold'}
+              schema: {$ref: '#/components/schemas/ManagementResult'}
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Problem'}
         '403': {$ref: '#/components/responses/Problem'}
@@ -379,13 +379,13 @@ paths:
       description: >-
         Restores the previous settings and the built-in failover on all nodes. /v1/status shows the phase handing-back
         until that is done. The request is refused while an operation is unfinished or a primary is being elected.
-      requestBody: {$ref: '#/components/requestBodies/Custody'}
+      requestBody: {$ref: '#/components/requestBodies/ManagementRequest'}
       responses:
         '200':
           description: The change is committed, or the dry run found no obstacle
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/CustodyTold'}
+              schema: {$ref: '#/components/schemas/ManagementResult'}
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Problem'}
         '403': {$ref: '#/components/responses/Problem'}
@@ -1179,11 +1179,11 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Voter'}
           example: {id: c4, address: '10.0.0.4:6701'}
-    Custody:
+    ManagementRequest:
       required: true
       content:
         application/json:
-          schema: {$ref: '#/components/schemas/Custody'}
+          schema: {$ref: '#/components/schemas/ManagementRequest'}
           example: {dryRun: true}
     Drain:
       required: false
@@ -2008,7 +2008,7 @@ components:
             name: a
             survived: true
             shards: [{shard: s1, effect: fails-over, left: ['10.0.0.2:6379'], down: []}]
-    Custody:
+    ManagementRequest:
       type: object
       additionalProperties: false
       properties:
@@ -2017,7 +2017,7 @@ components:
           type: string
           pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$'
           description: The group to adopt or release. Optional if the request applies to only one group
-    CustodyTold:
+    ManagementResult:
       type: object
       required: [wish, dryRun, text]
       properties:

@@ -3,7 +3,7 @@ package io.slotkeeper.agent;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent;
 
 import io.slotkeeper.agent.process.CpuContention;
-import io.slotkeeper.bus.line.Pace;
+import io.slotkeeper.bus.connection.Pace;
 import io.slotkeeper.core.agent.HostBudget;
 import java.util.Optional;
 

@@ -29,7 +29,7 @@ import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.BuildInfo;
 import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.bus.access.Access;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentIdentity;

@@ -5,7 +5,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ReplicationLogin;
-import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.slotkeeper.agent;
 
 import io.slotkeeper.bus.Heartbeats;
-import io.slotkeeper.bus.line.ConnectionManager;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.ConnectionManager;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.AgentReport;

@@ -7,7 +7,7 @@ import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisProbe;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("quick")
 class ClientConnectionIT {
-    private static final Request PING = NodeRequests.of("PING");
+    private static final RedisRequest PING = NodeRequests.of("PING");
 
     private AgentHarness harness;
     private Context context;
@@ -127,11 +127,11 @@ class ClientConnectionIT {
         connection = new ClientConnection(harness.vertx, options);
     }
 
-    private List<NodeReply> run(Request... requests) {
+    private List<NodeReply> run(RedisRequest... requests) {
         return AgentHarness.get(send(requests));
     }
 
-    private Future<List<NodeReply>> send(Request... requests) {
+    private Future<List<NodeReply>> send(RedisRequest... requests) {
         Promise<List<NodeReply>> replies = Promise.promise();
         context.runOnContext(now -> connection.run(List.of(requests)).onComplete(replies));
         return replies.future();

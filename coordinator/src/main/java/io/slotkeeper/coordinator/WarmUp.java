@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator;
 
-import io.slotkeeper.coordinator.rehearsal.WarmUpScenario;
+import io.slotkeeper.coordinator.warmup.WarmUpScenario;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.atomic.AtomicInteger;

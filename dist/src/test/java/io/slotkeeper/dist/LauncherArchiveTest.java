@@ -57,7 +57,7 @@ class LauncherArchiveTest {
     void showsWhyTheArchiveBuildFailed() throws IOException {
         write("slotkeeper", Files.readString(Path.of("../slotkeeper")));
         write("dist/src/main/jvm/common.args", "");
-        write("dist/target/rehearsal-due", "");
+        write("dist/target/cds-due", "");
         write("dist/target/lib/slotkeeper.jar", "");
 
         assertThat(run("slotkeeper", "agent", false)).contains("archives failed", "No space left on device");

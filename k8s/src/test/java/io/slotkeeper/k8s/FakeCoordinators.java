@@ -6,8 +6,8 @@ import io.slotkeeper.k8s.coordinators.CoordinatorsException;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Operation;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Progress;
-import io.slotkeeper.k8s.coordinators.Finding;
 import io.slotkeeper.k8s.coordinators.GroupMember;
+import io.slotkeeper.k8s.coordinators.ShardFinding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +30,7 @@ public final class FakeCoordinators implements CoordinatorApi {
     /** The agents of each shard. The first one is the primary's. */
     private final Map<String, List<String>> shards = new TreeMap<>();
 
-    private final Map<String, Finding> findings = new TreeMap<>();
+    private final Map<String, ShardFinding> findings = new TreeMap<>();
     private final Map<String, String> users = new TreeMap<>();
     private final Map<String, String> settings = new TreeMap<>();
     private final List<String> settingRequests = new ArrayList<>();
@@ -105,7 +105,7 @@ public final class FakeCoordinators implements CoordinatorApi {
             findings.remove(shard);
         } else {
             String[] parts = text.split(": ", 2);
-            findings.put(shard, new Finding(parts[0], parts[1]));
+            findings.put(shard, new ShardFinding(parts[0], parts[1]));
         }
     }
 
@@ -161,7 +161,7 @@ public final class FakeCoordinators implements CoordinatorApi {
         List<String> spares = new ArrayList<>(registered.get());
         if (formed) {
             shards.forEach((id, agents) -> {
-                List<Finding> shardFindings = findings.containsKey(id) ? List.of(findings.get(id)) : List.of();
+                List<ShardFinding> shardFindings = findings.containsKey(id) ? List.of(findings.get(id)) : List.of();
                 views.add(new CoordinatorsView.Shard(id, "active", 16384 / shards.size(), shardFindings));
                 agents.forEach(agent -> nodes.add(new CoordinatorsView.Node(
                         agent,

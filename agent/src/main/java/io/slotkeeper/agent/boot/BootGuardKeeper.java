@@ -5,7 +5,7 @@ import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ReplicationFacts;
 import io.slotkeeper.agent.node.ServerProcess;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.BootGuard;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -63,10 +63,10 @@ public final class BootGuardKeeper {
             boolean hadGuard,
             boolean overridden,
             int requiredReplicas,
-            Optional<ConfigFile> lasting) {}
+            Optional<ServerConfigFile> lasting) {}
 
     private interface Access<T> {
-        T run(ConfigFile file) throws IOException;
+        T run(ServerConfigFile file) throws IOException;
     }
 
     public BootGuardKeeper(Vertx vertx, NodeWatch node, NodeCommands side, NodeSettings settings) {
@@ -183,7 +183,7 @@ public final class BootGuardKeeper {
      * @param startIgnoredGuard whether a new process has started without the guard, although its predecessor's file had it
      */
     private static FileState inspect(
-            ConfigFile config,
+            ServerConfigFile config,
             boolean standalone,
             boolean managed,
             Optional<FileState> before,
@@ -223,10 +223,10 @@ public final class BootGuardKeeper {
             return Future.failedFuture(new IOException("the server was started without one"));
         }
         Future<T> result = lastAccess.transform(ended -> {
-            Optional<ConfigFile> lasting = file.flatMap(FileState::lasting);
+            Optional<ServerConfigFile> lasting = file.flatMap(FileState::lasting);
             return node.state().mayBeDown() && lasting.isPresent()
                     ? vertx.executeBlocking(() -> access.run(lasting.get()), false)
-                    : node.process().inspect(server.runId(), files -> access.run(ConfigFile.of(server, files)));
+                    : node.process().inspect(server.runId(), files -> access.run(ServerConfigFile.of(server, files)));
         });
         lastAccess = result;
         return result;

@@ -8,8 +8,8 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ReplicationLogin;
-import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -110,7 +110,7 @@ final class ConfigureHandler implements CommandHandler<AgentCommand.Configure> {
             return Future.succeededFuture(Outcome.DONE);
         }
         List<String> names = List.copyOf(values.keySet());
-        List<Request> requests = new ArrayList<>();
+        List<RedisRequest> requests = new ArrayList<>();
         names.forEach(name -> requests.add(NodeRequests.configSet(name, values.get(name))));
         return new ServingNode(node).run(requests).map(replies -> outcome(names, replies));
     }

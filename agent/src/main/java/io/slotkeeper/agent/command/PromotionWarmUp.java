@@ -5,7 +5,7 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.LeaseEvent;
 import io.slotkeeper.core.agent.LeaseKeeper;
@@ -40,7 +40,7 @@ final class PromotionWarmUp {
      */
     private static final long SIMULATED_UPTIME_NANOS = 3_600_000_000_000L;
 
-    private static final Request PING = NodeRequests.of("PING");
+    private static final RedisRequest PING = NodeRequests.of("PING");
 
     private final PromoteHandler handler;
 
@@ -101,16 +101,16 @@ final class PromotionWarmUp {
         }
 
         @Override
-        public Future<List<NodeReply>> runAndRefresh(List<Request> commands) {
+        public Future<List<NodeReply>> runAndRefresh(List<RedisRequest> commands) {
             return node.runAndRefresh(replaceWithPings(commands));
         }
 
         @Override
-        public Future<List<NodeReply>> run(List<Request> commands) {
+        public Future<List<NodeReply>> run(List<RedisRequest> commands) {
             return node.run(replaceWithPings(commands));
         }
 
-        private static List<Request> replaceWithPings(List<Request> commands) {
+        private static List<RedisRequest> replaceWithPings(List<RedisRequest> commands) {
             return commands.stream()
                     .map(command -> command == NodeRequests.INFO_REPLICATION ? command : PING)
                     .toList();

@@ -7,7 +7,7 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply.Result;
@@ -62,7 +62,7 @@ final class ReleaseHandler implements CommandHandler<AgentCommand.Release> {
     }
 
     /** A replica receives the deletion from its primary. If it is writable and has deleted the marker itself, that command fails. */
-    private List<Request> deleteMarker() {
+    private List<RedisRequest> deleteMarker() {
         boolean replica = node.state()
                 .nodeState()
                 .filter(state -> state.role() == NodeRole.REPLICA)

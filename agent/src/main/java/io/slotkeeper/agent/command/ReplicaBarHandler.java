@@ -6,7 +6,7 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -46,7 +46,7 @@ final class ReplicaBarHandler {
     /** Exceeds the smallest backlog and one of its blocks together. */
     private static final int PADDING_BYTES = 64 * 1024;
 
-    private static final Request INFO_STATS = NodeRequests.of("INFO", "stats");
+    private static final RedisRequest INFO_STATS = NodeRequests.of("INFO", "stats");
     private static final Pattern CLIENT =
             Pattern.compile("^id=([0-9]+) addr=\\[?([^ \\]]+)\\]?:[0-9]+ ", Pattern.MULTILINE);
 
@@ -82,7 +82,7 @@ final class ReplicaBarHandler {
 
     /** A link that cannot be told apart by its address stays until {@code repl-timeout}, and the leader tries again. */
     private Future<?> closeSilentLinks(Set<String> hosts, String clients) {
-        List<Request> kills = CLIENT.matcher(clients)
+        List<RedisRequest> kills = CLIENT.matcher(clients)
                 .results()
                 .filter(client -> hosts.contains(client.group(2)))
                 .map(client -> NodeRequests.of("CLIENT", "KILL", "ID", client.group(1)))
@@ -143,7 +143,7 @@ final class ReplicaBarHandler {
                 : Optional.empty();
     }
 
-    private static List<Request> padding() {
+    private static List<RedisRequest> padding() {
         String code = "#!lua name=" + PADDING_LIBRARY + "\nredis.register_function('" + PADDING_LIBRARY
                 + "', function() end)" + " ".repeat(PADDING_BYTES);
         return List.of(
@@ -154,8 +154,8 @@ final class ReplicaBarHandler {
     }
 
     /** The transaction restores the size even if the agent dies. */
-    private static List<Request> trim(String size) {
-        List<Request> requests = new ArrayList<>(List.of(NodeRequests.of("MULTI")));
+    private static List<RedisRequest> trim(String size) {
+        List<RedisRequest> requests = new ArrayList<>(List.of(NodeRequests.of("MULTI")));
         for (int i = 0; i < TRIMS_PER_ATTEMPT && !size.isEmpty(); i++) {
             requests.add(NodeRequests.configSet(BACKLOG_SIZE, MIN_BACKLOG_BYTES));
             requests.add(NodeRequests.configSet(BACKLOG_SIZE, size));

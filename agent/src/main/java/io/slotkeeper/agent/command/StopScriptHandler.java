@@ -5,7 +5,7 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.vertx.core.Future;
@@ -13,7 +13,7 @@ import java.util.List;
 
 /** Stops the script or function that blocks the node. The server refuses that once the script has written. */
 final class StopScriptHandler implements CommandHandler<AgentCommand.StopScript> {
-    private static final List<Request> KILLS =
+    private static final List<RedisRequest> KILLS =
             List.of(NodeRequests.of("SCRIPT", "KILL"), NodeRequests.of("FUNCTION", "KILL"));
 
     private final WatchedNode node;

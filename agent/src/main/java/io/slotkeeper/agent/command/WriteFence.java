@@ -7,7 +7,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.agent.CommandChecks;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -38,7 +38,7 @@ final class WriteFence {
     Future<Outcome> fence(AgentCommand.Fence command, Validity validity) {
         nodeGuard.onFenceCommand(validity.epoch());
         String fenceValue = settings.fencedValue();
-        List<Request> requests = new ArrayList<>(List.of(NodeRequests.configGet(NodeSettings.MIN_REPLICAS)));
+        List<RedisRequest> requests = new ArrayList<>(List.of(NodeRequests.configGet(NodeSettings.MIN_REPLICAS)));
         requests.addAll(driver.fence());
         return node.runAndRefresh(requests)
                 .compose(replies -> {
@@ -100,14 +100,14 @@ final class WriteFence {
      * Runs writes regardless of {@code min-replicas-to-write}, and returns their replies. Only for a node without
      * slots, which has no other writers.
      */
-    Future<List<NodeReply>> bypass(List<Request> writes) {
-        List<Request> requests = new ArrayList<>(List.of(set("0")));
+    Future<List<NodeReply>> bypass(List<RedisRequest> writes) {
+        List<RedisRequest> requests = new ArrayList<>(List.of(set("0")));
         requests.addAll(writes);
         requests.add(set(nodeGuard.isFenced() ? settings.fencedValue() : settings.unfencedValue()));
         return node.runAndRefresh(requests).map(replies -> replies.subList(1, 1 + writes.size()));
     }
 
-    private static Request set(String value) {
+    private static RedisRequest set(String value) {
         return NodeRequests.configSet(NodeSettings.MIN_REPLICAS, value);
     }
 }

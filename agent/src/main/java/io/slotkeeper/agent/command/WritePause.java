@@ -6,7 +6,7 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TimerRequests;
 import io.slotkeeper.core.agent.PauseKeeper;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -53,7 +53,7 @@ final class WritePause implements ClientPause {
     private Future<Outcome> pause(
             AgentCommand.PauseWrites command, boolean switchover, long generation, long deadlineNanos) {
         PauseKeeper.Attempt attempt = pauses.attempt(generation, command.millis(), switchover);
-        List<Request> requests = new ArrayList<>(List.of(
+        List<RedisRequest> requests = new ArrayList<>(List.of(
                 NodeRequests.of("CLIENT", "PAUSE", Long.toString(attempt.serverMillis()), "WRITE"),
                 NodeRequests.INFO_REPLICATION));
         if (attempt.blocksFullSyncs()) {

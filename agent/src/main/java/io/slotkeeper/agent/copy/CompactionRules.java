@@ -3,7 +3,7 @@ package io.slotkeeper.agent.copy;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,9 @@ final class CompactionRules {
 
     /** Fails with the name of the first key that has a rule. The target of a rule is in the same slot as its source. */
     static Future<Void> requireNone(NodeCommands node, List<byte[]> keys) {
-        return node.run(keys.stream().map(key -> Request.of("TYPE").arg(key)).toList())
+        return node.run(keys.stream()
+                        .map(key -> RedisRequest.of("TYPE").arg(key))
+                        .toList())
                 .map(types -> IntStream.range(0, keys.size())
                         .filter(i -> types.get(i).text().equals(TYPE))
                         .mapToObj(keys::get)
@@ -33,7 +35,7 @@ final class CompactionRules {
 
     private static Future<Void> check(NodeCommands node, List<byte[]> series) {
         return node.run(series.stream()
-                        .map(key -> Request.of("TS.INFO").arg(key))
+                        .map(key -> RedisRequest.of("TS.INFO").arg(key))
                         .toList())
                 .compose(replies -> {
                     for (int i = 0; i < replies.size(); i++) {

@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.FreeMemory;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.SlotCommand.CopySlots.Evictions;
 import io.vertx.core.Future;
@@ -31,7 +31,7 @@ final class KeyInspector {
     /** The memory that stays free on the source. It is small, because a migration relieves that node. */
     private static final long SOURCE_RESERVE_BYTES = 256 << 10;
 
-    private static final Request INFO_MEMORY = NodeRequests.of("INFO", "memory");
+    private static final RedisRequest INFO_MEMORY = NodeRequests.of("INFO", "memory");
 
     private final NodeCommands source;
     private final NodeCommands target;
@@ -137,7 +137,7 @@ final class KeyInspector {
         measuring = true;
         Future<Void> rules = hasTimeSeries ? CompactionRules.requireNone(source, keys) : Future.succeededFuture();
         Future<List<NodeReply>> sizes = source.run(keys.stream()
-                .map(key -> Request.of("MEMORY")
+                .map(key -> RedisRequest.of("MEMORY")
                         .arg("USAGE")
                         .arg(key)
                         .arg("SAMPLES")

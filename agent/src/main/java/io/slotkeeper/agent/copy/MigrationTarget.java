@@ -7,9 +7,9 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
@@ -121,7 +121,7 @@ public final class MigrationTarget {
      * only on a TLS connection.
      */
     private Future<NodeReply> clusterNodes() {
-        Request nodes = NodeRequests.of("CLUSTER", "NODES");
+        RedisRequest nodes = NodeRequests.of("CLUSTER", "NODES");
         if (options.tls().isEmpty() || !options.redis().isUnix()) {
             return source.run(nodes);
         }

@@ -6,7 +6,7 @@ import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.EpochReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeSockets;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.slot.SlotSet;

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.node.InfoReply;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.MoveProblem;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.resp.RespWriter;

@@ -5,7 +5,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.NodeLocalConfig;
@@ -36,7 +36,7 @@ public final class DeclarationQueries {
         NodeLocalConfig.COMMON_SETTING_DEFAULTS.forEach(
                 (name, defaultValue) -> defaults.put(Declared.SETTING + name, defaultValue));
         Declared wanted = new Declared(1, defaults);
-        List<Request> queries = new ArrayList<>(DeclaredSnapshot.queries(wanted));
+        List<RedisRequest> queries = new ArrayList<>(DeclaredSnapshot.queries(wanted));
         queries.add(NodeRequests.of("INFO", "memory"));
         return node.run(queries).map(replies -> {
             DeclaredSnapshot snapshot = DeclaredSnapshot.of(wanted, replies);
@@ -71,7 +71,7 @@ public final class DeclarationQueries {
             return Future.succeededFuture(
                     Outcome.failed(agentUserError(agentUser)).withStats(Map.of(AgentCommand.CheckUser.AGENT_USER, 1L)));
         }
-        Request request =
+        RedisRequest request =
                 DeclaredReconciler.request(Declared.USER + command.user(), command.rules() + " " + INVALID_RULE);
         return node.run(List.of(request)).map(replies -> {
             String error = replies.get(0).error();

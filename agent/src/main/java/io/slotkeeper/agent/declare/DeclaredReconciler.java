@@ -3,7 +3,7 @@ package io.slotkeeper.agent.declare;
 import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.Declared;
@@ -235,7 +235,7 @@ public final class DeclaredReconciler {
         protectsAof = wanted.isAofEnabled() && !newlyEnablesAof && mayOverwriteAof(present);
         Map<String, String> errors = new TreeMap<>();
         List<String> names = new ArrayList<>();
-        List<Request> requests = new ArrayList<>();
+        List<RedisRequest> requests = new ArrayList<>();
         wanted.values().forEach((name, value) -> {
             String now = present.comparable(name);
             boolean alreadyLoaded = name.startsWith(Declared.FUNCTION) && now.equals(value);
@@ -289,7 +289,7 @@ public final class DeclaredReconciler {
         return credentials.flatMap(Credentials::user).orElse("default");
     }
 
-    static Request request(String name, String value) {
+    static RedisRequest request(String name, String value) {
         if (name.startsWith(Declared.SETTING)) {
             return NodeRequests.configSet(name.substring(Declared.SETTING.length()), value);
         }

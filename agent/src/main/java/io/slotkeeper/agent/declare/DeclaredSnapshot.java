@@ -3,7 +3,7 @@ package io.slotkeeper.agent.declare;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.settings.AclRules;
 import io.slotkeeper.core.settings.SettingParts;
@@ -34,8 +34,8 @@ final class DeclaredSnapshot {
     }
 
     /** Returns the requests that read the snapshot. */
-    static List<Request> queries(Declared wanted) {
-        List<Request> queries = new ArrayList<>(List.of(NodeRequests.INFO_SERVER, NodeRequests.of("ACL", "LIST")));
+    static List<RedisRequest> queries(Declared wanted) {
+        List<RedisRequest> queries = new ArrayList<>(List.of(NodeRequests.INFO_SERVER, NodeRequests.of("ACL", "LIST")));
         wanted.of(Declared.SETTING).keySet().forEach(name -> queries.add(NodeRequests.configGet(name)));
         if (hasFunctions(wanted)) {
             queries.add(NodeRequests.INFO_REPLICATION);

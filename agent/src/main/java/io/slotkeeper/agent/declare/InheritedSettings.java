@@ -5,11 +5,11 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.process.MemoryLimit;
-import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.agent.SettingsInheritance;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -36,13 +36,13 @@ public final class InheritedSettings {
     private static final Logger LOG = LoggerFactory.getLogger(InheritedSettings.class);
     private static final long INTERVAL_MILLIS = 4 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
 
-    private static final List<Request> SECTIONS = List.of(
+    private static final List<RedisRequest> SECTIONS = List.of(
             NodeRequests.INFO_SERVER,
             NodeRequests.INFO_REPLICATION,
             NodeRequests.of("INFO", "persistence"),
             NodeRequests.of("INFO", "memory"));
 
-    private static final List<Request> QUERIES = Stream.concat(
+    private static final List<RedisRequest> QUERIES = Stream.concat(
                     SECTIONS.stream(), SettingsInheritance.NAMES.stream().map(NodeRequests::configGet))
             .toList();
 
@@ -159,7 +159,7 @@ public final class InheritedSettings {
     /** Returns the values that the node has accepted, as text. */
     private Future<String> set(Map<String, String> changes) {
         List<String> names = List.copyOf(changes.keySet());
-        List<Request> requests = names.stream()
+        List<RedisRequest> requests = names.stream()
                 .flatMap(name ->
                         Stream.of(NodeRequests.configSet(name, changes.get(name)), NodeRequests.configGet(name)))
                 .toList();

@@ -5,7 +5,7 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServerMode;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -140,7 +140,7 @@ public final class DetectingDriver implements NodeDriver, ServerMode {
     }
 
     @Override
-    public List<Request> fence() {
+    public List<RedisRequest> fence() {
         return selected().fence();
     }
 

@@ -4,13 +4,13 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The commands that erase the keys, functions and data files of a removed node, and the meaning of their replies. */
 public final class Erasure {
-    public static final List<Request> COMMANDS = List.of(
+    public static final List<RedisRequest> COMMANDS = List.of(
             NodeRequests.of("FUNCTION", "FLUSH"),
             NodeRequests.of("FLUSHALL"),
             NodeRequests.of("SAVE"),

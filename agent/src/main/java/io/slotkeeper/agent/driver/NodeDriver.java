@@ -5,7 +5,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.NodeState;
@@ -76,7 +76,7 @@ public interface NodeDriver {
     Promotion warmUpPromotion(WatchedNode dryRunNode);
 
     /** Returns the commands that make the node reject writes. They are sent as one pipeline, and must include {@link NodeSettings#fence()}. */
-    List<Request> fence();
+    List<RedisRequest> fence();
 
     /**
      * Registers the commands that exist only in this mode. The agent fails any command that has no handler.

@@ -3,9 +3,9 @@ package io.slotkeeper.agent.driver;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
@@ -32,17 +32,17 @@ public final class PeerConnections {
     }
 
     /** Runs commands on a node. The future fails if the replies take too long for a probe. */
-    public Future<List<NodeReply>> run(RedisAddress address, List<Request> requests) {
+    public Future<List<NodeReply>> run(RedisAddress address, List<RedisRequest> requests) {
         return run(connections.computeIfAbsent(address, this::openExpiring), requests);
     }
 
     /** Like {@link #run}, on a new connection. */
-    public Future<List<NodeReply>> runOnce(RedisAddress address, List<Request> requests) {
+    public Future<List<NodeReply>> runOnce(RedisAddress address, List<RedisRequest> requests) {
         SideConnection connection = new SideConnection(vertx, options, address);
         return run(connection, requests).onComplete(done -> connection.close());
     }
 
-    private Future<List<NodeReply>> run(SideConnection connection, List<Request> requests) {
+    private Future<List<NodeReply>> run(SideConnection connection, List<RedisRequest> requests) {
         return TimeLimit.within(vertx, TIMEOUT_MILLIS, connection.run(requests));
     }
 

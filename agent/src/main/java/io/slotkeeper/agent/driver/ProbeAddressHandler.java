@@ -7,7 +7,7 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TimerRequests;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -23,7 +23,7 @@ import java.util.function.Function;
 
 /** Checks which server replies at another node's address, and whether that server accepts writes. */
 public final class ProbeAddressHandler implements CommandHandler<AgentCommand.ProbeNode> {
-    private static final List<Request> WRITE_STATE = List.of(
+    private static final List<RedisRequest> WRITE_STATE = List.of(
             NodeRequests.INFO_REPLICATION, NodeRequests.configGet(FenceValue.SETTING), TimerRequests.STATISTICS);
 
     private final PeerConnections peers;

@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -322,7 +322,8 @@ final class ImportSession {
     }
 
     private Future<NodeReply> runAsking(String command, Buffer key) {
-        return commands.run(List.of(Request.of("ASKING"), Request.of(command).arg(key)))
+        return commands.run(List.of(
+                        RedisRequest.of("ASKING"), RedisRequest.of(command).arg(key)))
                 .map(replies -> replies.get(1));
     }
 }

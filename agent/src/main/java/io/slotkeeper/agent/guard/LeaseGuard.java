@@ -6,7 +6,7 @@ import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.PrimaryTimers;
 import io.slotkeeper.agent.node.StallGuard;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.core.agent.DataTracker;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.codec.MalformedEncodingException;

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.agent.node.NodeConnection;
+import io.slotkeeper.agent.node.ReconnectingConnection;
 import io.slotkeeper.core.agent.ConnectFailure;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.vertx.core.Vertx;
@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
  * because it may be local or predate a settings change. A new connection is tried only after a setting has changed, and
  * is retried for as long as it fails. Runs on the agent's event loop.
  */
-final class AdmissionProbe implements NodeConnection.Listener {
+final class AdmissionProbe implements ReconnectingConnection.Listener {
     private static final Pattern LOOPBACK = Pattern.compile("-?(127\\.[0-9.]+|::1|localhost)");
 
     private final Vertx vertx;
     private final AgentOptions options;
-    private Optional<NodeConnection> attempt = Optional.empty();
+    private Optional<ReconnectingConnection> attempt = Optional.empty();
     private Optional<WriteObstacle> obstacle = Optional.empty();
     private String checkedSettings = "";
     private boolean wasAdmitted;
@@ -53,7 +53,7 @@ final class AdmissionProbe implements NodeConnection.Listener {
         loopbackOnly = !LOOPBACK.matcher(announced.host()).matches()
                 && Arrays.stream(bind.split(" ", -1)).allMatch(LOOPBACK.asMatchPredicate());
         attempt = Optional.of(
-                new NodeConnection(vertx, RedisAddress.tcp(announced.host(), announced.port()), options, this));
+                new ReconnectingConnection(vertx, RedisAddress.tcp(announced.host(), announced.port()), options, this));
         attempt.get().open();
     }
 
@@ -89,7 +89,7 @@ final class AdmissionProbe implements NodeConnection.Listener {
     }
 
     void stop() {
-        attempt.ifPresent(NodeConnection::close);
+        attempt.ifPresent(ReconnectingConnection::close);
         attempt = Optional.empty();
     }
 }

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.health;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.slotkeeper.core.safety.HistoryMarker;
 import io.slotkeeper.core.settings.AclRules;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  */
 final class ConditionQueries {
     /** The queries that show whether the node accepts writes and new clients. */
-    static final List<Request> OBSTACLES = List.of(
+    static final List<RedisRequest> OBSTACLES = List.of(
             NodeRequests.of("INFO", "persistence"),
             NodeRequests.of("INFO", "clients"),
             NodeRequests.of("INFO", "memory"),
@@ -42,7 +42,7 @@ final class ConditionQueries {
             NodeRequests.configGet("proto-max-bulk-len"));
 
     /** The queries for ACL users and function libraries, which neither replication nor gossip spreads to all nodes. */
-    static final List<Request> LOCAL_CONFIG =
+    static final List<RedisRequest> LOCAL_CONFIG =
             List.of(NodeRequests.of("ACL", "LIST"), NodeRequests.of("FUNCTION", "LIST", "WITHCODE"));
 
     /** Long enough to distinguish two versions, and too short to recover a password. */

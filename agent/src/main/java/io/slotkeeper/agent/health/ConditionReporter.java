@@ -9,7 +9,7 @@ import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.node.SideConnection;
-import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.core.agent.BacklogAdvice;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.AgentIdentity;

@@ -5,7 +5,7 @@ import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.process.NodeProcess;
 import io.slotkeeper.core.protocol.FailoverCheck;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -119,12 +119,12 @@ public final class FailoverChecks {
     }
 
     private Future<Void> check(FailoverCheck check, List<String> samples) {
-        List<Request> requests = new ArrayList<>();
+        List<RedisRequest> requests = new ArrayList<>();
         for (String sample : samples) {
             String[] words = sample.split(" ", -1);
             words[0] = options.renamed().of(words[0]);
             requests.add(NodeRequests.of("COMMAND", "INFO", words[0]));
-            Request dryRun = NodeRequests.of(
+            RedisRequest dryRun = NodeRequests.of(
                     "ACL",
                     "DRYRUN",
                     options.credentials().flatMap(Credentials::user).orElse("default"));

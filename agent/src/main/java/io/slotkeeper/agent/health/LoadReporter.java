@@ -5,8 +5,8 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.core.protocol.NodeLoad;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /** Reports the node's load about every two seconds while the node responds. Runs on the agent's event loop. */
 public final class LoadReporter {
     private static final long REPORT_INTERVAL_MILLIS = 7 * PeriodicTimer.IDLE_INTERVAL_MILLIS;
-    private static final List<Request> QUERIES = List.of(
+    private static final List<RedisRequest> QUERIES = List.of(
             NodeRequests.of("INFO", "clients"),
             NodeRequests.of("INFO", "memory"),
             NodeRequests.of("INFO", "stats"),

@@ -5,8 +5,8 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ReplicationLogin;
-import io.slotkeeper.agent.node.Request;
 import io.slotkeeper.core.protocol.OwnSettings;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Future;
@@ -39,7 +39,7 @@ final class OwnSettingsProbe {
             wanted.put(ReplicationLogin.USER, agent.user().orElse(""));
             wanted.put(ReplicationLogin.PASSWORD, agent.password().reveal());
         });
-        List<Request> queries =
+        List<RedisRequest> queries =
                 wanted.keySet().stream().map(NodeRequests::configGet).toList();
         Future<List<NodeReply>> current =
                 settings.isConfigured(state.runId()) ? Future.succeededFuture(List.of()) : node.run(queries);

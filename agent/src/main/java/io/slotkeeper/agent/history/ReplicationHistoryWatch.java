@@ -7,7 +7,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.node.StaleReplica;
 import io.slotkeeper.core.agent.DataTracker;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class ReplicationHistoryWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationHistoryWatch.class);
     private static final long CHECK_INTERVAL_NANOS = 1_000_000_000;
-    private static final List<Request> QUERIES = List.of(
+    private static final List<RedisRequest> QUERIES = List.of(
             NodeRequests.INFO_SERVER,
             NodeRequests.INFO_REPLICATION,
             NodeRequests.of("INFO", "stats"),

@@ -5,7 +5,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSockets;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.resp.RespReader;
 import io.slotkeeper.resp.RespWriter;
@@ -59,11 +59,11 @@ final class BlockingNode implements Closeable {
     }
 
     /** Runs read-only commands. */
-    List<NodeReply> run(List<Request> requests) throws IOException {
+    List<NodeReply> run(List<RedisRequest> requests) throws IOException {
         return repeated(() -> await(() -> connection.run(requests)));
     }
 
-    NodeReply run(Request request) throws IOException {
+    NodeReply run(RedisRequest request) throws IOException {
         return run(List.of(request)).get(0);
     }
 

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.lostwrites;
 
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.resp.CommandStream;
 import io.slotkeeper.resp.DatabaseKey;
 import io.slotkeeper.resp.KeyCommands;
@@ -139,7 +139,7 @@ final class EntryWriter {
         } else if (command.truncated()) {
             names = List.of();
         } else {
-            Request query = NodeRequests.of("COMMAND", "GETKEYS");
+            RedisRequest query = NodeRequests.of("COMMAND", "GETKEYS");
             command.words().forEach(query::arg);
             names = node.run(query).elements().stream().map(NodeReply::bytes).toList();
         }

@@ -7,7 +7,7 @@ import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ServerProcess;
 import io.slotkeeper.agent.process.ProcessFiles;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.agent.NodeGuard;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.AgentCommand;

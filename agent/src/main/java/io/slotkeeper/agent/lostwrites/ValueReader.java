@@ -3,7 +3,7 @@ package io.slotkeeper.agent.lostwrites;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.resp.DatabaseKey;
 import io.slotkeeper.resp.SavedEntry;
 import io.slotkeeper.resp.ValuePreview;
@@ -76,10 +76,10 @@ final class ValueReader {
 
     /** Returns the keys that are small enough. */
     private List<Key> measure(List<DatabaseKey> keys, int samples) throws IOException {
-        List<Request> queries = opening();
+        List<RedisRequest> queries = opening();
         for (DatabaseKey key : keys) {
             queries.add(select(key));
-            queries.add(Request.of("TYPE").arg(key.bytes()));
+            queries.add(RedisRequest.of("TYPE").arg(key.bytes()));
             queries.add(NodeRequests.of("MEMORY", "USAGE")
                     .arg(key.bytes())
                     .arg("SAMPLES")
@@ -98,23 +98,23 @@ final class ValueReader {
     }
 
     /** A cluster replica serves its keys only after this command. Other servers reject it, which is harmless. */
-    private static List<Request> opening() {
-        return new ArrayList<>(List.of(Request.of("READONLY")));
+    private static List<RedisRequest> opening() {
+        return new ArrayList<>(List.of(RedisRequest.of("READONLY")));
     }
 
-    private static Request select(DatabaseKey key) {
-        return Request.of("SELECT").arg(key.database());
+    private static RedisRequest select(DatabaseKey key) {
+        return RedisRequest.of("SELECT").arg(key.database());
     }
 
     private boolean dump(List<Key> keys, Sink sink) throws IOException {
-        List<Request> queries = opening();
+        List<RedisRequest> queries = opening();
         for (Key each : keys) {
             List<byte[]> words = ValuePreview.command(each.type(), each.key().bytes());
-            Request preview = Request.of(new String(words.get(0), StandardCharsets.US_ASCII));
+            RedisRequest preview = RedisRequest.of(new String(words.get(0), StandardCharsets.US_ASCII));
             words.stream().skip(1).forEach(preview::arg);
             queries.add(select(each.key()));
-            queries.add(Request.of("PTTL").arg(each.key().bytes()));
-            queries.add(Request.of("DUMP").arg(each.key().bytes()).cutReplyAfter(each.limit()));
+            queries.add(RedisRequest.of("PTTL").arg(each.key().bytes()));
+            queries.add(RedisRequest.of("DUMP").arg(each.key().bytes()).cutReplyAfter(each.limit()));
             queries.add(preview.cutReplyAfter(PREVIEW_BYTES));
         }
         queries.add(NodeRequests.of("INFO"));

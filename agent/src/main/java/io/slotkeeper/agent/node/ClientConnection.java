@@ -3,7 +3,7 @@ package io.slotkeeper.agent.node;
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.bus.HostNames;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClientOptions;
@@ -48,7 +48,7 @@ public final class ClientConnection implements NodeCommands {
     }
 
     @Override
-    public Future<List<NodeReply>> run(List<Request> requests) {
+    public Future<List<NodeReply>> run(List<RedisRequest> requests) {
         if (session.isEmpty() || session.get().closed) {
             session = Optional.of(new Session());
         }
@@ -134,7 +134,7 @@ public final class ClientConnection implements NodeCommands {
         }
 
         /** Sends the requests individually, because the client's batch API discards all replies if one is an error. */
-        Future<List<NodeReply>> send(RedisConnection connection, List<Request> requests) {
+        Future<List<NodeReply>> send(RedisConnection connection, List<RedisRequest> requests) {
             if (loginRefused) {
                 // Retry the login: the server may accept the password by now, or the agent may have a new password.
                 logIn(connection);
@@ -154,7 +154,7 @@ public final class ClientConnection implements NodeCommands {
         private void abandon() {
             if (!closed) {
                 closed = true;
-                vertx.setTimer(NodeConnection.FAILOVER_MILLIS, timerId -> close());
+                vertx.setTimer(ReconnectingConnection.FAILOVER_MILLIS, timerId -> close());
             }
         }
 

@@ -20,7 +20,7 @@ final class ClientMessages {
     }
 
     /** Sends one command. A server error is returned as a reply; the future fails only if the connection fails. */
-    static Future<NodeReply> exchange(RedisConnection connection, Request request) {
+    static Future<NodeReply> exchange(RedisConnection connection, RedisRequest request) {
         // Avoid the client's predefined commands: they check the arity, and the error message for a mismatch contains
         // the arguments.
         var converted = io.vertx.redis.client.Request.cmd(Command.create(request.toString()));

@@ -11,10 +11,10 @@ public interface NodeCommands {
      *
      * @return one reply per request, including error replies. The future fails only with {@link NodeLostException}
      */
-    Future<List<NodeReply>> run(List<Request> requests);
+    Future<List<NodeReply>> run(List<RedisRequest> requests);
 
     /** Sends one request. */
-    default Future<NodeReply> run(Request request) {
+    default Future<NodeReply> run(RedisRequest request) {
         return run(List.of(request)).map(replies -> replies.get(0));
     }
 }

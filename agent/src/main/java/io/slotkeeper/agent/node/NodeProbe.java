@@ -90,7 +90,7 @@ public final class NodeProbe {
     }
 
     /** Returns the requests for a probe. Pass their replies to {@link #read}. */
-    List<Request> requests(Depth depth) {
+    List<RedisRequest> requests(Depth depth) {
         return requests.of(depth);
     }
 

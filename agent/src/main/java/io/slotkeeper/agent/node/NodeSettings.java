@@ -93,7 +93,7 @@ public final class NodeSettings {
     }
 
     /** Returns the requests that make the node reject writes. */
-    public List<Request> fence() {
+    public List<RedisRequest> fence() {
         return List.of(NodeRequests.configSet(MAX_LAG, maxLag), NodeRequests.configSet(MIN_REPLICAS, fencedValue()));
     }
 

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Runs on the agent's event loop.
  */
-public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
+public final class NodeWatch implements ReconnectingConnection.Listener, WatchedNode {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
 
     /** The time to serialize or restore the largest value that Redis accepts, on a busy machine. */
@@ -51,7 +51,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
 
     private final AgentOptions options;
     private final AgentTiming timing;
-    private final NodeConnection connection;
+    private final ReconnectingConnection connection;
     private final NodeSettings settings;
     private final ServerMode mode;
     private final ProbeSchedule schedule;
@@ -90,7 +90,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         this.shutdown = new ShutdownFence(this, settings, mode::fence, osProcess, this::server);
         this.exitWatch = new ProcessExitWatch(vertx, shutdown::checkLiveness, this::onProcessExit);
         this.port = new ServerPort(options.redis(), options.announced());
-        this.connection = new NodeConnection(vertx, options.redis(), options, this);
+        this.connection = new ReconnectingConnection(vertx, options.redis(), options, this);
     }
 
     /** Starts connecting to the node, and retries indefinitely. */
@@ -190,7 +190,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     @Override
-    public Future<List<NodeReply>> runAndRefresh(List<Request> commands) {
+    public Future<List<NodeReply>> runAndRefresh(List<RedisRequest> commands) {
         Future<List<NodeReply>> done = connection.run(commands);
         return refresh().compose(read -> done);
     }
@@ -237,7 +237,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     @Override
-    public Future<List<NodeReply>> run(List<Request> requests) {
+    public Future<List<NodeReply>> run(List<RedisRequest> requests) {
         return connection.run(requests);
     }
 
@@ -297,7 +297,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
     }
 
     private Future<Void> sendInitialProbe() {
-        List<Request> requests = new ArrayList<>();
+        List<RedisRequest> requests = new ArrayList<>();
         NodeRequests.login(options.credentials()).ifPresent(requests::add);
         int skip = requests.size();
         requests.addAll(probe.requests(NodeProbe.Depth.CONNECT));
@@ -320,7 +320,7 @@ public final class NodeWatch implements NodeConnection.Listener, WatchedNode {
         });
     }
 
-    private Future<List<NodeReply>> runTimed(List<Request> requests) {
+    private Future<List<NodeReply>> runTimed(List<RedisRequest> requests) {
         long start = System.nanoTime();
         if (requests.size() > probe.requests(NodeProbe.Depth.LIGHT).size()) {
             schedule.onFullProbe(start);

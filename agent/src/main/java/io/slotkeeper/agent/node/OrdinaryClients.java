@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
  * subscribers, {@code READONLY}, {@code MONITOR} and those of Slotkeeper itself.
  */
 public final class OrdinaryClients {
-    private static final Request LIST_CLIENTS = NodeRequests.of("CLIENT", "LIST", "TYPE", "normal");
+    private static final RedisRequest LIST_CLIENTS = NodeRequests.of("CLIENT", "LIST", "TYPE", "normal");
     /** The server scans all its clients for each {@code CLIENT KILL}, so a longer pipeline would delay heartbeats. */
     private static final int BATCH_SIZE = 100;
 
@@ -58,7 +58,7 @@ public final class OrdinaryClients {
             return Future.succeededFuture(new Result(interrupted, ""));
         }
         int count = Math.min(BATCH_SIZE, ids.size());
-        List<Request> kills = ids.subList(0, count).stream()
+        List<RedisRequest> kills = ids.subList(0, count).stream()
                 .map(id -> NodeRequests.of("CLIENT", "KILL", "ID", id, "SKIPME", "yes"))
                 .toList();
         return node.run(kills).compose(replies -> {

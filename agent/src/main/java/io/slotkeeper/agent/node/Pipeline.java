@@ -48,7 +48,7 @@ final class Pipeline implements NodeCommands {
      */
     private final Deque<HeldBatch> held = new ArrayDeque<>();
 
-    private record HeldBatch(Batch batch, List<Request> requests) {}
+    private record HeldBatch(Batch batch, List<RedisRequest> requests) {}
 
     private Runnable closeCallback = () -> {};
     private boolean terminated;
@@ -80,7 +80,7 @@ final class Pipeline implements NodeCommands {
     }
 
     @Override
-    public Future<List<NodeReply>> run(List<Request> requests) {
+    public Future<List<NodeReply>> run(List<RedisRequest> requests) {
         if (!Thread.currentThread().equals(eventLoop)) {
             // Switch to the event loop. Otherwise commands could be written in a different order than they are queued,
             // and get each other's replies.
@@ -106,7 +106,7 @@ final class Pipeline implements NodeCommands {
      * @param onSecond receives the replies to the second batch
      */
     Future<List<NodeReply>> runBoth(
-            List<Request> first, List<Request> second, Handler<AsyncResult<List<NodeReply>>> onSecond) {
+            List<RedisRequest> first, List<RedisRequest> second, Handler<AsyncResult<List<NodeReply>>> onSecond) {
         if (terminated) {
             return Future.failedFuture(NodeLostException.unconnected(address));
         }
@@ -134,17 +134,17 @@ final class Pipeline implements NodeCommands {
         }
     }
 
-    private void append(Batch batch, List<Request> requests, RespWriter out) {
+    private void append(Batch batch, List<RedisRequest> requests, RespWriter out) {
         unanswered.add(batch);
         int index = 0;
-        for (Request request : requests) {
+        for (RedisRequest request : requests) {
             batch.limits[index++] = request.limit();
             append(request.as(renamed), out);
         }
     }
 
     /** Appends a request in chunks, because the key names of one command may take megabytes. */
-    private void append(Request request, RespWriter out) {
+    private void append(RedisRequest request, RespWriter out) {
         RespWriter words = request.words();
         out.arrayHeader(request.size());
         for (int from = 0; from < words.length(); from += WRITE_BYTES) {

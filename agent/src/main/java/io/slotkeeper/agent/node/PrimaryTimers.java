@@ -21,7 +21,7 @@ public final class PrimaryTimers implements TimerConnections {
     /** Every renewal costs a handshake. */
     private static final long MIN_TLS_MILLIS = 1000;
 
-    private static final Request NO_PAUSE = NodeRequests.of("CLIENT", "PAUSE", "0", "WRITE");
+    private static final RedisRequest NO_PAUSE = NodeRequests.of("CLIENT", "PAUSE", "0", "WRITE");
 
     private final TimerSockets sockets;
     private final LongSupplier processMinMillis;
@@ -91,7 +91,7 @@ public final class PrimaryTimers implements TimerConnections {
                 send(open);
                 return;
             }
-            Request read = NodeRequests.of("XREAD", "STREAMS", key, "$");
+            RedisRequest read = NodeRequests.of("XREAD", "STREAMS", key, "$");
             open.run(sockets.afterLogin(NodeRequests.INFO_SERVER, read, NO_PAUSE))
                     .onSuccess(replies -> {
                         if (isAccepted(replies.subList(replies.size() - 3, replies.size()))) {
@@ -110,10 +110,11 @@ public final class PrimaryTimers implements TimerConnections {
 
         private void send(Pipeline open) {
             List<String> repeated = List.copyOf(cancelled);
-            List<Request> first = sockets.afterLogin();
+            List<RedisRequest> first = sockets.afterLogin();
             repeated.forEach(id -> first.add(TimerRequests.cancel(id)));
             first.addAll(List.of(NodeRequests.INFO_SERVER, TimerRequests.CLIENT_ID));
-            List<Request> timer = List.of(TimerRequests.delay(key, millis), TimerRequests.PAUSE, TimerRequests.COUNT);
+            List<RedisRequest> timer =
+                    List.of(TimerRequests.delay(key, millis), TimerRequests.PAUSE, TimerRequests.COUNT);
             open.runBoth(first, timer, this::onEnded).onSuccess(replies -> {
                 if (isAccepted(replies.subList(replies.size() - 2, replies.size()))) {
                     repeated.forEach(cancelled::remove);

@@ -8,24 +8,24 @@ import java.util.List;
  * its full requests, the statistics, the settings, and the process details. Each depth is a prefix of that list. Immutable.
  */
 final class ProbeRequests {
-    private static final List<Request> LIGHT =
+    private static final List<RedisRequest> LIGHT =
             List.of(NodeRequests.INFO_REPLICATION, NodeRequests.INFO_KEYSPACE, TimerRequests.STATISTICS);
-    private static final Request STATS = NodeRequests.of("INFO", "stats");
-    private static final List<Request> SETTINGS =
+    private static final RedisRequest STATS = NodeRequests.of("INFO", "stats");
+    private static final List<RedisRequest> SETTINGS =
             List.of(NodeRequests.configGet("min-replicas-*"), NodeRequests.configGet("repl*"));
-    private static final List<Request> PROCESS = List.of(
+    private static final List<RedisRequest> PROCESS = List.of(
             NodeRequests.of("INFO", "server"),
             TimerRequests.STATISTICS,
             NodeRequests.configGet("logfile"),
             NodeRequests.configGet("dir"));
 
-    private final List<Request> requests;
+    private final List<RedisRequest> requests;
     private final int lightEnd;
     private final int settingsStart;
     private final int fullEnd;
 
     ProbeRequests(TopologyProbe topology) {
-        List<Request> all = new ArrayList<>(LIGHT);
+        List<RedisRequest> all = new ArrayList<>(LIGHT);
         all.addAll(topology.lightRequests());
         lightEnd = all.size();
         all.addAll(topology.fullRequests());
@@ -38,7 +38,7 @@ final class ProbeRequests {
         requests = List.copyOf(all);
     }
 
-    List<Request> of(NodeProbe.Depth depth) {
+    List<RedisRequest> of(NodeProbe.Depth depth) {
         return switch (depth) {
             case LIGHT -> requests.subList(0, lightEnd);
             case FULL -> requests.subList(0, fullEnd);

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.AgentTiming;
-import io.slotkeeper.bus.line.Pace;
+import io.slotkeeper.bus.connection.Pace;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.vertx.core.Vertx;
 import java.util.Optional;

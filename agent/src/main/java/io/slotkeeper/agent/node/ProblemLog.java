@@ -31,7 +31,7 @@ final class ProblemLog {
             failure = Optional.of(current);
             // Log after a delay, because a failover has priority.
             vertx.setTimer(
-                    NodeConnection.FAILOVER_MILLIS,
+                    ReconnectingConnection.FAILOVER_MILLIS,
                     timerId -> LOG.info("The node at {} cannot be reached ({}): {}", address, current, reason(cause)));
         }
     }

@@ -54,7 +54,7 @@ public final class ReplicationLogin {
     }
 
     /** Returns the request with which the node logs in to its primary; none if it has no password. */
-    public List<Request> auth() {
+    public List<RedisRequest> auth() {
         if (password.isEmpty()) {
             return List.of();
         }
@@ -62,7 +62,7 @@ public final class ReplicationLogin {
     }
 
     /** Returns the request that sets the agent's current password. Its error reply can contain the password. */
-    public static Request renewal(Credentials agent) {
+    public static RedisRequest renewal(Credentials agent) {
         return NodeRequests.configSet(PASSWORD, agent.password().reveal());
     }
 

@@ -9,7 +9,7 @@ public interface ServerMode {
     TopologyProbe newProbe();
 
     /** Returns the commands that make the node reject writes. */
-    List<Request> fence();
+    List<RedisRequest> fence();
 
     /** Switches to the other mode if the problem shows that the server runs in it. Returns whether it has switched. */
     boolean trySwitch(NodeProblem problem);

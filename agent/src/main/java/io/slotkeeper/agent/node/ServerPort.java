@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 final class ServerPort {
     /** Shows the port from which the server sees the agent connect. */
-    static final Request CLIENT_INFO = NodeRequests.of("CLIENT", "INFO");
+    static final RedisRequest CLIENT_INFO = NodeRequests.of("CLIENT", "INFO");
 
     private static final Pattern CLIENT_PORT = Pattern.compile("(?:^| )addr=[^ ]+:([0-9]{1,5}) ");
 

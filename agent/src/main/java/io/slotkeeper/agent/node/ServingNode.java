@@ -18,7 +18,7 @@ public final class ServingNode implements NodeCommands {
     }
 
     @Override
-    public Future<List<NodeReply>> run(List<Request> requests) {
+    public Future<List<NodeReply>> run(List<RedisRequest> requests) {
         return node.run(requests).compose(ServingNode::failIfNotServing);
     }
 

@@ -24,7 +24,7 @@ final class ShutdownFence {
 
     private final NodeCommands node;
     private final NodeSettings settings;
-    private final Supplier<List<Request>> fence;
+    private final Supplier<List<RedisRequest>> fence;
     private final NodeProcess process;
     private final Supplier<Optional<ServerProcess>> server;
     private Future<?> queued = Future.succeededFuture();
@@ -32,7 +32,7 @@ final class ShutdownFence {
     ShutdownFence(
             NodeCommands node,
             NodeSettings settings,
-            Supplier<List<Request>> fence,
+            Supplier<List<RedisRequest>> fence,
             NodeProcess process,
             Supplier<Optional<ServerProcess>> server) {
         this.node = node;
@@ -68,7 +68,7 @@ final class ShutdownFence {
     private boolean queueFence() {
         if (queued.isComplete()) {
             LOG.info("The node is saving its RDB before it exits; reporting it as down from now on");
-            List<Request> commands = new ArrayList<>(fence.get());
+            List<RedisRequest> commands = new ArrayList<>(fence.get());
             commands.add(NodeRequests.of("CLIENT", "KILL", "TYPE", "normal"));
             queued = node.run(commands);
         }

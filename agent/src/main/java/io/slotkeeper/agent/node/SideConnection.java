@@ -2,7 +2,7 @@ package io.slotkeeper.agent.node;
 
 import io.slotkeeper.agent.AgentOptions;
 import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.agent.ConnectFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -16,11 +16,11 @@ import java.util.concurrent.TimeoutException;
  * Reconnects only while a caller is waiting, because the failover needs the CPU after a node has died. Runs on the
  * agent's event loop.
  */
-public final class SideConnection implements NodeCommands, NodeConnection.Listener {
+public final class SideConnection implements NodeCommands, ReconnectingConnection.Listener {
     private final Vertx vertx;
     private final RedisAddress address;
     private final AgentOptions options;
-    private Optional<NodeConnection> connection = Optional.empty();
+    private Optional<ReconnectingConnection> connection = Optional.empty();
     private Promise<Void> ready = Promise.promise();
     private int waitingCallers;
     private boolean loginRefused;
@@ -38,7 +38,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     }
 
     @Override
-    public Future<List<NodeReply>> run(List<Request> requests) {
+    public Future<List<NodeReply>> run(List<RedisRequest> requests) {
         return open().compose(open -> open.run(requests));
     }
 
@@ -47,7 +47,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
         return open().mapEmpty();
     }
 
-    private Future<NodeConnection> open() {
+    private Future<ReconnectingConnection> open() {
         if (ready.future().succeeded()) {
             if (loginRefused) {
                 // Retry the login: the server may accept the password by now, or the agent may have a new password.
@@ -57,7 +57,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
             return Future.succeededFuture(connection.orElseThrow());
         }
         if (connection.isEmpty()) {
-            connection = Optional.of(new NodeConnection(vertx, address, options, this));
+            connection = Optional.of(new ReconnectingConnection(vertx, address, options, this));
         }
         waitingCallers++;
         connection.get().open();
@@ -76,7 +76,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
 
     /** Closes the connection. The next call opens a new one. */
     public Future<Void> close() {
-        Future<Void> closed = connection.map(NodeConnection::close).orElse(Future.succeededFuture());
+        Future<Void> closed = connection.map(ReconnectingConnection::close).orElse(Future.succeededFuture());
         connection = Optional.empty();
         ready = Promise.promise();
         return closed;
@@ -85,7 +85,7 @@ public final class SideConnection implements NodeCommands, NodeConnection.Listen
     @Override
     public void onConnected() {
         Promise<Void> currentReady = ready;
-        NodeConnection current = connection.orElseThrow();
+        ReconnectingConnection current = connection.orElseThrow();
         Future<?> loggedIn = logIn();
         current.run(NodeRequests.SET_NAME);
         loggedIn.onSuccess(answered -> currentReady.tryComplete());

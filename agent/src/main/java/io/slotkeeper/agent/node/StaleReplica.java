@@ -22,8 +22,8 @@ public final class StaleReplica {
     }
 
     /** Runs the requests with the setting overridden. Use only for a node that {@link #hasRefused}. */
-    public static Future<List<NodeReply>> run(NodeCommands node, List<Request> requests) {
-        List<Request> all = new ArrayList<>(List.of(NodeRequests.configSet(SERVE_STALE_DATA, "yes")));
+    public static Future<List<NodeReply>> run(NodeCommands node, List<RedisRequest> requests) {
+        List<RedisRequest> all = new ArrayList<>(List.of(NodeRequests.configSet(SERVE_STALE_DATA, "yes")));
         all.addAll(requests);
         all.add(NodeRequests.configSet(SERVE_STALE_DATA, "no"));
         return node.run(all).map(replies -> replies.subList(1, replies.size() - 1));

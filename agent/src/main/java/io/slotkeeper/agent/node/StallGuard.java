@@ -45,7 +45,7 @@ public final class StallGuard {
     private static final long RETRY_MILLIS = 1000;
 
     /** Servers before Redis 7.2 use the first address for a connection that was reset, and later ones the second. */
-    private static final List<Request> STOP_IF_RESET = Stream.of("?:0", "")
+    private static final List<RedisRequest> STOP_IF_RESET = Stream.of("?:0", "")
             .map(address -> NodeRequests.of("CLIENT", "KILL", "ADDR", address, "SKIPME", "no"))
             .toList();
 
@@ -194,7 +194,7 @@ public final class StallGuard {
         }
 
         private Future<?> armDefuser(NodeReply guardId) {
-            List<Request> timer = List.of(
+            List<RedisRequest> timer = List.of(
                     TimerRequests.delay(key, millis / 2),
                     TimerRequests.delay(key, 1),
                     TimerRequests.cancel(guardId.text()));
@@ -215,7 +215,7 @@ public final class StallGuard {
          * does not block there, so that the server discards the transaction in both cases.
          */
         private Future<?> armGuard(Pipeline guard) {
-            List<Request> timer = new ArrayList<>(List.of(TimerRequests.delay(key, millis)));
+            List<RedisRequest> timer = new ArrayList<>(List.of(TimerRequests.delay(key, millis)));
             timer.addAll(STOP_IF_RESET);
             timer.addAll(List.of(
                     NodeRequests.of("MULTI"),

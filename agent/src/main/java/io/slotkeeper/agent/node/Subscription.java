@@ -80,14 +80,14 @@ public final class Subscription {
                 end(sockets);
             }
         });
-        List<Request> requests = new ArrayList<>(
+        List<RedisRequest> requests = new ArrayList<>(
                 NodeRequests.login(options.credentials()).stream().toList());
         requests.add(NodeRequests.SET_NAME);
         requests.add(NodeRequests.of("SUBSCRIBE", channel));
         loginReplies = requests.size() - 1;
         RespWriter out = new RespWriter();
-        for (Request original : requests) {
-            Request request = original.as(options.renamed());
+        for (RedisRequest original : requests) {
+            RedisRequest request = original.as(options.renamed());
             out.arrayHeader(request.size());
             out.raw(request.words().array(), 0, request.words().length());
         }

@@ -23,7 +23,7 @@ final class SyncGuardKeeper {
 
     private final NodeCommands node;
     private final RedisAddress address;
-    private final Supplier<List<Request>> fence;
+    private final Supplier<List<RedisRequest>> fence;
     private final NodeWatch.Listener leases;
     private final BooleanSupplier managed;
     private final SyncGuardPolicy policy = new SyncGuardPolicy();
@@ -35,7 +35,7 @@ final class SyncGuardKeeper {
     SyncGuardKeeper(
             NodeCommands node,
             RedisAddress address,
-            Supplier<List<Request>> fence,
+            Supplier<List<RedisRequest>> fence,
             NodeWatch.Listener leases,
             BooleanSupplier managed) {
         this.managed = managed;
@@ -72,7 +72,7 @@ final class SyncGuardKeeper {
         }
     }
 
-    private Future<?> setRole(Request replicaOf) {
+    private Future<?> setRole(RedisRequest replicaOf) {
         return node.run(replicaOf).onSuccess(reply -> {
             if (reply.isError() && !roleRefusalLogged) {
                 roleRefusalLogged = true;

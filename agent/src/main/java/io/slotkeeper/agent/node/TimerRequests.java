@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
  * it as often with an invalid argument. The command's statistics therefore show how many timers have expired since writes last resumed.
  */
 public final class TimerRequests {
-    public static final Request STATISTICS = NodeRequests.of("INFO", "commandstats");
-    public static final Request PAUSE =
+    public static final RedisRequest STATISTICS = NodeRequests.of("INFO", "commandstats");
+    public static final RedisRequest PAUSE =
             NodeRequests.of("CLIENT", "PAUSE", Long.toString(PauseKeeper.UNLIMITED_MILLIS), "WRITE");
-    public static final Request COUNT = NodeRequests.of("LOLWUT", "VERSION", "1");
-    public static final Request DISCONNECT_CLIENTS = NodeRequests.of("CLIENT", "KILL", "TYPE", "normal");
-    static final Request DEDUCT = NodeRequests.of("LOLWUT", "VERSION", "none");
-    static final Request CLIENT_ID = NodeRequests.of("CLIENT", "ID");
+    public static final RedisRequest COUNT = NodeRequests.of("LOLWUT", "VERSION", "1");
+    public static final RedisRequest DISCONNECT_CLIENTS = NodeRequests.of("CLIENT", "KILL", "TYPE", "normal");
+    static final RedisRequest DEDUCT = NodeRequests.of("LOLWUT", "VERSION", "none");
+    static final RedisRequest CLIENT_ID = NodeRequests.of("CLIENT", "ID");
 
     private static final String STATISTIC = "cmdstat_lolwut:";
     private static final Pattern CALLS = Pattern.compile("calls=([0-9]{1,18}),[^\\n]*failed_calls=([0-9]{1,18})");
@@ -38,11 +38,11 @@ public final class TimerRequests {
         return "slotkeeper-timer:{" + tag + "}";
     }
 
-    static Request delay(String key, long millis) {
+    static RedisRequest delay(String key, long millis) {
         return NodeRequests.of("XREAD", "BLOCK", Long.toString(millis), "STREAMS", key, "$");
     }
 
-    static Request cancel(String clientId) {
+    static RedisRequest cancel(String clientId) {
         return NodeRequests.of("CLIENT", "KILL", "ID", clientId);
     }
 
@@ -57,8 +57,8 @@ public final class TimerRequests {
     }
 
     /** Returns the commands that end the pause, and bring this count to zero. */
-    public static List<Request> resume(long expired) {
-        List<Request> requests = new ArrayList<>(List.of(NodeRequests.UNPAUSE));
+    public static List<RedisRequest> resume(long expired) {
+        List<RedisRequest> requests = new ArrayList<>(List.of(NodeRequests.UNPAUSE));
         requests.addAll(Collections.nCopies(Math.toIntExact(Math.abs(expired)), expired > 0 ? DEDUCT : COUNT));
         return requests;
     }

@@ -44,8 +44,8 @@ final class TimerSockets {
     }
 
     /** Returns the first requests of a connection, followed by these. */
-    List<Request> afterLogin(Request... requests) {
-        List<Request> all = new ArrayList<>();
+    List<RedisRequest> afterLogin(RedisRequest... requests) {
+        List<RedisRequest> all = new ArrayList<>();
         NodeRequests.login(options.credentials()).ifPresent(all::add);
         all.add(NodeRequests.SET_NAME);
         all.addAll(List.of(requests));

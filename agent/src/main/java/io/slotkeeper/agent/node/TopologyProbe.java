@@ -35,13 +35,13 @@ public interface TopologyProbe {
      * Returns the requests for every heartbeat. A stale replica must reject none of them. A loading server must reject
      * at least one, unless {@link #isLoading} recognizes it.
      */
-    List<Request> lightRequests();
+    List<RedisRequest> lightRequests();
 
     /** Returns the additional requests of a full probe. */
-    List<Request> fullRequests();
+    List<RedisRequest> fullRequests();
 
     /** Returns the {@code CONFIG GET} for the settings of this mode. */
-    Request settingsRequest();
+    RedisRequest settingsRequest();
 
     /** Returns the problem that an error reply reveals, such as a server in another mode. */
     Optional<NodeProblem> problemOfError(NodeReply error);

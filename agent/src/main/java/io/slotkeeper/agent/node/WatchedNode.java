@@ -33,7 +33,7 @@ public interface WatchedNode extends NodeCommands {
      * @return the replies to the commands, after the state has been updated. Fails with {@link NodeLostException} if
      *     the node does not reply
      */
-    Future<List<NodeReply>> runAndRefresh(List<Request> commands);
+    Future<List<NodeReply>> runAndRefresh(List<RedisRequest> commands);
 
     /** Returns the last reported state, if it {@linkplain #isViewFresh is fresh}. */
     default Optional<ReportedNodeState> freshView() {

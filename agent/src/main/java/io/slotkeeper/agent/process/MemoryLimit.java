@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.process;
 
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;

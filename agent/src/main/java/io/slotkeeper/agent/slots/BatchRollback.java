@@ -5,8 +5,8 @@ import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -44,8 +44,8 @@ final class BatchRollback {
     private static final long MAX_PAUSE_MILLIS = 2_000;
 
     private static final int TRAILING_PROBES = 3;
-    private static final Request PAUSE = NodeRequests.of("CLIENT", "PAUSE", Long.toString(PAUSE_MILLIS), "WRITE");
-    private static final Request ASKING = NodeRequests.of("ASKING");
+    private static final RedisRequest PAUSE = NodeRequests.of("CLIENT", "PAUSE", Long.toString(PAUSE_MILLIS), "WRITE");
+    private static final RedisRequest ASKING = NodeRequests.of("ASKING");
 
     private final Vertx vertx;
     private final NodeCommands node;
@@ -67,12 +67,15 @@ final class BatchRollback {
      * aborts the transaction. A timeout leaves the last keys behind. Several keys are probed because clients may have
      * deleted some.
      */
-    static List<Request> pauseIfKeysRemain(List<Buffer> keys) {
+    static List<RedisRequest> pauseIfKeysRemain(List<Buffer> keys) {
         return IntStream.range(0, keys.size())
                 .filter(i -> i == 0 || i >= keys.size() - TRAILING_PROBES)
                 .boxed()
-                .flatMap(i ->
-                        Stream.of(Request.of("MULTI"), Request.of("PTTL").arg(keys.get(i)), PAUSE, Request.of("EXEC")))
+                .flatMap(i -> Stream.of(
+                        RedisRequest.of("MULTI"),
+                        RedisRequest.of("PTTL").arg(keys.get(i)),
+                        PAUSE,
+                        RedisRequest.of("EXEC")))
                 .toList();
     }
 
@@ -131,8 +134,8 @@ final class BatchRollback {
         if (keys.isEmpty()) {
             return Future.succeededFuture(keys);
         }
-        List<Request> reads = keys.stream()
-                .flatMap(key -> Stream.of(ASKING, Request.of("PTTL").arg(key)))
+        List<RedisRequest> reads = keys.stream()
+                .flatMap(key -> Stream.of(ASKING, RedisRequest.of("PTTL").arg(key)))
                 .toList();
         return node.run(reads).compose(replies -> {
             List<Buffer> held = new ArrayList<>();

@@ -6,7 +6,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.SlotStateChange;
@@ -54,7 +54,7 @@ final class HiddenKeys {
             }
             ClusterNodeLine self = ClusterNodesReply.parse(reply.text()).myself();
             SlotSet hidden = slots.minus(self.slots()).minus(self.importingSlots());
-            List<Request> requests = new ArrayList<>();
+            List<RedisRequest> requests = new ArrayList<>();
             hidden.stream().forEach(slot -> {
                 requests.add(SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, slot, self.id()));
                 requests.add(SlotRequests.count(slot));

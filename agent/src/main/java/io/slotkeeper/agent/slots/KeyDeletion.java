@@ -3,7 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -19,7 +19,7 @@ final class KeyDeletion {
     /** A batch of this size blocks clients for about a third of a millisecond, and replicas for twice as long. */
     private static final int BATCH_KEYS = 96;
 
-    private static final Request ASKING = NodeRequests.of("ASKING");
+    private static final RedisRequest ASKING = NodeRequests.of("ASKING");
 
     private final KeyLister lister;
     private final Deleter deleter;
@@ -73,11 +73,11 @@ final class KeyDeletion {
      * one key is missing, and it treats an expired key as missing. In that case the keys are deleted one by one.
      */
     private static Future<?> unlink(NodeCommands node, List<List<NodeReply>> slots) {
-        List<Request> grouped = new ArrayList<>();
+        List<RedisRequest> grouped = new ArrayList<>();
         slots.forEach(names -> grouped.addAll(unlinkRequests(names)));
         return node.run(grouped).compose(replies -> {
             KeyLister.requireAllowed(replies);
-            List<Request> individual = new ArrayList<>();
+            List<RedisRequest> individual = new ArrayList<>();
             for (int i = 0; i < slots.size(); i++) {
                 if (replies.get(2 * i + 1).isError()) {
                     slots.get(i).forEach(name -> individual.addAll(unlinkRequests(List.of(name))));
@@ -87,8 +87,8 @@ final class KeyDeletion {
         });
     }
 
-    static List<Request> unlinkRequests(List<NodeReply> names) {
-        Request unlink = Request.of("UNLINK");
+    static List<RedisRequest> unlinkRequests(List<NodeReply> names) {
+        RedisRequest unlink = RedisRequest.of("UNLINK");
         for (NodeReply name : names) {
             unlink.arg(name.bytes());
         }

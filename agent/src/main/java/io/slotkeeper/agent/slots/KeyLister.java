@@ -2,7 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -67,7 +67,7 @@ final class KeyLister {
     /** Returns the next batch of names, with one list for each slot that has any. */
     Future<List<List<NodeReply>>> next() {
         List<SlotKeyCount> requested = new ArrayList<>();
-        List<Request> lists = new ArrayList<>();
+        List<RedisRequest> lists = new ArrayList<>();
         long keyBudget = batchKeys;
         while (keyBudget > 0 && hasNext()) {
             SlotKeyCount held = remainingSlots.remove();

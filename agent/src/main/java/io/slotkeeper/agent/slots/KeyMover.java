@@ -8,7 +8,7 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.slotkeeper.core.protocol.MoveStats;
 import io.slotkeeper.core.protocol.SlotCommand;
@@ -188,7 +188,7 @@ final class KeyMover {
     }
 
     private Future<NodeReply> migrate(KeyBatch batch, long millis) {
-        List<Request> requests = new ArrayList<>(List.of(migrateCommand.moveRequest(batch.names(), millis)));
+        List<RedisRequest> requests = new ArrayList<>(List.of(migrateCommand.moveRequest(batch.names(), millis)));
         if (!batch.onTarget()) {
             requests.addAll(BatchRollback.pauseIfKeysRemain(batch.names()));
         }

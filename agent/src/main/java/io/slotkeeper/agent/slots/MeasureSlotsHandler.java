@@ -9,7 +9,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.SlotCommand.MeasureSlots;
 import io.slotkeeper.core.protocol.SlotUsage;
 import io.slotkeeper.core.slot.KeySlot;
@@ -54,7 +54,9 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
     public Future<Outcome> handle(MeasureSlots command, Validity validity) {
         // A replica serves its primary's keys only after READONLY.
         return run(List.of(
-                        Request.of("READONLY"), NodeRequests.of("CLUSTER", "NODES"), NodeRequests.of("INFO", "memory")))
+                        RedisRequest.of("READONLY"),
+                        NodeRequests.of("CLUSTER", "NODES"),
+                        NodeRequests.of("INFO", "memory")))
                 .compose(replies -> servedSlots(replies.get(1)).containsAll(command.slots())
                         ? new Measurement(
                                         command, InfoReply.parse(replies.get(2).text()))
@@ -71,7 +73,7 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
     }
 
     /** Sends a pipeline, and fails if the node rejects any of it. */
-    private Future<List<NodeReply>> run(List<Request> requests) {
+    private Future<List<NodeReply>> run(List<RedisRequest> requests) {
         if (requests.isEmpty()) {
             return Future.succeededFuture(List.of());
         }
@@ -132,7 +134,7 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
 
         private Future<Void> readStats() {
             long last = Math.min(KeySlot.SLOTS, cursor + STEP_SLOTS) - 1;
-            Request request = NodeRequests.of("CLUSTER", "SLOT-STATS", "SLOTSRANGE")
+            RedisRequest request = NodeRequests.of("CLUSTER", "SLOT-STATS", "SLOTSRANGE")
                     .arg(cursor)
                     .arg(last);
             return node.run(request).map(reply -> {
@@ -156,7 +158,7 @@ public final class MeasureSlotsHandler implements CommandHandler<MeasureSlots> {
         }
 
         private Future<Void> scan() {
-            Request request = Request.of("SCAN")
+            RedisRequest request = RedisRequest.of("SCAN")
                     .arg(Long.toUnsignedString(cursor))
                     .arg("COUNT")
                     .arg(stepKeys);

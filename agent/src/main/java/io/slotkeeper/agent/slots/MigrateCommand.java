@@ -3,7 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.gate.ImportGate;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -40,17 +40,17 @@ final class MigrateCommand {
      * Returns a request that moves keys of one slot. If the target does not respond, the node is blocked for at most
      * the timeout.
      */
-    Request moveRequest(List<Buffer> keys, long timeoutMillis) {
+    RedisRequest moveRequest(List<Buffer> keys, long timeoutMillis) {
         return request(keys, List.of(), timeoutMillis);
     }
 
     /** Returns a request that copies keys of one slot. Keys that the target already has stay unchanged. */
-    Request copyRequest(List<Buffer> keys, long timeoutMillis) {
+    RedisRequest copyRequest(List<Buffer> keys, long timeoutMillis) {
         return request(keys, List.of("COPY"), timeoutMillis);
     }
 
-    private Request request(List<Buffer> keys, List<String> options, long timeoutMillis) {
-        Request request = Request.of("MIGRATE")
+    private RedisRequest request(List<Buffer> keys, List<String> options, long timeoutMillis) {
+        RedisRequest request = RedisRequest.of("MIGRATE")
                 .arg(address)
                 .arg(target.port())
                 .arg("")

@@ -8,7 +8,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.CommandReply.Result;
@@ -36,7 +36,7 @@ public final class OpenSlotsHandler {
     /** The number of commands for each slot: COUNTKEYSINSLOT, SETSLOT, COUNTKEYSINSLOT. */
     private static final int COMMANDS_PER_SLOT = 3;
 
-    private static final Request INFO_MEMORY = NodeRequests.of("INFO", "memory");
+    private static final RedisRequest INFO_MEMORY = NodeRequests.of("INFO", "memory");
 
     private final NodeWatch node;
     private final NodeCommands slowConnection;
@@ -126,7 +126,7 @@ public final class OpenSlotsHandler {
     }
 
     private Future<Outcome> close(List<OpenSlot> open) {
-        List<Request> requests = new ArrayList<>();
+        List<RedisRequest> requests = new ArrayList<>();
         for (OpenSlot slot : open) {
             requests.add(SlotRequests.count(slot.slot()));
             requests.add(SlotRequests.setStable(slot.slot()));

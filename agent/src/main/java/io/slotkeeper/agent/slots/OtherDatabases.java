@@ -2,7 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.core.slot.SlotSet;
@@ -41,15 +41,15 @@ record OtherDatabases(SlotSet slots, long keys) {
     }
 
     /** Returns the counting commands as a transaction, so that the connection cannot be left in the other database. */
-    private static List<Request> countRequests(int database, SlotSet slots) {
-        List<Request> requests = new ArrayList<>(
-                List.of(Request.of("MULTI"), Request.of("SELECT").arg(database)));
+    private static List<RedisRequest> countRequests(int database, SlotSet slots) {
+        List<RedisRequest> requests = new ArrayList<>(
+                List.of(RedisRequest.of("MULTI"), RedisRequest.of("SELECT").arg(database)));
         requests.addAll(SlotRequests.count(slots));
-        requests.addAll(List.of(Request.of("SELECT").arg(0), Request.of("EXEC")));
+        requests.addAll(List.of(RedisRequest.of("SELECT").arg(0), RedisRequest.of("EXEC")));
         return requests;
     }
 
-    private static Future<NodeReply> lastReply(WatchedNode node, List<Request> requests) {
+    private static Future<NodeReply> lastReply(WatchedNode node, List<RedisRequest> requests) {
         return node.run(requests)
                 .compose(replies -> replies.stream()
                         .filter(NodeReply::isError)

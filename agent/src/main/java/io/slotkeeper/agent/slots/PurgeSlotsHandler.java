@@ -11,7 +11,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
 import io.slotkeeper.agent.slots.SlotLanes.SlotRequest;
 import io.slotkeeper.core.protocol.MoveStats;
@@ -54,7 +54,7 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
     private static final Pattern BLOCKED_CLIENT =
             Pattern.compile(" name=(?!slotkeeper-agent )[^\\n]* flags=[A-Za-z]*b");
 
-    private static final Request CLIENT_LIST = NodeRequests.of("CLIENT", "LIST", "TYPE", "normal");
+    private static final RedisRequest CLIENT_LIST = NodeRequests.of("CLIENT", "LIST", "TYPE", "normal");
 
     private final Vertx vertx;
     private final NodeCommands node;
@@ -119,14 +119,14 @@ public final class PurgeSlotsHandler implements CommandHandler<SlotCommand.Purge
                 .map(refused -> Outcome.failed("the leftover keys cannot be deleted: " + refused.error()));
     }
 
-    private static List<Request> importingRequests(SlotCommand.PurgeSlots command) {
+    private static List<RedisRequest> importingRequests(SlotCommand.PurgeSlots command) {
         return command.slots().stream()
                 .mapToObj(slot -> SlotRequests.setMigrationState(SlotStateChange.Kind.IMPORTING, slot, command.owner()))
                 .toList();
     }
 
     private Future<?> killCopyConnections(String clients, SlotSet slots) {
-        List<Request> kills = new ArrayList<>();
+        List<RedisRequest> kills = new ArrayList<>();
         Matcher copy = COPY_CONNECTION.matcher(clients);
         while (copy.find()) {
             if (SlotSet.parse(copy.group(2)).intersects(slots)) {

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -32,7 +32,7 @@ final class ReplicaConfirmation {
                                 .map(confirmed -> confirmed.number() > 0));
     }
 
-    private static Request waitRequest(int millis) {
+    private static RedisRequest waitRequest(int millis) {
         return NodeRequests.of("WAIT", "1", Integer.toString(millis));
     }
 }

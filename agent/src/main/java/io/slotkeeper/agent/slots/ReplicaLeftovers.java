@@ -6,10 +6,10 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.slot.SlotSet;
 import io.vertx.core.Future;
@@ -95,7 +95,7 @@ final class ReplicaLeftovers {
 
     private Future<Optional<Found>> count(RedisAddress address, SlotSet slots, InfoReply primaryInfo) {
         SideConnection connection = new SideConnection(vertx, options, address);
-        List<Request> requests = new ArrayList<>(SlotRequests.count(slots));
+        List<RedisRequest> requests = new ArrayList<>(SlotRequests.count(slots));
         requests.add(NodeRequests.INFO_REPLICATION);
         return TimeLimit.within(vertx, REPLY_TIMEOUT_MILLIS, connection.run(requests))
                 .map(replies -> Optional.of(
@@ -138,9 +138,9 @@ final class ReplicaLeftovers {
     }
 
     private Future<?> createAndUnlink(List<List<NodeReply>> slots, long onlineReplicas) {
-        List<Request> requests = new ArrayList<>();
+        List<RedisRequest> requests = new ArrayList<>();
         slots.stream().flatMap(List::stream).forEach(name -> {
-            requests.add(Request.of("RESTORE-ASKING")
+            requests.add(RedisRequest.of("RESTORE-ASKING")
                     .arg(name.bytes())
                     .arg(TTL_MILLIS)
                     .arg(EMPTY_STRING_PAYLOAD)

@@ -6,7 +6,7 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.agent.SaveProgress;
 import io.slotkeeper.core.protocol.MoveProblem;
@@ -26,7 +26,7 @@ public final class SaveDataHandler implements CommandHandler<SlotCommand.SaveDat
     /** The leader has given up a save that it has not asked about for this long. */
     private static final long FORGET_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final List<Request> READ = List.of(
+    private static final List<RedisRequest> READ = List.of(
             NodeRequests.of("INFO", "server"),
             NodeRequests.of("INFO", "persistence"),
             NodeRequests.INFO_REPLICATION,

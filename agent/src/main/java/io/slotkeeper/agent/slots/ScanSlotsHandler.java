@@ -5,7 +5,7 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.protocol.ScanStats;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.core.slot.SlotRange;
@@ -82,7 +82,7 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
     @Override
     public Future<Outcome> handle(SlotCommand.ScanSlots command, Validity validity) {
         // A replica serves its primary's keys only after READONLY.
-        return node.run(Request.of("READONLY"))
+        return node.run(RedisRequest.of("READONLY"))
                 .compose(allowed -> node.run(SlotRequests.count(command.slots())))
                 .compose(counts -> new Scan(command, validity, counts).run());
     }
@@ -138,7 +138,7 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
             }
         }
 
-        private void send(List<Request> requests, Consumer<List<NodeReply>> callback) {
+        private void send(List<RedisRequest> requests, Consumer<List<NodeReply>> callback) {
             node.run(requests)
                     .onSuccess(replies -> {
                         callback.accept(replies);
@@ -226,17 +226,18 @@ public final class ScanSlotsHandler implements CommandHandler<SlotCommand.ScanSl
         }
     }
 
-    private static Request script(CountedSlot counted) {
-        return Request.of("EVAL")
+    private static RedisRequest script(CountedSlot counted) {
+        return RedisRequest.of("EVAL")
                 .arg(MEASURE_SLOT_SCRIPT)
                 .arg(0)
                 .arg(counted.slot())
                 .arg(MAX_KEYS_PER_SLOT);
     }
 
-    private static Request script(KeyChunk chunk) {
-        Request request =
-                Request.of("EVAL").arg(MEASURE_KEYS_SCRIPT).arg(chunk.keys().size());
+    private static RedisRequest script(KeyChunk chunk) {
+        RedisRequest request = RedisRequest.of("EVAL")
+                .arg(MEASURE_KEYS_SCRIPT)
+                .arg(chunk.keys().size());
         chunk.keys().forEach(request::arg);
         return request;
     }

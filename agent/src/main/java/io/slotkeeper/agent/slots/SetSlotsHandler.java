@@ -7,7 +7,7 @@ import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.slots.SlotLanes.SlotRequest;
 import io.slotkeeper.core.protocol.CommandGuard.Refusal;
@@ -101,7 +101,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
      * returns.
      */
     private Future<List<NodeReply>> raiseEpoch() {
-        List<Request> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "BUMPEPOCH")));
+        List<RedisRequest> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "BUMPEPOCH")));
         node.clusterNodes()
                 .ifPresent(nodes -> nodes.lines().stream()
                         .filter(line ->
@@ -196,7 +196,7 @@ public final class SetSlotsHandler implements CommandHandler<SlotCommand.SetSlot
      */
     private Future<Outcome> clearIfEmpty(SlotStateChange stateChange, Validity validity) {
         int[] slots = stateChange.slots().stream().toArray();
-        List<Request> counts = SlotRequests.count(stateChange.slots());
+        List<RedisRequest> counts = SlotRequests.count(stateChange.slots());
         return new ServingNode(node).run(counts).compose(replies -> {
             for (int i = 0; i < slots.length; i++) {
                 if (replies.get(i).number() > 0) {

@@ -2,7 +2,7 @@ package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -16,7 +16,7 @@ record SizedKey(Buffer key, long bytes) {
     private static final long UNKNOWN_BYTES = 4096;
 
     /** Needed because keys are also moved out of a node that only imports their slot. */
-    private static final Request ASKING = Request.of("ASKING");
+    private static final RedisRequest ASKING = RedisRequest.of("ASKING");
 
     /**
      * The sample size for suspect keys; the server's default is five elements. A key with more elements than this
@@ -39,8 +39,8 @@ record SizedKey(Buffer key, long bytes) {
                         .toList());
     }
 
-    private static Request usage(byte[] name, Set<Buffer> suspects) {
-        Request usage = SlotRequests.memoryUsage(name);
+    private static RedisRequest usage(byte[] name, Set<Buffer> suspects) {
+        RedisRequest usage = SlotRequests.memoryUsage(name);
         return suspects.contains(Buffer.buffer(name)) ? usage.arg("SAMPLES").arg(THOROUGH_SAMPLES) : usage;
     }
 

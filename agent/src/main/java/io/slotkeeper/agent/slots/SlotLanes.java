@@ -5,7 +5,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.protocol.Capability;
 import io.vertx.core.Future;
@@ -40,7 +40,7 @@ public final class SlotLanes {
     /** Lanes are used only if this many client connections are free, so that they do not exhaust {@code maxclients}. */
     private static final int SPARE_CLIENTS = 4 * EXTRA_LANES;
 
-    private static final List<Request> INFO_REQUESTS =
+    private static final List<RedisRequest> INFO_REQUESTS =
             List.of(NodeRequests.INFO_SERVER, NodeRequests.of("INFO", "clients"), NodeRequests.INFO_REPLICATION);
 
     private final Vertx vertx;
@@ -50,7 +50,7 @@ public final class SlotLanes {
     private long closeTimer = -1;
 
     /** A request and the slot that it refers to. */
-    record SlotRequest(int slot, Request request) {}
+    record SlotRequest(int slot, RedisRequest request) {}
 
     /**
      * @param mainConnection the main connection to the node for slow commands
@@ -116,7 +116,7 @@ public final class SlotLanes {
         return slotRequest.slot() % (EXTRA_LANES + 1);
     }
 
-    private static List<Request> requests(Stream<SlotRequest> slotRequests) {
+    private static List<RedisRequest> requests(Stream<SlotRequest> slotRequests) {
         return slotRequests.map(SlotRequest::request).toList();
     }
 

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.slots;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.SlotStateChange;
 import io.slotkeeper.core.slot.SlotSet;
@@ -18,7 +18,7 @@ public final class SlotRequests {
     private SlotRequests() {}
 
     /** Returns the requests that put one slot into the given state. */
-    public static List<Request> set(SlotStateChange.Kind kind, int slot, NodeId node) {
+    public static List<RedisRequest> set(SlotStateChange.Kind kind, int slot, NodeId node) {
         return switch (kind) {
             // A node that imports a slot does not learn of the owner's successor by gossip, so set the owner first.
             case IMPORTING -> List.of(setSlot(slot, "NODE", node.hex()), setMigrationState(kind, slot, node));
@@ -29,17 +29,17 @@ public final class SlotRequests {
     }
 
     /** Returns the request that sets a slot to IMPORTING or MIGRATING. */
-    static Request setMigrationState(SlotStateChange.Kind state, int slot, NodeId peer) {
+    static RedisRequest setMigrationState(SlotStateChange.Kind state, int slot, NodeId peer) {
         return setSlot(slot, state.name(), peer.hex());
     }
 
     /** Returns the request that clears the IMPORTING or MIGRATING state of a slot. */
-    public static Request setStable(int slot) {
+    public static RedisRequest setStable(int slot) {
         return setSlot(slot, "STABLE");
     }
 
     /** Returns the request that unassigns a slot on this node only. The slot's keys stay. */
-    public static Request disown(int slot) {
+    public static RedisRequest disown(int slot) {
         return slotRequest("DELSLOTS", slot);
     }
 
@@ -47,7 +47,7 @@ public final class SlotRequests {
      * Returns the requests that make a node announce its slots immediately to all nodes that it knows. A {@code CLUSTER
      * MEET} handshake carries the sender's slots.
      */
-    public static List<Request> meetAll(ClusterNodesReply nodes, NodeId sender) {
+    public static List<RedisRequest> meetAll(ClusterNodesReply nodes, NodeId sender) {
         return otherNodes(nodes, sender).stream().map(SlotRequests::meet).toList();
     }
 
@@ -59,29 +59,29 @@ public final class SlotRequests {
                 .toList();
     }
 
-    public static Request meet(ClusterNodeLine line) {
+    public static RedisRequest meet(ClusterNodeLine line) {
         return NodeRequests.of(
                 "CLUSTER", "MEET", line.host(), Integer.toString(line.port()), Integer.toString(line.busPort()));
     }
 
-    private static Request setSlot(int slot, String... words) {
-        Request request = slotRequest("SETSLOT", slot);
+    private static RedisRequest setSlot(int slot, String... words) {
+        RedisRequest request = slotRequest("SETSLOT", slot);
         for (String word : words) {
             request.arg(word);
         }
         return request;
     }
 
-    private static Request slotRequest(String subcommand, int slot) {
-        return Request.of("CLUSTER").arg(subcommand).arg(slot);
+    private static RedisRequest slotRequest(String subcommand, int slot) {
+        return RedisRequest.of("CLUSTER").arg(subcommand).arg(slot);
     }
 
     /** Returns one {@code COUNTKEYSINSLOT} request for each slot, in ascending slot order. */
-    static List<Request> count(SlotSet slots) {
+    static List<RedisRequest> count(SlotSet slots) {
         return slots.stream().mapToObj(SlotRequests::count).toList();
     }
 
-    static Request count(int slot) {
+    static RedisRequest count(int slot) {
         return slotRequest("COUNTKEYSINSLOT", slot);
     }
 
@@ -89,12 +89,12 @@ public final class SlotRequests {
      * Returns requests for a {@code CLUSTER} subcommand that takes a list of slots, split so that no request is very
      * long.
      */
-    public static List<Request> chunked(String subcommand, SlotSet slots) {
+    public static List<RedisRequest> chunked(String subcommand, SlotSet slots) {
         if (slots.isEmpty()) {
             return List.of();
         }
         List<String> all = slots.stream().mapToObj(Integer::toString).toList();
-        List<Request> requests = new ArrayList<>();
+        List<RedisRequest> requests = new ArrayList<>();
         for (int from = 0; from < all.size(); from += MAX_SLOTS_PER_REQUEST) {
             List<String> words = new ArrayList<>(List.of(subcommand));
             words.addAll(all.subList(from, Math.min(all.size(), from + MAX_SLOTS_PER_REQUEST)));
@@ -108,7 +108,7 @@ public final class SlotRequests {
      * command is used so that the change is atomic: a successor that loses all its slots to a claim becomes a replica
      * and keeps its keys, but a successor that loses only some slots deletes their keys.
      */
-    public static List<Request> unassign(SlotSet slots) {
+    public static List<RedisRequest> unassign(SlotSet slots) {
         // Avoid a transaction, which Redis 7.0 refuses when it is out of memory.
         List<String> words = new ArrayList<>(List.of("DELSLOTS"));
         slots.stream().mapToObj(Integer::toString).forEach(words::add);
@@ -116,12 +116,12 @@ public final class SlotRequests {
     }
 
     /** Returns {@code MEMORY USAGE} for a key. The server samples only a few elements of a collection. */
-    static Request memoryUsage(byte[] key) {
-        return Request.of("MEMORY").arg("USAGE").arg(key);
+    static RedisRequest memoryUsage(byte[] key) {
+        return RedisRequest.of("MEMORY").arg("USAGE").arg(key);
     }
 
     /** Returns the request that lists up to {@code count} keys of a slot. */
-    public static Request listKeys(int slot, int count) {
+    public static RedisRequest listKeys(int slot, int count) {
         return slotRequest("GETKEYSINSLOT", slot).arg(count);
     }
 }

@@ -6,7 +6,7 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.slotkeeper.core.protocol.ReportedNodeState;
@@ -69,7 +69,7 @@ public final class TakeSlotsHandler implements CommandHandler<SlotCommand.TakeSl
             return Future.succeededFuture();
         }
         int size = Math.min(BATCH_SIZE, slots.size());
-        List<Request> requests = slots.subList(0, size).stream()
+        List<RedisRequest> requests = slots.subList(0, size).stream()
                 .map(slot -> NodeRequests.of("CLUSTER", "SETSLOT", Integer.toString(slot), "NODE", self.hex()))
                 .toList();
         return slowConnection.run(requests).compose(replies -> assign(self, slots.subList(size, slots.size())));

@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.core.protocol.CommandRefusal;
 import io.slotkeeper.core.protocol.MigrationTraits;
@@ -56,7 +56,7 @@ final class TraitsReader {
     }
 
     Future<MigrationTraits> read() {
-        Request commandInfo = Request.of("COMMAND").arg("INFO").arg(LIST_INDEXES);
+        RedisRequest commandInfo = RedisRequest.of("COMMAND").arg("INFO").arg(LIST_INDEXES);
         COMMANDS.forEach(command -> commandInfo.arg(command.split(" ", 2)[0]));
         return node.run(List.of(
                         commandInfo,
@@ -71,7 +71,7 @@ final class TraitsReader {
     private Future<NodeReply> listIndexes(NodeReply commandInfo) {
         return isUnknown(commandInfo, 0)
                 ? Future.succeededFuture(NodeReply.error("ERR unknown command"))
-                : node.run(Request.of(LIST_INDEXES));
+                : node.run(RedisRequest.of(LIST_INDEXES));
     }
 
     private static MigrationTraits traits(List<NodeReply> replies, NodeReply listed, Set<String> denied) {
@@ -128,8 +128,8 @@ final class TraitsReader {
                 });
     }
 
-    private static Request dryRun(String user, String command) {
-        Request request = Request.of("ACL").arg("DRYRUN").arg(user);
+    private static RedisRequest dryRun(String user, String command) {
+        RedisRequest request = RedisRequest.of("ACL").arg("DRYRUN").arg(user);
         Arrays.stream(command.split(" ", -1)).forEach(request::arg);
         IntStream.range(0, ARGUMENTS.getOrDefault(command, 1)).forEach(i -> request.arg(0));
         return request;

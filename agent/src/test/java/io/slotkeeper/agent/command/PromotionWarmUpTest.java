@@ -10,7 +10,7 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.NodeState;
 import io.slotkeeper.core.protocol.Capability;
@@ -69,13 +69,13 @@ class PromotionWarmUpTest {
         }
 
         @Override
-        public Future<List<NodeReply>> runAndRefresh(List<Request> requests) {
+        public Future<List<NodeReply>> runAndRefresh(List<RedisRequest> requests) {
             requests.forEach(request -> commands.add(request.toString()));
             return run(requests);
         }
 
         @Override
-        public Future<List<NodeReply>> run(List<Request> requests) {
+        public Future<List<NodeReply>> run(List<RedisRequest> requests) {
             return Future.succeededFuture(requests.stream()
                     .map(request -> request == NodeRequests.INFO_REPLICATION ? "role:master" : "OK")
                     .map(text -> NodeReply.of(RespWriter.bytes(text)))

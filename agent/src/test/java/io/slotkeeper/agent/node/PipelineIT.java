@@ -41,8 +41,8 @@ class PipelineIT {
         List<String> words = IntStream.range(0, 50_000)
                 .mapToObj(i -> i % 1000 == 0 ? "" : "word " + i)
                 .toList();
-        List<Request> requests = words.stream()
-                .map(word -> word.isEmpty() ? Request.of("NONSENSE") : echo(word))
+        List<RedisRequest> requests = words.stream()
+                .map(word -> word.isEmpty() ? RedisRequest.of("NONSENSE") : echo(word))
                 .toList();
 
         List<NodeReply> replies = withPipeline(node -> node.run(requests));
@@ -63,7 +63,7 @@ class PipelineIT {
     @Test
     void onlyATruncatableReplyIsTruncated() throws TimeoutException {
         List<String> script = List.of("return {'ab', 'cd', 'ef'}", "0");
-        List<Request> lists =
+        List<RedisRequest> lists =
                 List.of(NodeRequests.of("EVAL", script).truncateReplyAfter(3), NodeRequests.of("EVAL", script));
 
         List<NodeReply> replies = withPipeline(node -> node.run(lists));
@@ -73,7 +73,7 @@ class PipelineIT {
 
     @Test
     void aStringIsCutWithoutAffectingTheNextReply() throws TimeoutException {
-        List<Request> requests = List.of(echo("abc".repeat(500_000)).cutReplyAfter(4), echo("next"));
+        List<RedisRequest> requests = List.of(echo("abc".repeat(500_000)).cutReplyAfter(4), echo("next"));
 
         List<NodeReply> replies = withPipeline(node -> node.run(requests));
 
@@ -110,7 +110,7 @@ class PipelineIT {
 
     @Test
     void theOutcomeOfSentCommandsIsUnknownWhenTheConnectionCloses() {
-        assertThatThrownBy(() -> withPipeline(node -> node.run(List.of(Request.of("QUIT"), echo("late")))))
+        assertThatThrownBy(() -> withPipeline(node -> node.run(List.of(RedisRequest.of("QUIT"), echo("late")))))
                 .isInstanceOfSatisfying(
                         NodeLostException.class, lost -> assertThat(lost.sent()).isTrue());
     }
@@ -127,7 +127,7 @@ class PipelineIT {
                         NodeLostException.class, lost -> assertThat(lost.sent()).isFalse());
     }
 
-    private static Request echo(String word) {
+    private static RedisRequest echo(String word) {
         return NodeRequests.of("ECHO", word);
     }
 

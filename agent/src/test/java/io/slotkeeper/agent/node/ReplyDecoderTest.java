@@ -48,7 +48,7 @@ class ReplyDecoderTest {
         Property.check(200, input -> {
             List<byte[]> words = input.draw("words", lists(byteArrays(0, MAX_SIZE), 0, 20));
             int chunk = input.draw("chunk", ints(1, 300));
-            Request request = Request.of("DEL");
+            RedisRequest request = RedisRequest.of("DEL");
             words.forEach(request::arg);
             RespWriter out = new RespWriter()
                     .arrayHeader(request.size())

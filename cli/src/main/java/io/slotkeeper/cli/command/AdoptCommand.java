@@ -3,7 +3,7 @@ package io.slotkeeper.cli.command;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.sentinel.GroupOutput;
-import io.slotkeeper.cli.sentinel.Takeover;
+import io.slotkeeper.cli.sentinel.SentinelTakeover;
 import io.slotkeeper.cli.setup.InventoryGroups;
 import io.slotkeeper.commandline.Terminal;
 import java.util.List;
@@ -35,7 +35,8 @@ public final class AdoptCommand extends ManagementModeCommand {
         } else if (sentinels.isEmpty()) {
             changeMode(all.map(cluster -> cluster.directory().client()).orElse(client), terminal, options.group());
         } else {
-            Takeover takeover = new Takeover(client, options.logins(), new GroupOutput(terminal, output.json()));
+            SentinelTakeover takeover =
+                    new SentinelTakeover(client, options.logins(), new GroupOutput(terminal, output.json()));
             output.run(terminal, () -> takeover.run(options.group(), sentinels, dryRun));
         }
     }

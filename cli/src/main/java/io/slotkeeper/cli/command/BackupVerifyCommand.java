@@ -6,8 +6,8 @@ import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.transfer.backup.BackupContents;
 import io.slotkeeper.transfer.backup.BackupSource;
-import io.slotkeeper.transfer.backup.Declarations;
 import io.slotkeeper.transfer.backup.Manifest;
+import io.slotkeeper.transfer.backup.SavedDeclarations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ public final class BackupVerifyCommand implements Callable<Integer> {
         }
         contents.incompleteDataWarnings().forEach(terminal::message);
         Manifest manifest = source.manifest();
-        Declarations declared = manifest.declarations();
+        SavedDeclarations declared = manifest.declarations();
         if (output.json()) {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("location", source.toString());

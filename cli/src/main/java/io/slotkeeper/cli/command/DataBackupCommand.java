@@ -15,7 +15,7 @@ import io.slotkeeper.transfer.backup.FolderTarget;
 import io.slotkeeper.transfer.backup.Housekeeping;
 import io.slotkeeper.transfer.backup.Manifest;
 import io.slotkeeper.transfer.backup.Retention;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.storage.Folder;
 import io.slotkeeper.transfer.storage.Storage;
@@ -97,7 +97,7 @@ public final class DataBackupCommand extends ClientCommand {
             Watchdog watchdog = storage.watchdog();
             Optional<Folder> folder =
                     to.equals(PIPE) ? Optional.empty() : Optional.of(writing(watchdog, () -> checkedFolder(storage)));
-            DataSet data = output.call(terminal, () -> dataSet.select(client));
+            DataScope data = output.call(terminal, () -> dataSet.select(client));
             Backup backup = new Backup(data, waits.watch(access), throttle, terminal::message);
             long startNanos = System.nanoTime();
             Optional<String> doubt;
@@ -170,7 +170,7 @@ public final class DataBackupCommand extends ClientCommand {
 
     /** Returns why the new backup may lack data. */
     private Optional<String> saveInSeries(
-            Backup backup, DataSet data, BackupSeries target, Watchdog watchdog, Terminal terminal) {
+            Backup backup, DataScope data, BackupSeries target, Watchdog watchdog, Terminal terminal) {
         tidy(watchdog, terminal, target::removeAbandoned);
         Instant start;
         AtomicReference<Optional<String>> doubt = new AtomicReference<>();
@@ -208,7 +208,7 @@ public final class DataBackupCommand extends ClientCommand {
     }
 
     /** Reports the outcome to the coordinators, which raise the alerts. */
-    private static void report(DataSet data, String outcome, String text, Duration age, Terminal terminal) {
+    private static void report(DataScope data, String outcome, String text, Duration age, Terminal terminal) {
         Map<String, Object> body = new LinkedHashMap<>(Map.of("outcome", outcome, "ageMillis", age.toMillis()));
         data.group().ifPresent(name -> body.put("group", name));
         if (!text.isEmpty()) {

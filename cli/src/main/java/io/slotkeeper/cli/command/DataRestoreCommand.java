@@ -12,7 +12,7 @@ import io.slotkeeper.transfer.backup.Restore;
 import io.slotkeeper.transfer.backup.RestoreOptions;
 import io.slotkeeper.transfer.backup.RestoreOptions.Flag;
 import io.slotkeeper.transfer.backup.RestoreResult;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.util.ArrayList;
@@ -123,7 +123,7 @@ public final class DataRestoreCommand extends ClientCommand {
     RedisTlsOptions tls;
 
     private final Map<String, String> environment;
-    private DataSet selected;
+    private DataScope selected;
 
     public DataRestoreCommand(Map<String, String> environment) {
         this.environment = environment;
@@ -145,7 +145,7 @@ public final class DataRestoreCommand extends ClientCommand {
                 () -> output.call(terminal, () -> select(client)).group(),
                 doubt -> confirm(doubt, terminal),
                 source -> report(terminal, source, output.call(terminal, () -> {
-                    DataSet data = select(client);
+                    DataScope data = select(client);
                     Optional<SlotSet> chosenSlots = Stream.concat(
                                     listedSlots.stream(),
                                     shards.stream().map(id -> slotsOf(id.strip(), data, source, terminal)))
@@ -170,7 +170,7 @@ public final class DataRestoreCommand extends ClientCommand {
     }
 
     /** Chooses the target once, so that the backup that is opened for a group is restored into that group. */
-    private DataSet select(CoordinatorClient client) {
+    private DataScope select(CoordinatorClient client) {
         if (selected == null) {
             selected = dataSet.select(client);
         }
@@ -207,7 +207,7 @@ public final class DataRestoreCommand extends ClientCommand {
      * Returns the slots of a shard. After {@code reassign}, a lost shard owns no slots, and only the backup records
      * which ones it had.
      */
-    private SlotSet slotsOf(String id, DataSet cluster, BackupSource source, Terminal terminal) {
+    private SlotSet slotsOf(String id, DataScope cluster, BackupSource source, Terminal terminal) {
         for (ShardMap.Shard shard : cluster.map().shards()) {
             if (shard.id().equals(id)) {
                 terminal.message("Shard " + id + " owns the slots " + shard.slots() + ".");

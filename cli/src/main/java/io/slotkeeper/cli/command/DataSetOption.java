@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.command;
 
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -18,7 +18,7 @@ final class DataSetOption {
     }
 
     /** Returns the cluster, the named group, or the only group. */
-    DataSet select(CoordinatorClient client) {
-        return DataSet.select(client, name());
+    DataScope select(CoordinatorClient client) {
+        return DataScope.select(client, name());
     }
 }

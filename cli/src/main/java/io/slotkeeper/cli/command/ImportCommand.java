@@ -11,7 +11,7 @@ import io.slotkeeper.transfer.importer.Import;
 import io.slotkeeper.transfer.importer.ImportOptions;
 import io.slotkeeper.transfer.importer.ImportPlan;
 import io.slotkeeper.transfer.importer.SourceAddress;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -131,7 +131,7 @@ public final class ImportCommand extends ClientCommand {
         NodeAccess targetAccess = waits.watch(tls.access(login));
         // Report a mistyped number even if no coordinator responds.
         parseDatabases(rules -> rules.stream().map(Databases::number).toList());
-        DataSet data = dataSet.select(client);
+        DataScope data = dataSet.select(client);
         Databases selected = parseDatabases(data.isGroup() ? Databases::forGroup : Databases::parse);
         ImportOptions options = new ImportOptions(
                 source,
@@ -160,7 +160,7 @@ public final class ImportCommand extends ClientCommand {
                         terminal, () -> running.run(new ImportPlan(resume, acceptDataLoss, verify, skipModuleData))));
     }
 
-    private void print(Terminal terminal, DataSet data, Import.Result result) {
+    private void print(Terminal terminal, DataScope data, Import.Result result) {
         if (output.json()) {
             terminal.line(Json.write(Map.of(
                     "copied", result.keys(),
@@ -182,7 +182,7 @@ public final class ImportCommand extends ClientCommand {
                 + result.present() + " keys in " + data + "). " + fence);
     }
 
-    private static RestoreTarget target(DataSet data, NodeAccess access) {
+    private static RestoreTarget target(DataScope data, NodeAccess access) {
         try {
             return new RestoreTarget(data, access);
         } catch (IOException e) {

@@ -13,7 +13,7 @@ import io.slotkeeper.transfer.lostwrites.ApplyPlan.Step;
 import io.slotkeeper.transfer.lostwrites.LostWritesRecord;
 import io.slotkeeper.transfer.lostwrites.QuotedText;
 import io.slotkeeper.transfer.lostwrites.Reapplier;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -90,7 +90,7 @@ public final class LostWritesApplyCommand extends LostWritesCommand {
     private ApplyPlan apply(CoordinatorClient client, Terminal terminal, LostWritesRecord record) throws IOException {
         boolean group = Json.elements(Json.parse(client.get("/v1/slots")).path("shards"))
                 .anyMatch(shard -> Json.text(shard.path("mode")).equals("standalone"));
-        DataSet target = DataSet.select(client, Optional.of(record.shard()).filter(name -> group));
+        DataScope target = DataScope.select(client, Optional.of(record.shard()).filter(name -> group));
         ApplyPlan.Request request = new ApplyPlan.Request(
                 match.keys(),
                 matching(overwrite),

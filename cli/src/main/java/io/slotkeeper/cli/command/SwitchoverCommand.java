@@ -39,7 +39,7 @@ public final class SwitchoverCommand extends PromotionCommand {
     void run(CoordinatorClient client, Terminal terminal) {
         checkTarget();
         if (toZone != null) {
-            ZoneSwitchover switchover = new ZoneSwitchover(this, client, terminal);
+            ZoneSwitchoverRun switchover = new ZoneSwitchoverRun(this, client, terminal);
             output.run(terminal, shard == null ? switchover::runAll : () -> switchover.runOne(shard));
         } else if (shard != null) {
             promote(client, terminal, shard);

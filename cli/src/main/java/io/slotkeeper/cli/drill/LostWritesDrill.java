@@ -12,7 +12,7 @@ import io.slotkeeper.resp.DatabaseKey;
 import io.slotkeeper.transfer.lostwrites.ApplyPlan;
 import io.slotkeeper.transfer.lostwrites.LostWritesRecord;
 import io.slotkeeper.transfer.lostwrites.Reapplier;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +66,7 @@ final class LostWritesDrill {
     void restore(RedisAccess access, Consumer<String> progress) {
         JsonNode summary = awaitRecord();
         progress.accept("  " + Json.text(summary.path("text")));
-        DataSet data = DataSet.select(client, Optional.of(target.shard()).filter(name -> target.standalone()));
+        DataScope data = DataScope.select(client, Optional.of(target.shard()).filter(name -> target.standalone()));
         try {
             LostWritesRecord record = LostWritesRecord.download(client, summary);
             ApplyPlan.Request own =

@@ -29,15 +29,15 @@ final class Resumption {
 
     private Resumption() {}
 
-    static Progress decide(RollSettings settings, String clusterId, Optional<Progress> saved, Instant now) {
+    static RollProgress decide(RollSettings settings, String clusterId, Optional<RollProgress> saved, Instant now) {
         if (settings.start() == Start.RESUME) {
             return resume(settings, saved);
         }
         String command = settings.command().orElseThrow();
         if (saved.isEmpty()) {
-            return new Progress(clusterId, command, settings.selection());
+            return new RollProgress(clusterId, command, settings.selection());
         }
-        Progress earlier = saved.get();
+        RollProgress earlier = saved.get();
         if (settings.start() == Start.AUTOMATIC && !earlier.isFinished()) {
             boolean same =
                     earlier.command().equals(command) && earlier.selection().equals(settings.selection());
@@ -56,8 +56,8 @@ final class Resumption {
         return earlier.startOver(command, settings.selection());
     }
 
-    private static Progress resume(RollSettings settings, Optional<Progress> saved) {
-        Progress earlier = saved.orElseThrow(() -> new CommandFailure(
+    private static RollProgress resume(RollSettings settings, Optional<RollProgress> saved) {
+        RollProgress earlier = saved.orElseThrow(() -> new CommandFailure(
                 ExitCode.FAILED,
                 "There is no roll to resume. Resume as the user and on the machine that started it, or name its"
                         + " --state-file."));

@@ -73,7 +73,8 @@ public final class Roll {
     }
 
     private RollContext context(StopSignal signal) {
-        Progress progress = Resumption.decide(settings, cluster.latest().clusterId(), stateFile.read(), Instant.now());
+        RollProgress progress =
+                Resumption.decide(settings, cluster.latest().clusterId(), stateFile.read(), Instant.now());
         if (progress.doneCount() > 0) {
             terminal.message("Resuming the roll, with " + progress.doneCount() + " of its nodes done.");
         }
@@ -120,11 +121,11 @@ public final class Roll {
     }
 
     private List<String> preflight(RollContext roll) {
-        return new Preflight(cluster.latest(), roll.progress(), settings.allowDowntime()).check();
+        return new RollPreflight(cluster.latest(), roll.progress(), settings.allowDowntime()).check();
     }
 
     private void runSteps(RollContext roll) {
-        Progress progress = roll.progress();
+        RollProgress progress = roll.progress();
         roll.save();
         String place = "";
         try {

@@ -8,7 +8,7 @@ record RollContext(
         RollCluster cluster,
         HealthGate health,
         Poller poller,
-        Progress progress,
+        RollProgress progress,
         StateFile stateFile,
         Terminal terminal) {
     /** Saves the progress. */

@@ -17,7 +17,7 @@ public final class RollReport {
     private final List<String> warnings;
     private final Optional<CommandFailure> failure;
 
-    RollReport(RollStatus status, Progress progress, List<String> warnings, Optional<CommandFailure> failure) {
+    RollReport(RollStatus status, RollProgress progress, List<String> warnings, Optional<CommandFailure> failure) {
         status.nodes().stream().filter(progress::isDone).forEach(nodes::add);
         this.done = nodes.size();
         Step.remaining(status, progress).forEach(step -> nodes.addAll(step.nodes()));

@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.roll;
 
-import io.slotkeeper.cli.roll.Progress.CommandProcess;
+import io.slotkeeper.cli.roll.RollProgress.CommandProcess;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import java.io.File;

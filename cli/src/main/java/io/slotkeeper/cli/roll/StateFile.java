@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The file that holds the {@link Progress} of a cluster's latest roll. Only its owner can read it. */
+/** The file that holds the {@link RollProgress} of a cluster's latest roll. Only its owner can read it. */
 record StateFile(Path path, String clusterId) {
     static StateFile of(RollSettings settings, String clusterId) {
         Path path = settings.stateFile()
@@ -51,7 +51,7 @@ record StateFile(Path path, String clusterId) {
         }
     }
 
-    Optional<Progress> read() {
+    Optional<RollProgress> read() {
         try {
             JsonNode json = new ObjectMapper().readTree(Files.readString(path));
             if (json.isMissingNode()) {
@@ -60,7 +60,7 @@ record StateFile(Path path, String clusterId) {
             if (!json.has("runIds") || !json.path("clusterId").asText().equals(clusterId)) {
                 throw foreign();
             }
-            return Optional.of(Progress.fromJson(json));
+            return Optional.of(RollProgress.fromJson(json));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (JsonProcessingException e) {
@@ -72,7 +72,7 @@ record StateFile(Path path, String clusterId) {
     }
 
     /** Replaces the file atomically. */
-    void write(Progress progress) {
+    void write(RollProgress progress) {
         try {
             Path next = Files.createTempFile(path.getParent(), "roll-", ".tmp");
             Files.writeString(next, progress.toJson(Instant.now()), StandardOpenOption.WRITE, StandardOpenOption.SYNC);

@@ -15,7 +15,7 @@ record Step(List<RollNode> nodes) {
      * primaries. An older server cannot load a newer one's full sync, so primaries come last. Roles change during a
      * roll, so the caller takes only the first step and then asks again.
      */
-    static List<Step> remaining(RollStatus status, Progress progress) {
+    static List<Step> remaining(RollStatus status, RollProgress progress) {
         Selection selection = progress.selection();
         return status.nodes().stream()
                 .collect(Collectors.groupingBy(
@@ -37,7 +37,7 @@ record Step(List<RollNode> nodes) {
      * Returns the next step, which merges some of the {@link #remaining} ones. Those that an earlier run has begun stay together. Others are
      * merged only if their nodes have the same role, so that all replicas still come before all primaries.
      */
-    static Step next(List<Step> remaining, int parallel, Progress progress) {
+    static Step next(List<Step> remaining, int parallel, RollProgress progress) {
         Step first = remaining.getFirst();
         if (progress.selection().perHost()) {
             return first;
@@ -56,7 +56,7 @@ record Step(List<RollNode> nodes) {
     }
 
     /** Returns whether a run has drained one of the nodes or started the command for it. */
-    boolean isBegun(Progress progress) {
+    boolean isBegun(RollProgress progress) {
         return nodes.stream().anyMatch(node -> progress.holdsDrainOf(node) || progress.wasCommandRunFor(node));
     }
 

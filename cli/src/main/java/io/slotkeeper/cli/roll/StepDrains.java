@@ -22,7 +22,7 @@ final class StepDrains {
     private static final int MAX_SWITCHOVERS = 3;
 
     private final RollContext roll;
-    private final Progress progress;
+    private final RollProgress progress;
     private int failedSwitchovers;
 
     StepDrains(RollContext roll) {

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 final class StepRun {
     private final RollContext roll;
-    private final Progress progress;
+    private final RollProgress progress;
     private final Timeouts timeouts;
     private final Step step;
     private final StepDrains drains;

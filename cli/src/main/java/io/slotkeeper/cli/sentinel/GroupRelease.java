@@ -30,13 +30,13 @@ public final class GroupRelease {
             "If a server has the boot guard on its command line, remove it. Otherwise a"
                     + " server that restarts rejects writes and full syncs, even after a Sentinel has promoted it.";
 
-    private final Coordinators coordinators;
+    private final GroupApi coordinators;
     private final GroupOutput output;
     private final boolean dryRun;
 
     /** Creates a release without contacting anything. */
     public GroupRelease(CoordinatorClient client, GroupOutput output, boolean dryRun) {
-        this.coordinators = new Coordinators(client);
+        this.coordinators = new GroupApi(client);
         this.output = output;
         this.dryRun = dryRun;
     }
@@ -49,9 +49,9 @@ public final class GroupRelease {
      */
     public void run(Optional<String> name, OptionalInt quorum) {
         JsonNode status = coordinators.status();
-        Group before = Coordinators.select(status, name, Group::isManaged);
+        GroupStatus before = GroupApi.select(status, name, GroupStatus::isManaged);
         String text = request(before);
-        Optional<Group> after = dryRun ? Optional.empty() : awaitObserved(before.name(), status);
+        Optional<GroupStatus> after = dryRun ? Optional.empty() : awaitObserved(before.name(), status);
         if (after.isEmpty()) {
             output.result(text, dryRun, Map.of("group", before.name()));
             return;
@@ -81,7 +81,7 @@ public final class GroupRelease {
             List<NodeAddress> given,
             SentinelLogins logins) {
         JsonNode status = coordinators.status();
-        Group before = Coordinators.select(status, name, Group::isManaged);
+        GroupStatus before = GroupApi.select(status, name, GroupStatus::isManaged);
         List<Sentinel> sentinels = check(before, given, logins);
         int votes = quorum.orElse(sentinels.size() / 2 + 1);
         if (votes > sentinels.size()) {
@@ -99,7 +99,7 @@ public final class GroupRelease {
             output.result(subject + " would monitor it with quorum " + votes + ". Nothing was changed.", true, details);
             return;
         }
-        Group after = awaitObserved(before.name(), status)
+        GroupStatus after = awaitObserved(before.name(), status)
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
                         "Without agents, the primary of group " + before.name() + " is unknown, so the Sentinels were"
@@ -116,7 +116,7 @@ public final class GroupRelease {
                 + BOOT_GUARD_NOTE);
     }
 
-    private List<Sentinel> check(Group group, List<NodeAddress> given, SentinelLogins logins) {
+    private List<Sentinel> check(GroupStatus group, List<NodeAddress> given, SentinelLogins logins) {
         try {
             List<Sentinel> sentinels = new SentinelSurvey(group, logins.sentinels()).check(given);
             new HandBack(group, logins.servers()).checkLogin().ifPresent(output::warn);
@@ -126,17 +126,17 @@ public final class GroupRelease {
         }
     }
 
-    private String request(Group group) {
+    private String request(GroupStatus group) {
         return Json.text(coordinators
                 .request("release", Optional.of(group.name()), dryRun)
                 .path("text"));
     }
 
-    private String requestUnlessReleased(Group group) {
+    private String requestUnlessReleased(GroupStatus group) {
         try {
             return request(group);
         } catch (ProblemException e) {
-            if (!Coordinators.isRefusal(e, RefusalCode.NOT_IN_CHARGE)) {
+            if (!GroupApi.isRefusal(e, RefusalCode.NOT_IN_CHARGE)) {
                 throw e;
             }
             return "Group " + group.name() + " is already released.";
@@ -144,11 +144,11 @@ public final class GroupRelease {
     }
 
     /** Waits for the end of the release. Returns empty if the group has left the map because its agents are lost. */
-    private Optional<Group> awaitObserved(String name, JsonNode statusBefore) {
+    private Optional<GroupStatus> awaitObserved(String name, JsonNode statusBefore) {
         Deadline deadline = Deadline.in(TIMEOUT);
         do {
             JsonNode status = coordinators.status();
-            Optional<Group> group = Group.allOf(status).stream()
+            Optional<GroupStatus> group = GroupStatus.allOf(status).stream()
                     .filter(each -> each.name().equals(name))
                     .findFirst();
             // A follower may not have applied the request yet. A release and its abort each add a version.
@@ -157,7 +157,7 @@ public final class GroupRelease {
             if (group.isEmpty() ? newVersions > 0 : group.get().isIn(ShardState.OBSERVED)) {
                 return group;
             }
-            if (newVersions > 1 && group.filter(Group::isManaged).isPresent()) {
+            if (newVersions > 1 && group.filter(GroupStatus::isManaged).isPresent()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "The release was aborted, and Slotkeeper still manages group " + name
@@ -171,7 +171,11 @@ public final class GroupRelease {
     }
 
     private static void handBack(
-            Group group, List<Sentinel> sentinels, int quorum, Map<String, String> further, SentinelLogins logins) {
+            GroupStatus group,
+            List<Sentinel> sentinels,
+            int quorum,
+            Map<String, String> further,
+            SentinelLogins logins) {
         Map<String, String> settings = new LinkedHashMap<>(further);
         settings.put("quorum", Integer.toString(quorum));
         List<String> problems = new HandBack(group, logins.servers())

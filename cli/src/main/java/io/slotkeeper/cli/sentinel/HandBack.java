@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param servers the login that the Sentinels get for the servers
  */
-record HandBack(Group group, NodeAccess servers) {
+record HandBack(GroupStatus group, NodeAccess servers) {
     /** A Sentinel reads the primary's replicas every 10 s, and may have missed the first time. */
     private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
@@ -36,8 +36,8 @@ record HandBack(Group group, NodeAccess servers) {
      */
     Optional<String> checkLogin() {
         try {
-            ServerReply reply = new Endpoint(group.primary(), servers).ask("PING");
-            if (Endpoint.refusesLogin(reply)) {
+            ServerReply reply = new CommandEndpoint(group.primary(), servers).ask("PING");
+            if (CommandEndpoint.refusesLogin(reply)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "The primary " + group.primary() + " refuses the login (" + reply.errorCode() + "). The"
@@ -48,7 +48,7 @@ record HandBack(Group group, NodeAccess servers) {
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of("The primary " + group.primary() + " cannot be reached from here ("
-                    + Endpoint.printable(e.toString()) + "), so the login for the Sentinels is not checked.");
+                    + CommandEndpoint.printable(e.toString()) + "), so the login for the Sentinels is not checked.");
         }
     }
 
@@ -87,7 +87,7 @@ record HandBack(Group group, NodeAccess servers) {
     private List<String> applySettings(Assignment assignment) {
         Sentinel sentinel = assignment.sentinel();
         Map<String, String> current =
-                sentinel.group(group.name()).map(Monitoring::settings).orElse(Map.of());
+                sentinel.group(group.name()).map(SentinelEntry::settings).orElse(Map.of());
         List<String> problems = new ArrayList<>();
         assignment.settings().forEach((setting, value) -> {
             try {
@@ -109,7 +109,7 @@ record HandBack(Group group, NodeAccess servers) {
     }
 
     private Optional<String> obstacle(Sentinel sentinel, int peers) {
-        Optional<Monitoring> view;
+        Optional<SentinelEntry> view;
         try {
             view = sentinel.group(group.name());
         } catch (CommandFailure e) {
@@ -129,7 +129,7 @@ record HandBack(Group group, NodeAccess servers) {
     }
 
     /** Returns the command that adds the group to a Sentinel by hand. */
-    static String monitorCommand(Group group, int quorum) {
+    static String monitorCommand(GroupStatus group, int quorum) {
         return "SENTINEL MONITOR " + group.name() + " " + group.primary().host() + " "
                 + group.primary().port() + " " + quorum;
     }

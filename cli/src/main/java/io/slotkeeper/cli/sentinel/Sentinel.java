@@ -12,10 +12,10 @@ import java.util.UUID;
 
 /** A running Redis or Valkey Sentinel. Methods block, and throw {@link CommandFailure} if it refuses or is down. */
 final class Sentinel {
-    private final Endpoint endpoint;
+    private final CommandEndpoint endpoint;
 
     Sentinel(NodeAddress address, NodeAccess access) {
-        this.endpoint = new Endpoint(address, access);
+        this.endpoint = new CommandEndpoint(address, access);
     }
 
     NodeAddress address() {
@@ -40,24 +40,24 @@ final class Sentinel {
         requireError("Quorum must be", "SENTINEL", "MONITOR", unused, "127.0.0.1", "1", "0");
     }
 
-    List<Monitoring> groups() {
+    List<SentinelEntry> groups() {
         return entries("SENTINEL", "MASTERS");
     }
 
-    Optional<Monitoring> group(String name) {
+    Optional<SentinelEntry> group(String name) {
         return groups().stream().filter(group -> group.name().equals(name)).findFirst();
     }
 
     /** Returns the other Sentinels that this one has ever seen in the group. */
     List<NodeAddress> peers(String group) {
         return entries("SENTINEL", "SENTINELS", group).stream()
-                .map(Monitoring::address)
+                .map(SentinelEntry::address)
                 .toList();
     }
 
     List<NodeAddress> replicas(String group) {
         return entries("SENTINEL", "REPLICAS", group).stream()
-                .map(Monitoring::address)
+                .map(SentinelEntry::address)
                 .toList();
     }
 
@@ -89,8 +89,8 @@ final class Sentinel {
         require("SENTINEL", "SET", group, setting, value);
     }
 
-    private List<Monitoring> entries(String... command) {
-        return require(command).elements().stream().map(Monitoring::of).toList();
+    private List<SentinelEntry> entries(String... command) {
+        return require(command).elements().stream().map(SentinelEntry::of).toList();
     }
 
     private void requireError(String expected, String... command) {
@@ -112,13 +112,14 @@ final class Sentinel {
         try {
             return endpoint.ask(command);
         } catch (IOException e) {
-            throw new UnreachableException(this + " cannot be reached (" + Endpoint.printable(e.toString()) + ").", e);
+            throw new UnreachableException(
+                    this + " cannot be reached (" + CommandEndpoint.printable(e.toString()) + ").", e);
         }
     }
 
     private CommandFailure refusal(String[] command, ServerReply reply) {
-        String error = Endpoint.printable(reply.text()).replaceFirst("\\.$", "");
-        if (Endpoint.refusesLogin(reply)) {
+        String error = CommandEndpoint.printable(reply.text()).replaceFirst("\\.$", "");
+        if (CommandEndpoint.refusesLogin(reply)) {
             return failure(this + " refuses the login: " + error + ". Give its password with --sentinel-password-file"
                     + " or SLOTKEEPER_SENTINEL_PASSWORD, and an ACL user with --sentinel-user.");
         }

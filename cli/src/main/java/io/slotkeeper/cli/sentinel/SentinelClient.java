@@ -19,7 +19,7 @@ record SentinelClient(String address, String name, String library, String sentin
                 .filter(line -> !line.isBlank())
                 .map(line ->
                         new SentinelClient(field(line, "addr"), field(line, "name"), field(line, "lib-name"), sentinel))
-                .filter(client -> !client.name.equals(Endpoint.CLIENT_NAME)
+                .filter(client -> !client.name.equals(CommandEndpoint.CLIENT_NAME)
                         && !client.name.matches("sentinel-\\p{XDigit}{8}-(cmd|pubsub)"))
                 .toList();
     }
@@ -27,7 +27,7 @@ record SentinelClient(String address, String name, String library, String sentin
     private static String field(String line, String name) {
         return Arrays.stream(line.split(" ", -1))
                 .filter(field -> field.startsWith(name + "="))
-                .map(field -> Endpoint.printable(field.substring(name.length() + 1)))
+                .map(field -> CommandEndpoint.printable(field.substring(name.length() + 1)))
                 .findFirst()
                 .orElse("");
     }

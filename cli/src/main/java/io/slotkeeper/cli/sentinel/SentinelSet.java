@@ -29,7 +29,7 @@ public final class SentinelSet {
         Sentinel sentinel = new Sentinel(address, access);
         sentinel.runId();
         List<Monitored> groups = new ArrayList<>();
-        for (Monitoring group : sentinel.groups()) {
+        for (SentinelEntry group : sentinel.groups()) {
             Map<String, String> settings = group.settings();
             settings.keySet().retainAll(SETTINGS);
             groups.add(new Monitored(

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds and checks the Sentinels of a group without changing them. Methods throw {@link CommandFailure}. */
-record SentinelSurvey(Group group, NodeAccess access) {
+record SentinelSurvey(GroupStatus group, NodeAccess access) {
     /** Returns the Sentinels that monitor the group: the given ones, those that the agents hear, and their peers. */
     List<Watcher> findWatchers(List<NodeAddress> given) {
         Deque<NodeAddress> pending = new ArrayDeque<>(given);
@@ -51,7 +51,7 @@ record SentinelSurvey(Group group, NodeAccess access) {
 
     /** Checks that a Sentinel names the same primary as the coordinators, and is not about to replace it. */
     void requireAgreement(Watcher watcher) {
-        Monitoring view = watcher.view();
+        SentinelEntry view = watcher.view();
         if (view.isFailingOver() || view.flags().contains("_down")) {
             throw refusal(watcher.sentinel() + " is failing over group " + group.name() + ", or cannot reach its"
                     + " primary " + view.address() + " (" + view.flags() + "). Try again when the group is healthy.");
@@ -76,9 +76,9 @@ record SentinelSurvey(Group group, NodeAccess access) {
     }
 
     /** Returns the Sentinel's view of the group. The name and the servers must either both match or both differ. */
-    private Optional<Monitoring> viewOf(Sentinel sentinel) {
-        Optional<Monitoring> found = Optional.empty();
-        for (Monitoring view : sentinel.groups()) {
+    private Optional<SentinelEntry> viewOf(Sentinel sentinel) {
+        Optional<SentinelEntry> found = Optional.empty();
+        for (SentinelEntry view : sentinel.groups()) {
             boolean sameName = view.name().equals(group.name());
             boolean sameServers = group.hasServer(view.address());
             if (sameServers && !sameName) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param watchers the Sentinels that monitor the group
  * @param clients the applications that are connected to them
  */
-record TakeoverPlan(Group group, List<Watcher> watchers, List<SentinelClient> clients) {
+record TakeoverPlan(GroupStatus group, List<Watcher> watchers, List<SentinelClient> clients) {
     private static final int MAX_CLIENT_ROWS = 50;
 
     /** What replaces each setting. docs/sentinel.md has the whole table. */

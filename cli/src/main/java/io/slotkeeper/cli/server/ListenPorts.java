@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.server;
 
-import io.slotkeeper.bus.line.ConnectionManager;
+import io.slotkeeper.bus.connection.ConnectionManager;
 import io.slotkeeper.cli.process.AgentSettings;
 import io.slotkeeper.cli.process.CoordinatorSettings;
 import io.slotkeeper.commandline.CommandFailure;

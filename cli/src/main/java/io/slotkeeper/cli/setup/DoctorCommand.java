@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.setup;
 
+import io.slotkeeper.cli.setup.doctor.CheckResult;
 import io.slotkeeper.cli.setup.doctor.Doctor;
-import io.slotkeeper.cli.setup.doctor.Finding;
 import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.host.LocalMachine;
 import io.slotkeeper.cli.setup.inventory.Bundle;
@@ -64,7 +64,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 Terminal.of(spec)
                         .line("The installation in " + bundle.namespace().file("") + ":");
             }
-            failed |= Finding.anyFailed(examine(bundle));
+            failed |= CheckResult.anyFailed(examine(bundle));
         }
         if (failed) {
             throw new CommandFailure(
@@ -75,8 +75,8 @@ public final class DoctorCommand implements Callable<Integer> {
         return 0;
     }
 
-    private List<Finding> examine(Bundle bundle) {
-        List<Finding> findings;
+    private List<CheckResult> examine(Bundle bundle) {
+        List<CheckResult> findings;
         try {
             findings = new Doctor(new LocalMachine(), bundle).examine(wait);
         } catch (IOException e) {

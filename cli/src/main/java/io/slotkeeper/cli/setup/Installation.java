@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.setup;
 
-import io.slotkeeper.cli.setup.doctor.Finding;
+import io.slotkeeper.cli.setup.doctor.CheckResult;
 import io.slotkeeper.cli.setup.doctor.Prerequisites;
 import io.slotkeeper.cli.setup.host.Change;
 import io.slotkeeper.cli.setup.host.InstallPlan;
@@ -62,13 +62,13 @@ record Installation(Machine machine, Bundle bundle, Terminal terminal) {
 
     private InstallPlan inspect() {
         try {
-            List<Finding> findings = new Prerequisites(machine, bundle).check();
+            List<CheckResult> findings = new Prerequisites(machine, bundle).check();
             findings.stream()
-                    .filter(finding -> finding.level() == Finding.Level.WARN)
+                    .filter(finding -> finding.level() == CheckResult.Level.WARN)
                     .forEach(finding -> finding.print(terminal));
             refuseIfAny(findings.stream()
-                    .filter(finding -> finding.level() == Finding.Level.FAIL)
-                    .map(Finding::text)
+                    .filter(finding -> finding.level() == CheckResult.Level.FAIL)
+                    .map(CheckResult::text)
                     .toList());
             InstallPlan plan = new InstallPlan(machine, bundle);
             refuseIfAny(plan.obstacles());

@@ -7,9 +7,9 @@ import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.cli.sentinel.GroupOutput;
 import io.slotkeeper.cli.sentinel.GroupRelease;
 import io.slotkeeper.cli.sentinel.SentinelLogins;
-import io.slotkeeper.cli.sentinel.Takeover;
+import io.slotkeeper.cli.sentinel.SentinelTakeover;
 import io.slotkeeper.cli.setup.inventory.Inventory;
-import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.SetupDirectory;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
@@ -49,7 +49,7 @@ public record InventoryGroups(
     public void awaitAgents() {
         List<String> names = directory.inventory().nodes().stream()
                 .filter(this::isSelected)
-                .map(Node::name)
+                .map(InventoryNode::name)
                 .toList();
         CoordinatorClient client = directory.client();
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
@@ -76,7 +76,7 @@ public record InventoryGroups(
     }
 
     public void adopt() {
-        forEach((node, sentinels) -> new Takeover(directory.client(), logins(node, sentinels), output)
+        forEach((node, sentinels) -> new SentinelTakeover(directory.client(), logins(node, sentinels), output)
                 .run(node.group(), sentinels.map(Inventory.Sentinels::addresses).orElse(List.of()), dryRun));
     }
 
@@ -94,13 +94,13 @@ public record InventoryGroups(
         });
     }
 
-    private boolean isSelected(Node node) {
+    private boolean isSelected(InventoryNode node) {
         return only.isEmpty() || only.equals(node.group());
     }
 
-    private void forEach(BiConsumer<Node, Optional<Inventory.Sentinels>> action) {
+    private void forEach(BiConsumer<InventoryNode, Optional<Inventory.Sentinels>> action) {
         Inventory inventory = directory.inventory();
-        Map<String, Node> groups = new LinkedHashMap<>();
+        Map<String, InventoryNode> groups = new LinkedHashMap<>();
         inventory.nodes().stream()
                 .filter(this::isSelected)
                 .forEach(node -> groups.putIfAbsent(node.group().orElseThrow(), node));
@@ -124,7 +124,7 @@ public record InventoryGroups(
         }
     }
 
-    private SentinelLogins logins(Node node, Optional<Inventory.Sentinels> sentinels) {
+    private SentinelLogins logins(InventoryNode node, Optional<Inventory.Sentinels> sentinels) {
         if (node.access().tls() && tls.isEmpty() && sentinels.isPresent()) {
             throw new CommandFailure(ExitCode.USAGE, "It uses TLS. Add --redis-tls and --redis-ca-file.");
         }

@@ -9,8 +9,8 @@ import io.slotkeeper.cli.setup.host.ServerConfig;
 import io.slotkeeper.cli.setup.inventory.Host;
 import io.slotkeeper.cli.setup.inventory.Inventory;
 import io.slotkeeper.cli.setup.inventory.InventoryDraft;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.InventoryReader;
-import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.cli.setup.inventory.SetupDirectory;
 import io.slotkeeper.cli.setup.inventory.TextFiles;
 import io.slotkeeper.commandline.CommandFailure;
@@ -108,7 +108,7 @@ public final class SetupCommand implements Callable<Integer> {
             terminal.line("\nInstall each bundle on its host, and then check the result:");
             terminal.line("  ssh root@" + first.address() + " slotkeeper install - < " + output.bundleOf(first));
             terminal.line("  slotkeeper status --config " + output.clientSettings());
-            if (inventory.nodes().stream().anyMatch(Node::existing)) {
+            if (inventory.nodes().stream().anyMatch(InventoryNode::existing)) {
                 terminal.line("Move any Sentinel clients to the topology port, and take the existing servers over:");
                 terminal.line("  slotkeeper adopt --all " + output.root());
             }

@@ -23,17 +23,18 @@ class ResumptionTest {
     private static final RollNode DRAINED =
             new RollNode(FakeCluster.healthyNode("a2", "s2", "replica").put("drained", true));
 
-    private static Optional<Progress> saved(boolean finished) {
-        Progress progress = new Progress("c", "old", Selection.ALL);
+    private static Optional<RollProgress> saved(boolean finished) {
+        RollProgress progress = new RollProgress("c", "old", Selection.ALL);
         progress.complete(new Step(List.of(DONE)));
         progress.claimDrain(DRAINED);
         if (finished) {
             progress.finish();
         }
-        return Optional.of(Progress.fromJson(Json.parse(progress.toJson(SAVED))));
+        return Optional.of(RollProgress.fromJson(Json.parse(progress.toJson(SAVED))));
     }
 
-    private static Progress decide(Start start, String command, String shard, int hours, Optional<Progress> saved) {
+    private static RollProgress decide(
+            Start start, String command, String shard, int hours, Optional<RollProgress> saved) {
         Duration any = Duration.ZERO;
         RollSettings settings = new RollSettings(
                 Optional.of(command),
@@ -58,7 +59,7 @@ class ResumptionTest {
     })
     void onlyAResumedRollSkipsNodesAndEveryRollKeepsTheDrain(
             Start start, String command, int hours, boolean finished, boolean skips) {
-        Progress progress = decide(start, command, "", hours, saved(finished));
+        RollProgress progress = decide(start, command, "", hours, saved(finished));
 
         assertThat(progress.isDone(DONE)).isEqualTo(skips);
         assertThat(progress.holdsDrainOf(DRAINED)).isTrue();

@@ -150,7 +150,8 @@ class RollTest {
         timeout = Duration.ofMillis(100);
 
         assertThat(failureOf("sleep 600")).hasMessageContaining("did not finish within 100 ms");
-        Progress saved = new StateFile(directory.resolve("state"), "c").read().orElseThrow();
+        RollProgress saved =
+                new StateFile(directory.resolve("state"), "c").read().orElseThrow();
         assertThat(ShellCommand.isRunning(saved.process().orElseThrow())).isFalse();
     }
 

@@ -11,7 +11,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.slotkeeper.cli.CommandRun;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Inventory;
-import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.SetupDirectory;
 import java.io.IOException;
 import java.net.URI;
@@ -113,7 +113,7 @@ class SetupCommandTest {
                 """).inventory();
 
         assertThat(inventory.nodes())
-                .extracting(Node::name)
+                .extracting(InventoryNode::name)
                 .containsExactly("db1-6370", "all-6370", "db1-6379", "all-6379", "db1-6371", "all-6371");
         assertThat(inventory.coordinatorUrls()).containsExactly(URI.create("https://[2001:db8::1]:8080"));
         assertThat(inventory.hosts().get(0).zone()).isEqualTo("no");

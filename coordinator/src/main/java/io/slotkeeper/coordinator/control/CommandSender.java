@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.line.MessageTransport;
-import io.slotkeeper.bus.line.RequestFailedException;
+import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.bus.connection.RequestFailedException;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.loop.Effect;

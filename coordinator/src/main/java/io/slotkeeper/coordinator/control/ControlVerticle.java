@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.Heartbeats;
-import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.coordinator.load.ClusterLoad;
 import io.slotkeeper.coordinator.membership.MemberStates;
 import io.slotkeeper.core.control.ControlLoop;

@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.vertx.core.Future;

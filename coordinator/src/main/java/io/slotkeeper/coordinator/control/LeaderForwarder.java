@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.line.MessageTransport;
-import io.slotkeeper.bus.line.RequestFailedException;
+import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.bus.connection.RequestFailedException;
 import io.slotkeeper.coordinator.JsonMessage;
 import io.slotkeeper.core.migrate.PlanEstimator;
 import io.slotkeeper.core.migrate.ShardMeasurement;

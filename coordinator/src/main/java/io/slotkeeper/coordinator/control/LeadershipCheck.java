@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.control;
 
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.core.loop.ControlEvent;
 import io.slotkeeper.core.loop.Effect;

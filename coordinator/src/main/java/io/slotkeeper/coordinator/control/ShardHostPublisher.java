@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.HostNames;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.Node;
 import io.slotkeeper.core.map.Shard;

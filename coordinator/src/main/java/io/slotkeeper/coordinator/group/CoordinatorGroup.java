@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.group;
 
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.coordinator.JsonMessage;
 import io.slotkeeper.coordinator.Replacement;
 import io.slotkeeper.coordinator.consensus.Admission;

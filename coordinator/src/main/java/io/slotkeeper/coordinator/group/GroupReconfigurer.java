@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.group;
 
 import io.slotkeeper.bus.ClusterBus;
-import io.slotkeeper.bus.line.MessageTransport;
-import io.slotkeeper.bus.line.RequestFailedException;
+import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.bus.connection.RequestFailedException;
 import io.slotkeeper.coordinator.Blocking;
 import io.slotkeeper.coordinator.JsonMessage;
 import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;

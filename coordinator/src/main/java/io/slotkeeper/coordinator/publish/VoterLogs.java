@@ -1,6 +1,6 @@
 package io.slotkeeper.coordinator.publish;
 
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

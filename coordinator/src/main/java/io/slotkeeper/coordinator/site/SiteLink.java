@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.site;
 
 import io.slotkeeper.bus.ClusterBus;
-import io.slotkeeper.bus.line.MessageTransport;
-import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.core.diagnosis.Action;
 import io.slotkeeper.core.protocol.FeatureLevel;

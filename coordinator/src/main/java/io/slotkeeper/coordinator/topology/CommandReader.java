@@ -1,9 +1,9 @@
 package io.slotkeeper.coordinator.topology;
 
-import static io.slotkeeper.coordinator.topology.emulation.ClientCommand.MAX_COMMAND_BYTES;
-import static io.slotkeeper.coordinator.topology.emulation.ClientCommand.MAX_WORD_BYTES;
+import static io.slotkeeper.coordinator.topology.emulation.TopologyCommand.MAX_COMMAND_BYTES;
+import static io.slotkeeper.coordinator.topology.emulation.TopologyCommand.MAX_WORD_BYTES;
 
-import io.slotkeeper.coordinator.topology.emulation.ClientCommand;
+import io.slotkeeper.coordinator.topology.emulation.TopologyCommand;
 import io.slotkeeper.core.slot.StreamingKeySlot;
 import io.slotkeeper.resp.CommandScanner;
 import java.io.ByteArrayOutputStream;
@@ -30,7 +30,7 @@ final class CommandReader implements CommandScanner.Listener {
 
     private int kept;
     private boolean dropping;
-    private Optional<ClientCommand> complete = Optional.empty();
+    private Optional<TopologyCommand> complete = Optional.empty();
 
     /**
      * Consumes bytes up to the end of a command, or all available bytes.
@@ -46,7 +46,7 @@ final class CommandReader implements CommandScanner.Listener {
     }
 
     /** Returns the command that the last call of {@link #read} has completed, if any. */
-    Optional<ClientCommand> command() {
+    Optional<TopologyCommand> command() {
         return complete;
     }
 
@@ -57,7 +57,7 @@ final class CommandReader implements CommandScanner.Listener {
             if (next == '\n') {
                 String text = line.toString(StandardCharsets.ISO_8859_1).strip();
                 if (!text.isEmpty()) {
-                    complete = Optional.of(ClientCommand.of(List.of(text.split("\\s+", -1))));
+                    complete = Optional.of(TopologyCommand.of(List.of(text.split("\\s+", -1))));
                 }
                 line.reset();
                 return at;
@@ -97,7 +97,7 @@ final class CommandReader implements CommandScanner.Listener {
 
     @Override
     public void onCommandEnd() {
-        complete = Optional.of(new ClientCommand(words, truncatedSlots, dropping));
+        complete = Optional.of(new TopologyCommand(words, truncatedSlots, dropping));
         words.clear();
         truncatedSlots.clear();
         kept = 0;

@@ -1,8 +1,8 @@
 package io.slotkeeper.coordinator.topology;
 
-import io.slotkeeper.coordinator.topology.emulation.ClientCommand;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.slotkeeper.coordinator.topology.emulation.SentinelEvents;
+import io.slotkeeper.coordinator.topology.emulation.TopologyCommand;
 import io.slotkeeper.coordinator.topology.emulation.TopologyView;
 import io.slotkeeper.resp.Reply;
 import io.slotkeeper.resp.ReplyEncoder;
@@ -94,7 +94,7 @@ final class TopologyConnection {
         answerAll();
     }
 
-    private void answer(ClientCommand command) {
+    private void answer(TopologyCommand command) {
         Future<List<Reply>> replies = session.answer(command, topology.get());
         if (replies.succeeded()) {
             replies.result().forEach(this::write);

@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.topology;
 
 import io.slotkeeper.bus.access.Access;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.coordinator.api.CoordinatorOperations;
 import io.slotkeeper.coordinator.publish.SlotMapPublisher;
 import io.slotkeeper.core.map.Address;

@@ -95,24 +95,24 @@ export function pause(shard) {
 
 export const resume = (shard) => run(() => post('/v1/resume', shard ? { shard } : {}));
 
-const CUSTODY = {
+const MANAGEMENT = {
   adopt: ['Adopt this cluster', 'Adopt', 'Slotkeeper configures the running nodes and handles all failovers from then on. No node is restarted, and no key is moved.', 'Slotkeeper is adopting the cluster.'],
   observe: ['Observe this cluster', 'Observe', 'Slotkeeper monitors the cluster, but changes nothing on the nodes.', 'Slotkeeper is observing the cluster.'],
   release: ['Release this cluster', 'Release', 'Slotkeeper restores the previous settings of the nodes and stops managing them. Redis Cluster then handles failovers itself.', 'Slotkeeper is releasing the cluster.'],
 };
 
-const GROUP_CUSTODY = {
+const GROUP_MANAGEMENT = {
   adopt: (name) => [`Adopt ${name}`, 'Adopt', 'Slotkeeper configures the running servers and handles all failovers from then on. No server is restarted. Remove the group from its Sentinels first, or run slotkeeper adopt --sentinel, which does both.'],
   release: (name) => [`Release ${name}`, 'Release', 'Slotkeeper restores the previous settings of the servers and no longer fails the group over. Sentinel clients can still look up its primary.'],
 };
 
 /** Who acts on the nodes of the cluster, or of one group. */
-export function custody(wish, group) {
-  const [title, confirm, text, begun = ''] = standalone() ? GROUP_CUSTODY[wish](group ?? 'the group') : CUSTODY[wish];
+export function changeManagement(action, group) {
+  const [title, confirm, text, begun = ''] = standalone() ? GROUP_MANAGEMENT[action](group ?? 'the group') : MANAGEMENT[action];
   ask({
     title, confirm, text, eager: true,
-    plan: async () => (await post(`/v1/${wish}`, { group, dryRun: true })).text,
-    act: () => post(`/v1/${wish}`, group && { group }),
+    plan: async () => (await post(`/v1/${action}`, { group, dryRun: true })).text,
+    act: () => post(`/v1/${action}`, group && { group }),
     done: (answer) => `${begun} ${answer.text}`.trim(),
   });
 }

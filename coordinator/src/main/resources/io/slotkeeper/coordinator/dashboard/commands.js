@@ -1,6 +1,6 @@
 // Sentences of the coordinators say what helps by naming commands. Here is what those do on this page.
 
-import { custody, failover, reassign, resume } from './actions.js';
+import { changeManagement, failover, reassign, resume } from './actions.js';
 import { offer } from './menu.js';
 import { model } from './model.js';
 import { addReplica, addShard, forget, rebalance, removeReplica, removeShards } from './reshape.js';
@@ -11,9 +11,9 @@ const node = (wanted) => model.status.nodes.find(({ agent }) => agent === wanted
 /** The page cannot talk to Sentinels, so it offers these commands only with no option, or with the group. */
 const atMostGroup = (option, name, ...more) => option === undefined || (option === '--group' && more.length === 0);
 
-offer('adopt', (option, group) => custody('adopt', group), atMostGroup);
-offer('observe', () => custody('observe'));
-offer('release', (option, group) => custody('release', group), atMostGroup);
+offer('adopt', (option, group) => changeManagement('adopt', group), atMostGroup);
+offer('observe', () => changeManagement('observe'));
+offer('release', (option, group) => changeManagement('release', group), atMostGroup);
 offer('resume', (option, id) => resume(id));
 offer('rebalance', rebalance);
 // The dialog cannot force a failover or choose a zone, so such commands stay text.

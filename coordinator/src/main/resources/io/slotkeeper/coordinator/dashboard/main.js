@@ -4,7 +4,7 @@ import { Component, h, render } from './preact.js';
 import { token } from './api.js';
 import { advice, Button, Menu } from './menu.js';
 import { managed, model, onChange, standalone, start, tell, unit, unitTitle } from './model.js';
-import { custody, pause, resume } from './actions.js';
+import { changeManagement, pause, resume } from './actions.js';
 import './commands.js';
 import { addReplica, addShard, moveSlots, rebalance, removeShards } from './reshape.js';
 import { clock } from './format.js';
@@ -74,7 +74,7 @@ const newcomer = (status) => !standalone() && ['waiting', 'observing'].includes(
 function actions(status, paused) {
   const pauseOrResume = paused ? ['Resume failovers', () => resume()] : ['Pause failovers …', () => pause()];
   if (standalone()) return [pauseOrResume];
-  if (newcomer(status)) return [['Adopt …', () => custody('adopt')], status.phase === 'waiting' && ['Observe only …', () => custody('observe')]];
+  if (newcomer(status)) return [['Adopt …', () => changeManagement('adopt')], status.phase === 'waiting' && ['Observe only …', () => changeManagement('observe')]];
   return [
     ['Rebalance …', rebalance],
     ['Move slots …', () => moveSlots()],
@@ -82,7 +82,7 @@ function actions(status, paused) {
     ['Remove shards …', () => removeShards()],
     ['Add a replica …', () => addReplica()],
     pauseOrResume,
-    ['Release the cluster …', () => custody('release')],
+    ['Release the cluster …', () => changeManagement('release')],
   ];
 }
 
@@ -98,7 +98,7 @@ function Header({ status, logIn }) {
     h('span', { class: 'push' }),
     h(Coordinators, { status }),
     status.access === 'read' && h('span', { class: 'badge', title: 'This token has read-only access' }, 'read only'),
-    newcomer(status) && h(Button, { class: 'primary', label: 'Adopt …', act: () => custody('adopt') }),
+    newcomer(status) && h(Button, { class: 'primary', label: 'Adopt …', act: () => changeManagement('adopt') }),
     (!standalone() || model.shards.some(managed)) && h(Menu, { label: 'Actions', name: standalone() ? 'Actions for all groups' : 'Cluster actions', items: () => actions(status, paused) }),
     token.get() ? h('button', { onClick: logOut }, 'Log out') : status.access === 'read' && h('button', { onClick: logIn }, 'Log in'),
     model.problem && h('p', { class: 'notice', role: 'alert' }, model.problem),

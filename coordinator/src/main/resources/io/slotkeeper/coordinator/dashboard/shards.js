@@ -8,7 +8,7 @@ import { managed, model, standalone, unit, unitTitle } from './model.js';
 import { leaseText, Node, Spare } from './nodes.js';
 import { colour } from './slots.js';
 import { ReasonCode } from './troubleshooting.js';
-import { custody, failover, pause, reassign, resume, switchover } from './actions.js';
+import { changeManagement, failover, pause, reassign, resume, switchover } from './actions.js';
 import { addReplica, removeShards } from './reshape.js';
 
 /** So many are drawn whole, for screen readers and searches in the page. Of more only those that are seen, or nearly. */
@@ -42,7 +42,7 @@ const URGENCY = ['bad', 'busy', 'good'];
 const urgency = (shard) => URGENCY.indexOf(verdict(shard, model.states.get(shard.id))[0]);
 
 function choices(shard, paused) {
-  const release = ['Release the group …', () => custody('release', shard.id)];
+  const release = ['Release the group …', () => changeManagement('release', shard.id)];
   if (!managed(shard)) return [release];
   return [
     shard.replicas.length > 0 && ['Fail over …', () => failover(shard)],
@@ -75,7 +75,7 @@ function Card({ shard, index }) {
       shard.acks > 0 && h('span', { class: shard.inSync.length < shard.acks ? 'badge bad' : 'quiet', title: `A write is confirmed when WAIT ${shard.acks} returns at least ${shard.acks}.` }, `acks ${shard.acks}, ${shard.inSync.length} in sync`),
       paused && h('span', { class: 'badge busy' }, 'failovers paused'),
       h('span', { class: 'push' }),
-      shard.state === 'observed' && h(Button, { class: 'primary', label: 'Adopt …', act: () => custody('adopt', shard.id) }),
+      shard.state === 'observed' && h(Button, { class: 'primary', label: 'Adopt …', act: () => changeManagement('adopt', shard.id) }),
       managed(shard) && shard.replicas.length > 0 && h(Button, { label: 'Switch over …', act: () => switchover(shard) }),
       h(Menu, { label: 'More', name: `More actions for ${shard.id}`, items: () => choices(shard, paused) })),
     standalone() && h(Sentinels, { shard }),

@@ -2,7 +2,7 @@ package io.slotkeeper.coordinator.control;
 
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.ClusterBus;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;

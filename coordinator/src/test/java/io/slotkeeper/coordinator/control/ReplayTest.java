@@ -3,7 +3,7 @@ package io.slotkeeper.coordinator.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.slotkeeper.bus.line.ConnectionManager;
+import io.slotkeeper.bus.connection.ConnectionManager;
 import io.slotkeeper.coordinator.api.FakeOperations;
 import io.slotkeeper.coordinator.api.RunningApi;
 import io.slotkeeper.coordinator.publish.CoordinatorMetrics;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.slotkeeper.bus.ClusterBus;
-import io.slotkeeper.bus.line.ConnectionManager;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.ConnectionManager;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.coordinator.consensus.ConsensusLog;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.slotkeeper.core.codec.BinaryOutput;

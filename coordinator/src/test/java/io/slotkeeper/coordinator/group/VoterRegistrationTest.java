@@ -3,8 +3,8 @@ package io.slotkeeper.coordinator.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slotkeeper.bus.line.ConnectionManager;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.ConnectionManager;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.coordinator.consensus.Admission.DirectoryState;
 import io.slotkeeper.coordinator.consensus.Voter;
 import io.vertx.core.Future;

@@ -8,10 +8,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.slotkeeper.coordinator.topology.emulation.ClientCommand;
 import io.slotkeeper.coordinator.topology.emulation.ClientSession;
 import io.slotkeeper.coordinator.topology.emulation.CommandTable;
 import io.slotkeeper.coordinator.topology.emulation.FakeBackend;
+import io.slotkeeper.coordinator.topology.emulation.TopologyCommand;
 import io.slotkeeper.coordinator.topology.emulation.TopologyView;
 import io.slotkeeper.core.slot.KeySlot;
 import io.slotkeeper.proptest.Generator;
@@ -93,9 +93,9 @@ class CommandFuzzTest {
         return answers;
     }
 
-    private static String answer(ClientSession session, ClientCommand command) {
+    private static String answer(ClientSession session, TopologyCommand command) {
         assertThat(command.words().stream().mapToInt(word -> word.length() + 1).sum())
-                .isLessThanOrEqualTo(ClientCommand.MAX_COMMAND_BYTES + ClientCommand.MAX_WORD_BYTES);
+                .isLessThanOrEqualTo(TopologyCommand.MAX_COMMAND_BYTES + TopologyCommand.MAX_WORD_BYTES);
         return session.answer(command, TOPOLOGY).result().stream()
                 .map(reply -> new String(ReplyEncoder.encode(reply, session.protocol()), ISO_8859_1))
                 .collect(Collectors.joining());
@@ -152,7 +152,9 @@ class CommandFuzzTest {
             assertThat(answers.get(2)).isEqualTo(":" + slot + "\r\n");
             assertThat(answers.get(3))
                     .startsWith(
-                            key.length() > ClientCommand.MAX_WORD_BYTES ? "-ERR command too long" : "$" + key.length());
+                            key.length() > TopologyCommand.MAX_WORD_BYTES
+                                    ? "-ERR command too long"
+                                    : "$" + key.length());
         });
     }
 

@@ -1,7 +1,7 @@
 package io.slotkeeper.coordinator.topology;
 
-import io.slotkeeper.bus.line.MessageTransport;
-import io.slotkeeper.bus.line.Series;
+import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.bus.connection.Series;
 import io.slotkeeper.core.protocol.AgentScope;
 import io.vertx.core.Future;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.slotkeeper.commandline.CaFile;
 import io.slotkeeper.k8s.render.ApiTokens;
 import io.slotkeeper.k8s.render.Encryption;
 import io.slotkeeper.k8s.render.ResourceNames;
-import io.slotkeeper.k8s.render.Secrets;
+import io.slotkeeper.k8s.render.SecretResources;
 import io.slotkeeper.net.UnderscoreTrust;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -38,7 +38,7 @@ public record ApiAccess(ClientAccess client, Optional<ResourceNames> group) {
             ResourceNames caller) {
         Optional<SSLContext> trust = pods.stream().anyMatch(Encryption::hasApiTls)
                 ? secrets.apply(coordinators.coordinatorCertificate())
-                        .flatMap(secret -> Secrets.text(secret, "ca.crt"))
+                        .flatMap(secret -> SecretResources.text(secret, "ca.crt"))
                         .flatMap(text -> trust(text, coordinators))
                 : Optional.empty();
         return new ApiAccess(

@@ -1,6 +1,6 @@
 package io.slotkeeper.k8s.coordinators;
 
-import io.slotkeeper.k8s.coordinators.Finding.Impact;
+import io.slotkeeper.k8s.coordinators.ShardFinding.Impact;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public record CoordinatorsView(
      * @param slots the number of slots that the shard owns
      * @param findings the diagnoses for the shard, most urgent first
      */
-    public record Shard(String id, String state, int slots, List<Finding> findings) {
+    public record Shard(String id, String state, int slots, List<ShardFinding> findings) {
         public Shard {
             findings = List.copyOf(findings);
         }
@@ -170,8 +170,9 @@ public record CoordinatorsView(
     private boolean isPrimaryUp(String shard, Set<Impact> tolerated) {
         return shards.stream()
                         .filter(each -> each.id().equals(shard) && each.isActive())
-                        .anyMatch(each ->
-                                each.findings().stream().map(Finding::impact).allMatch(tolerated::contains))
+                        .anyMatch(each -> each.findings().stream()
+                                .map(ShardFinding::impact)
+                                .allMatch(tolerated::contains))
                 && nodesOf(shard).stream().anyMatch(node -> node.primary() && node.up());
     }
 

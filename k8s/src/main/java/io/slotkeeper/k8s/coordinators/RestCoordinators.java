@@ -267,11 +267,11 @@ public final class RestCoordinators implements CoordinatorApi {
     }
 
     private static Shard shard(JsonNode json) {
-        List<Finding> findings = new ArrayList<>();
+        List<ShardFinding> findings = new ArrayList<>();
         for (JsonNode finding : json.path("findings")) {
             String code = finding.path("code").asText();
             if (!code.equals(BOOT_GUARD_MISSING)) {
-                findings.add(new Finding(code, finding.path("text").asText()));
+                findings.add(new ShardFinding(code, finding.path("text").asText()));
             }
         }
         return new Shard(

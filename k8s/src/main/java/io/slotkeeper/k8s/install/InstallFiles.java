@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * Generates the files in {@code deploy/kubernetes}: plain manifests for kustomize, and a Helm chart. Both come from the
- * same {@link Installation}. A test writes these files and checks that the committed ones are up to date.
+ * same {@link OperatorResources}. A test writes these files and checks that the committed ones are up to date.
  */
 public final class InstallFiles {
     /** The namespace of the plain manifests. */
@@ -45,8 +45,8 @@ public final class InstallFiles {
      * Returns the installation that the plain manifests describe. The chart with its default values yields the same one
      * in that namespace.
      */
-    static Installation installation() {
-        return new Installation(
+    static OperatorResources installation() {
+        return new OperatorResources(
                 NAMESPACE, Images.REPOSITORY + "/operator:" + Images.VERSION, Images.ofRelease(Images.VERSION));
     }
 
@@ -75,7 +75,7 @@ public final class InstallFiles {
     }
 
     private static void addChart(Map<String, String> files) {
-        Installation withValues = new Installation(
+        OperatorResources withValues = new OperatorResources(
                 "{{ .Release.Namespace }}",
                 "{{ .Values.images.operator }}",
                 new Images("{{ .Values.images.coordinator }}", "{{ .Values.images.agent }}"));
@@ -135,9 +135,9 @@ public final class InstallFiles {
                         installation().operatorImage(),
                         images.coordinator(),
                         images.agent(),
-                        Installation.CPU,
-                        Installation.MEMORY,
-                        Installation.MEMORY_LIMIT));
+                        OperatorResources.CPU,
+                        OperatorResources.MEMORY,
+                        OperatorResources.MEMORY_LIMIT));
     }
 
     /** Returns the template of a resource. With {@code watchNamespaces}, the chart has nothing that is cluster-wide. */

@@ -6,7 +6,7 @@ import io.slotkeeper.certs.Pem;
 import io.slotkeeper.core.protocol.AgentScope;
 import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.render.ResourceNames;
-import io.slotkeeper.k8s.render.Secrets;
+import io.slotkeeper.k8s.render.SecretResources;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -84,7 +84,7 @@ record Certificates(ClusterActions actions, RedisResource owner) {
                 ? kept.get()
                 : Credential.newAuthority(
                         "CN=" + names.prefix() + " " + now().getEpochSecond(), now(), AUTHORITY_VALIDITY);
-        save(secret, Secrets.create(owner, names.authority(), files(authority)));
+        save(secret, SecretResources.create(owner, names.authority(), files(authority)));
         return authority;
     }
 
@@ -108,7 +108,7 @@ record Certificates(ClusterActions actions, RedisResource owner) {
         }
         Map<String, String> files = new HashMap<>(files(credential, trusted));
         files.put(CERTIFICATE, Pem.of(chain(credential, secret)));
-        Secret desired = Secrets.create(owner, names.coordinatorCertificate(), files);
+        Secret desired = SecretResources.create(owner, names.coordinatorCertificate(), files);
         desired.getMetadata().getAnnotations().put(TRUSTED_SINCE, since.toString());
         return save(secret, desired);
     }
@@ -153,7 +153,7 @@ record Certificates(ClusterActions actions, RedisResource owner) {
         }
         save(
                 secret,
-                Secrets.create(
+                SecretResources.create(
                         actions.cluster(), names.agentCertificate(), files(credential, authorities(coordinators))));
     }
 
@@ -223,8 +223,8 @@ record Certificates(ClusterActions actions, RedisResource owner) {
     private static Optional<Credential> credential(Secret secret) {
         try {
             return Optional.of(Credential.parse(
-                    Secrets.text(secret, CERTIFICATE).orElse(""),
-                    Secrets.text(secret, KEY).orElse("")));
+                    SecretResources.text(secret, CERTIFICATE).orElse(""),
+                    SecretResources.text(secret, KEY).orElse("")));
         } catch (GeneralSecurityException damaged) {
             return Optional.empty();
         }
@@ -236,7 +236,7 @@ record Certificates(ClusterActions actions, RedisResource owner) {
 
     private static List<X509Certificate> certificates(Secret secret, String key) {
         try {
-            return Pem.certificates(Secrets.text(secret, key).orElse(""));
+            return Pem.certificates(SecretResources.text(secret, key).orElse(""));
         } catch (GeneralSecurityException damaged) {
             return List.of();
         }

@@ -8,7 +8,7 @@ import io.slotkeeper.k8s.api.RedisClusterStatus.ShardSummary;
 import io.slotkeeper.k8s.api.RedisClusterStatus.UpdateStep;
 import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
-import io.slotkeeper.k8s.coordinators.Finding;
+import io.slotkeeper.k8s.coordinators.ShardFinding;
 import io.slotkeeper.k8s.reconcile.Conditions.ConditionType;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.roll.RollPlan;
@@ -271,7 +271,7 @@ final class StatusReport {
     private static Optional<String> firstFinding(CoordinatorsView snapshot, PodOverview pods) {
         return snapshot.shards().stream()
                 .filter(shard -> !shard.findings().isEmpty())
-                .filter(shard -> !shard.findings().stream().allMatch(Finding::sparesPrimary)
+                .filter(shard -> !shard.findings().stream().allMatch(ShardFinding::sparesPrimary)
                         || snapshot.nodesOf(shard.id()).stream().noneMatch(node -> pods.isRestarting(node.agent())))
                 .map(shard ->
                         "shard " + shard.id() + ": " + shard.findings().get(0).message())

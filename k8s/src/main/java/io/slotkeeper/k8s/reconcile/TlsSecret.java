@@ -7,7 +7,7 @@ import io.slotkeeper.certs.Pem;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.render.Inherited;
 import io.slotkeeper.k8s.render.ResourceNames;
-import io.slotkeeper.k8s.render.Secrets;
+import io.slotkeeper.k8s.render.SecretResources;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.util.Base64;
@@ -70,7 +70,7 @@ final class TlsSecret {
     private static Stream<String> hostNames(Secret secret) {
         try {
             Collection<List<?>> names = Pem.certificates(
-                            Secrets.text(secret, "tls.crt").orElse(""))
+                            SecretResources.text(secret, "tls.crt").orElse(""))
                     .get(0)
                     .getSubjectAlternativeNames();
             return Stream.ofNullable(names).flatMap(Collection::stream).map(name -> String.valueOf(name.get(1)));

@@ -35,7 +35,7 @@ public final class ApiTokens {
         byte[] token = new byte[BYTES];
         random.nextBytes(token);
         String admin = HexFormat.of().formatHex(token);
-        return Secrets.create(
+        return SecretResources.create(
                 cluster, ResourceNames.of(cluster).api(), Map.of(FILE, "admin " + admin + "\nread *\n", ADMIN, admin));
     }
 
@@ -57,13 +57,13 @@ public final class ApiTokens {
     /** Returns the keys that a Secret needs in order to be usable, but lacks. */
     public static List<String> missingKeys(Secret secret) {
         return Stream.of(FILE, ADMIN)
-                .filter(key -> Secrets.text(secret, key).isEmpty())
+                .filter(key -> SecretResources.text(secret, key).isEmpty())
                 .toList();
     }
 
     /** Returns the admin token. */
     public static Optional<String> admin(Secret secret) {
-        return Secrets.text(secret, ADMIN).map(String::strip);
+        return SecretResources.text(secret, ADMIN).map(String::strip);
     }
 
     /**
@@ -72,7 +72,8 @@ public final class ApiTokens {
      */
     public static Optional<Secret> withGroupToken(Secret shared, String group, Optional<String> token) {
         String end = " name=" + PODS + group + " group=" + group;
-        List<String> lines = Secrets.text(shared, FILE).orElse("").lines().toList();
+        List<String> lines =
+                SecretResources.text(shared, FILE).orElse("").lines().toList();
         List<String> desired =
                 token
                         .filter(text -> text.matches("[A-Za-z0-9._~+/-]{16,512}=*"))
@@ -84,14 +85,15 @@ public final class ApiTokens {
         }
         String file = Stream.concat(lines.stream().filter(line -> !line.endsWith(end)), desired.stream())
                 .collect(Collectors.joining("\n", "", "\n"));
-        return Optional.of(
-                new SecretBuilder(shared).addToData(FILE, Secrets.encoded(file)).build());
+        return Optional.of(new SecretBuilder(shared)
+                .addToData(FILE, SecretResources.encoded(file))
+                .build());
     }
 
     /** Returns the groups that {@link #withGroupToken} has added. */
     public static List<String> groups(Secret shared) {
         return Pattern.compile(" name=" + PODS + "(\\S+) group=\\1$", Pattern.MULTILINE)
-                .matcher(Secrets.text(shared, FILE).orElse(""))
+                .matcher(SecretResources.text(shared, FILE).orElse(""))
                 .results()
                 .map(line -> line.group(1))
                 .toList();

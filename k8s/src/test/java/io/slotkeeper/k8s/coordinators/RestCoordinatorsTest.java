@@ -66,7 +66,7 @@ class RestCoordinatorsTest {
         assertThat(view.ready()).isFalse();
         assertThat(view.shards())
                 .containsExactly(new CoordinatorsView.Shard(
-                        "s1", "active", 16384, List.of(new Finding("REPLICA_DOWN", "demo-shard-0-1 is down."))));
+                        "s1", "active", 16384, List.of(new ShardFinding("REPLICA_DOWN", "demo-shard-0-1 is down."))));
         assertThat(view.nodesOf("s1"))
                 .extracting(
                         CoordinatorsView.Node::agent, CoordinatorsView.Node::primary, CoordinatorsView.Node::isHealthy)

@@ -7,7 +7,7 @@ import io.slotkeeper.certs.Credential;
 import io.slotkeeper.certs.Pem;
 import io.slotkeeper.k8s.Clusters;
 import io.slotkeeper.k8s.render.Encryption;
-import io.slotkeeper.k8s.render.Secrets;
+import io.slotkeeper.k8s.render.SecretResources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,7 +154,7 @@ class EncryptionTest extends ReconcilerFixture {
     }
 
     private List<X509Certificate> certificates(String secret, String key) throws GeneralSecurityException {
-        return Pem.certificates(Secrets.text(
+        return Pem.certificates(SecretResources.text(
                         api.client()
                                 .secrets()
                                 .inNamespace("ns")
@@ -171,7 +171,7 @@ class EncryptionTest extends ReconcilerFixture {
     }
 
     private void save(String name, Credential credential) throws GeneralSecurityException {
-        Secret secret = Secrets.create(
+        Secret secret = SecretResources.create(
                 Clusters.named("other"),
                 name,
                 Map.of("tls.crt", Pem.of(List.of(credential.certificate())), "tls.key", Pem.of(credential.key())));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Node;
 import io.slotkeeper.k8s.coordinators.CoordinatorsView.Shard;
-import io.slotkeeper.k8s.coordinators.Finding;
+import io.slotkeeper.k8s.coordinators.ShardFinding;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ class ScalePlannerTest {
     })
     void aReplicaThatIsDownLeavesOnlyWhileItsPrimaryServes(
             String state, boolean primaryUp, String finding, String expected) {
-        List<Finding> findings = finding == null ? List.of() : List.of(new Finding(finding, "details"));
+        List<ShardFinding> findings = finding == null ? List.of() : List.of(new ShardFinding(finding, "details"));
         Shard shard = new Shard("s1", state, 16_384, findings);
         List<Node> nodes = List.of(
                 new Node(KEPT_POD, Optional.of("s1"), true, primaryUp, false, 0, Optional.empty()),

@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
 import io.slotkeeper.testkit.RedisServer;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -72,8 +72,8 @@ final class FakeGroups implements AutoCloseable {
                 List.of(URI.create("http://127.0.0.1:" + http.getAddress().getPort())));
     }
 
-    DataSet select(String name) {
-        return DataSet.select(client(), Optional.of(name));
+    DataScope select(String name) {
+        return DataScope.select(client(), Optional.of(name));
     }
 
     @Override

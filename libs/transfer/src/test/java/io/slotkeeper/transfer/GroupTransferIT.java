@@ -23,7 +23,7 @@ import io.slotkeeper.transfer.importer.Import;
 import io.slotkeeper.transfer.importer.ImportOptions;
 import io.slotkeeper.transfer.importer.ImportPlan;
 import io.slotkeeper.transfer.importer.SourceAddress;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.storage.LocalFolder;
 import io.slotkeeper.transfer.storage.Storage;
@@ -250,7 +250,7 @@ class GroupTransferIT {
 
     @Test
     void theGroupMustBeClear() {
-        assertThatThrownBy(() -> DataSet.select(coordinator.client(), Optional.empty()))
+        assertThatThrownBy(() -> DataScope.select(coordinator.client(), Optional.empty()))
                 .hasMessageContaining("are new, old");
         assertThatThrownBy(() -> coordinator.select("other")).hasMessageContaining("no group 'other'");
         coordinator.publish("third", "active", primary);

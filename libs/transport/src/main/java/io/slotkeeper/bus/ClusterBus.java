@@ -1,6 +1,6 @@
 package io.slotkeeper.bus;
 
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 

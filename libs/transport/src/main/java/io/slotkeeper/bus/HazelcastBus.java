@@ -1,7 +1,7 @@
 package io.slotkeeper.bus;
 
-import io.slotkeeper.bus.line.ConnectionManager;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.ConnectionManager;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,7 +1,7 @@
 package io.slotkeeper.bus;
 
-import io.slotkeeper.bus.line.MessageTransport;
-import io.slotkeeper.bus.line.Series;
+import io.slotkeeper.bus.connection.MessageTransport;
+import io.slotkeeper.bus.connection.Series;
 import io.slotkeeper.core.codec.MalformedEncodingException;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentScope;

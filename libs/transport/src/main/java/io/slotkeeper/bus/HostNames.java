@@ -1,7 +1,7 @@
 package io.slotkeeper.bus;
 
 import io.netty.util.NetUtil;
-import io.slotkeeper.bus.line.TimeLimit;
+import io.slotkeeper.bus.connection.TimeLimit;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;

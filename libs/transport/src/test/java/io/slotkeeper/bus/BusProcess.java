@@ -1,7 +1,7 @@
 package io.slotkeeper.bus;
 
 import io.slotkeeper.bus.BusMember.Role;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

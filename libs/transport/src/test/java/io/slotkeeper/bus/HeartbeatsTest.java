@@ -2,8 +2,8 @@ package io.slotkeeper.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slotkeeper.bus.line.ConnectionManager;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.ConnectionManager;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.core.protocol.AgentLeaseStatus;
 import io.slotkeeper.core.protocol.AgentReport;

@@ -7,7 +7,7 @@ import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -68,7 +68,7 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
     }
 
     private Future<Outcome> assign(SlotCommand.AssignSlots command, SlotSet missing, ReportedNodeState nodeState) {
-        List<Request> requests = new ArrayList<>();
+        List<RedisRequest> requests = new ArrayList<>();
         boolean setEpoch = nodeState.configEpoch() == 0 && command.configEpoch() > 0;
         if (setEpoch) {
             // Redis rejects this if the node already knows other nodes or has an epoch, and then resolves the epochs
@@ -95,7 +95,7 @@ final class AssignSlotsHandler implements CommandHandler<SlotCommand.AssignSlots
                 : outcome.markFresh();
     }
 
-    private static List<Request> addRanges(SlotSet slots) {
+    private static List<RedisRequest> addRanges(SlotSet slots) {
         List<String> words = new ArrayList<>(List.of("ADDSLOTSRANGE"));
         slots.ranges().forEach(range -> {
             words.add(Integer.toString(range.first()));

@@ -11,7 +11,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.node.TopologyProbe;
@@ -127,7 +127,7 @@ public final class ClusterDriver implements NodeDriver {
 
     /** A replica redirects writes to its primary, so only a primary needs a fence. */
     @Override
-    public List<Request> fence() {
+    public List<RedisRequest> fence() {
         return settings.fence();
     }
 

@@ -5,7 +5,7 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeConfig;
@@ -28,7 +28,7 @@ final class ClusterProbe implements TopologyProbe {
     private String summaryAtFullProbe = "";
 
     @Override
-    public List<Request> lightRequests() {
+    public List<RedisRequest> lightRequests() {
         return List.of(
                 NodeRequests.of("CLUSTER", "INFO"),
                 // Sent only to detect loading: every loading server rejects this with LOADING, and no server rejects it
@@ -37,12 +37,12 @@ final class ClusterProbe implements TopologyProbe {
     }
 
     @Override
-    public List<Request> fullRequests() {
+    public List<RedisRequest> fullRequests() {
         return List.of(NodeRequests.of("CLUSTER", "NODES"));
     }
 
     @Override
-    public Request settingsRequest() {
+    public RedisRequest settingsRequest() {
         return NodeRequests.configGet("cluster-*");
     }
 

@@ -7,7 +7,7 @@ import io.slotkeeper.agent.handler.Retry;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.StaleReplica;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.SlotRequests;
@@ -46,14 +46,14 @@ final class ClusterPromotion implements Promotion {
     private static final long PARTIAL_SLOTS_TIMEOUT_NANOS = 500_000_000L;
 
     private static final long GOSSIP_POLL_MILLIS = 2;
-    private static final Request TAKEOVER = NodeRequests.of("CLUSTER", "FAILOVER", "TAKEOVER");
+    private static final RedisRequest TAKEOVER = NodeRequests.of("CLUSTER", "FAILOVER", "TAKEOVER");
 
     /**
      * A takeover that is not propagated. During a takeover, Valkey 9 deletes keys in other nodes' slots and then
      * propagates the takeover as a write. That command terminates its replicas, and the node repeats the takeover
      * whenever it loads its AOF.
      */
-    private static final Request UNREPLICATED_TAKEOVER = NodeRequests.of(
+    private static final RedisRequest UNREPLICATED_TAKEOVER = NodeRequests.of(
             "EVAL", "redis.set_repl(redis.REPL_NONE) return redis.call('CLUSTER', 'FAILOVER', 'TAKEOVER')", "0");
 
     private final Vertx vertx;
@@ -192,8 +192,9 @@ final class ClusterPromotion implements Promotion {
      * <p>A node that is already promoted gets no transaction: it has those states, and Valkey 9 fails an assertion when
      * a primary with replicas receives slot commands in a transaction.
      */
-    private List<Request> takeOverRequests(AgentCommand.Promote command, Optional<Takeover> slots, Request takeover) {
-        List<Request> requests = TakeoverCommands.around(takeover, slots, node);
+    private List<RedisRequest> takeOverRequests(
+            AgentCommand.Promote command, Optional<Takeover> slots, RedisRequest takeover) {
+        List<RedisRequest> requests = TakeoverCommands.around(takeover, slots, node);
         slots.map(Takeover::slotStates)
                 .orElse(command.slotStates())
                 .forEach(stateChange -> stateChange.slots().stream()
@@ -301,7 +302,7 @@ final class ClusterPromotion implements Promotion {
      * Returns {@code CLUSTER MEET} requests for the other nodes. The takeover announced only the slots that it brought,
      * and a handshake announces all slots.
      */
-    private List<Request> meetRequests() {
+    private List<RedisRequest> meetRequests() {
         return node.state()
                 .nodeState()
                 .flatMap(nodeState -> node.clusterNodes().map(nodes -> SlotRequests.meetAll(nodes, nodeState.id())))

@@ -10,7 +10,7 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.map.NodeId;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -33,7 +33,7 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
     private static final long EPOCH_TIMEOUT_NANOS = 600_000_000;
 
     private static final long EPOCH_POLL_MILLIS = 10;
-    private static final Request CLUSTER_INFO = NodeRequests.of("CLUSTER", "INFO");
+    private static final RedisRequest CLUSTER_INFO = NodeRequests.of("CLUSTER", "INFO");
 
     private final Vertx vertx;
     private final SlotCutovers cutovers;
@@ -99,7 +99,7 @@ final class CutoverHandler implements CommandHandler<SlotCommand.CutOverSlots> {
      */
     private Future<Void> meetEachOther(SlotCutover cutover, NodeId target) {
         ClusterNodesReply nodes = node.clusterNodes().orElseThrow();
-        List<Request> meetTarget =
+        List<RedisRequest> meetTarget =
                 nodes.node(target).map(SlotRequests::meet).stream().toList();
         return cutover.announce(List.of(nodes.myself()))
                 .compose(announced -> node.run(meetTarget))

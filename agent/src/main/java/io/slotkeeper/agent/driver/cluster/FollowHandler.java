@@ -7,7 +7,7 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.ServingNode;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.map.NodeId;
@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Makes the node a replica of a primary that it already knows. */
 final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
     /** Advances the replication offset by waiting 1 ms for more replicas than exist. */
-    private static final List<Request> ADVANCE_OFFSET =
+    private static final List<RedisRequest> ADVANCE_OFFSET =
             List.of(NodeRequests.of("CLIENT", "UNPAUSE"), NodeRequests.of("WAIT", "1000", "1"));
 
     private final NodeWatch node;
@@ -95,7 +95,7 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
     }
 
     private Future<Outcome> replicate(NodeId primary) {
-        List<Request> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "REPLICATE", primary.hex())));
+        List<RedisRequest> requests = new ArrayList<>(List.of(NodeRequests.of("CLUSTER", "REPLICATE", primary.hex())));
         requests.addAll(announcements(primary));
         return node.runAndRefresh(requests)
                 .map(replies -> verifyFollows(primary, replies.get(0).error()));
@@ -109,7 +109,7 @@ final class FollowHandler implements CommandHandler<AgentCommand.Follow> {
      * <p>The new primary is skipped, because it may have forgotten the node on purpose. Unreachable nodes are skipped,
      * because their addresses may belong to unrelated servers by now.
      */
-    private List<Request> announcements(NodeId primary) {
+    private List<RedisRequest> announcements(NodeId primary) {
         ClusterNodesReply nodes = node.clusterNodes().orElseThrow();
         return nodes.myself().primary().isPresent()
                 ? List.of()

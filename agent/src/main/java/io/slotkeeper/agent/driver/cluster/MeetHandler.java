@@ -7,7 +7,7 @@ import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -118,7 +118,7 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
                         .toList());
     }
 
-    private static List<Request> meetRequests(List<Endpoint> peers) {
+    private static List<RedisRequest> meetRequests(List<Endpoint> peers) {
         return peers.stream()
                 .map(peer -> NodeRequests.of(
                         "CLUSTER",
@@ -130,7 +130,7 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
     }
 
     private Future<Outcome> sendMeet(List<Endpoint> peers, Validity validity) {
-        List<Request> requests = meetRequests(peers);
+        List<RedisRequest> requests = meetRequests(peers);
         if (requests.isEmpty()) {
             return Future.succeededFuture(Outcome.DONE);
         }
@@ -144,7 +144,7 @@ final class MeetHandler implements CommandHandler<AgentCommand.Meet> {
      * Repeats the requests unless a newer command has arrived. The node may be a former primary by now, which must not
      * meet any node.
      */
-    private void repeat(List<Request> requests, Validity validity) {
+    private void repeat(List<RedisRequest> requests, Validity validity) {
         if (validity.refusal().isEmpty() && isNewOwner()) {
             node.run(requests);
         }

@@ -3,7 +3,7 @@ package io.slotkeeper.agent.driver.cluster;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.map.NodeId;
@@ -77,13 +77,13 @@ final class MislabeledReplica {
                 .toArray();
     }
 
-    private List<Request> handOver(int slot, NodeId primary) {
+    private List<RedisRequest> handOver(int slot, NodeId primary) {
         boolean allowed = node.state()
                 .nodeState()
                 .filter(nodeState -> nodeState.config().allowsMigration())
                 .isPresent();
-        Request unassign = NodeRequests.of("CLUSTER", "DELSLOTS", Integer.toString(slot));
-        List<Request> requests = new ArrayList<>(List.of(
+        RedisRequest unassign = NodeRequests.of("CLUSTER", "DELSLOTS", Integer.toString(slot));
+        List<RedisRequest> requests = new ArrayList<>(List.of(
                 NodeRequests.of("MULTI"),
                 NodeRequests.configSet(ALLOW_REPLICA_MIGRATION, "yes"),
                 unassign,

@@ -6,7 +6,7 @@ import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.RedisPing;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.Endpoint;
@@ -21,7 +21,7 @@ import java.util.function.Function;
  * credentials, which all nodes accept. Runs on the agent's event loop.
  */
 final class NodeAddressProbe {
-    private static final List<Request> MY_ID = List.of(NodeRequests.of("CLUSTER", "MYID"));
+    private static final List<RedisRequest> MY_ID = List.of(NodeRequests.of("CLUSTER", "MYID"));
 
     private final AgentOptions options;
     private final RedisPing ping;

@@ -5,7 +5,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class RejoinDelayShortener {
 
     private static final long MAX_WAIT_NANOS = 2_500_000_000L;
     private static final long POLL_MILLIS = 20;
-    private static final Request CLUSTER_INFO = NodeRequests.of("CLUSTER", "INFO");
+    private static final RedisRequest CLUSTER_INFO = NodeRequests.of("CLUSTER", "INFO");
 
     private final Vertx vertx;
     private final NodeWatch node;
@@ -52,12 +52,12 @@ final class RejoinDelayShortener {
      * Runs the requests with a shortened node timeout and returns their replies. The node accepts writes shortly
      * afterwards.
      */
-    Future<List<NodeReply>> run(List<Request> requests) {
+    Future<List<NodeReply>> run(List<RedisRequest> requests) {
         if (shortened) {
             return node.run(requests);
         }
         shortened = true;
-        List<Request> all = new ArrayList<>();
+        List<RedisRequest> all = new ArrayList<>();
         all.add(NodeRequests.configGet(NodeSettings.NODE_TIMEOUT));
         all.add(NodeRequests.configSet(NodeSettings.NODE_TIMEOUT, SHORT_TIMEOUT_MILLIS));
         all.addAll(requests);

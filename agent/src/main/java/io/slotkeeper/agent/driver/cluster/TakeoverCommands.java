@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.node.NodeReply;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.agent.slots.SlotRequests;
 import io.slotkeeper.core.driver.cluster.Takeover;
@@ -30,8 +30,8 @@ final class TakeoverCommands {
      * Returns the takeover and its surrounding commands as a mutable list. {@code slots} is empty if the node is not a
      * replica.
      */
-    static List<Request> around(Request takeover, Optional<Takeover> slots, WatchedNode node) {
-        List<Request> requests = new ArrayList<>();
+    static List<RedisRequest> around(RedisRequest takeover, Optional<Takeover> slots, WatchedNode node) {
+        List<RedisRequest> requests = new ArrayList<>();
         if (slots.isEmpty()) {
             requests.add(takeover);
             return requests;

@@ -7,7 +7,7 @@ import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeRole;
@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 final class DetachHandler implements CommandHandler<AgentCommand.Retire> {
     private final WatchedNode node;
     private final Supplier<InfoReply> replication;
-    private final Supplier<List<Request>> fence;
+    private final Supplier<List<RedisRequest>> fence;
 
-    DetachHandler(WatchedNode node, Supplier<InfoReply> replication, Supplier<List<Request>> fence) {
+    DetachHandler(WatchedNode node, Supplier<InfoReply> replication, Supplier<List<RedisRequest>> fence) {
         this.node = node;
         this.replication = replication;
         this.fence = fence;
@@ -60,7 +60,7 @@ final class DetachHandler implements CommandHandler<AgentCommand.Retire> {
 
     /** Uses one pipeline, so that no client writes between the steps. */
     private Future<Outcome> detach() {
-        List<Request> requests = new ArrayList<>(
+        List<RedisRequest> requests = new ArrayList<>(
                 List.of(StandalonePromotion.STOP_REPLICATING, NodeRequests.configSet(NodeSettings.MIN_REPLICAS, "0")));
         int first = requests.size();
         requests.addAll(Erasure.COMMANDS);

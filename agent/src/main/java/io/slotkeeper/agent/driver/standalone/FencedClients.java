@@ -4,7 +4,7 @@ import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.OrdinaryClients;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.protocol.NodeRole;
 import io.vertx.core.Future;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class FencedClients {
     private static final Logger LOG = LoggerFactory.getLogger(FencedClients.class);
     private static final long CHECK_INTERVAL_NANOS = 50_000_000;
-    private static final Request ERRORS = NodeRequests.of("INFO", "errorstats");
+    private static final RedisRequest ERRORS = NodeRequests.of("INFO", "errorstats");
     /** A parked server is a replica, and rejects writes as one. */
     private static final Pattern REJECTIONS = Pattern.compile("errorstat_(?:NOREPLICAS|READONLY):count=([0-9]{1,18})");
 

@@ -7,7 +7,7 @@ import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.bus.HostNames;
 import io.slotkeeper.core.agent.CommandChecks;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * on demand. The pause ends only once the node is a replica.
  */
 final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
-    static final List<Request> DISCONNECT_CLIENTS = List.of(
+    static final List<RedisRequest> DISCONNECT_CLIENTS = List.of(
             NodeRequests.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
             NodeRequests.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"));
 
@@ -72,7 +72,7 @@ final class ReplicateHandler implements CommandHandler<AgentCommand.Replicate> {
 
     private Future<Outcome> replicate(Endpoint primary, String ip, Validity validity) {
         addresses.onFollow(new Address(ip, primary.port()), new Address(primary.host(), primary.port()));
-        List<Request> requests = new ArrayList<>();
+        List<RedisRequest> requests = new ArrayList<>();
         requests.add(NodeRequests.of("REPLICAOF", ip, Integer.toString(primary.port())));
         if (node.freshView().orElseThrow().role() == NodeRole.PRIMARY) {
             requests.addAll(DISCONNECT_CLIENTS);

@@ -12,7 +12,7 @@ import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.Subscription;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.agent.node.WatchedNode;
@@ -139,11 +139,11 @@ public final class StandaloneDriver implements NodeDriver {
 
     /** A replica ignores {@code min-replicas-to-write}, so it must also be read-only. */
     @Override
-    public List<Request> fence() {
+    public List<RedisRequest> fence() {
         if (probe.allowsReplicaWrites()) {
             settings.remember(StandaloneProbe.READ_ONLY, "no");
         }
-        List<Request> requests = new ArrayList<>(settings.fence());
+        List<RedisRequest> requests = new ArrayList<>(settings.fence());
         requests.add(NodeRequests.configSet(StandaloneProbe.READ_ONLY, "yes"));
         return requests;
     }

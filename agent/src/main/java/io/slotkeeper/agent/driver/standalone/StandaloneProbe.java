@@ -5,7 +5,7 @@ import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TopologyProbe;
 import io.slotkeeper.core.map.Address;
 import io.slotkeeper.core.map.NodeId;
@@ -38,17 +38,17 @@ final class StandaloneProbe implements TopologyProbe {
     }
 
     @Override
-    public List<Request> lightRequests() {
+    public List<RedisRequest> lightRequests() {
         return List.of(NodeRequests.of("INFO", "persistence"));
     }
 
     @Override
-    public List<Request> fullRequests() {
+    public List<RedisRequest> fullRequests() {
         return List.of();
     }
 
     @Override
-    public Request settingsRequest() {
+    public RedisRequest settingsRequest() {
         return NodeRequests.configGet("cluster-enabled");
     }
 

@@ -5,7 +5,7 @@ import io.slotkeeper.agent.driver.Promotion;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeRequests;
-import io.slotkeeper.agent.node.Request;
+import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.CommandChecks;
 import io.slotkeeper.core.protocol.AgentCommand;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * Sends {@code REPLICAOF NO ONE} and the probe that verifies it as one pipeline.
  */
 final class StandalonePromotion implements Promotion {
-    static final Request STOP_REPLICATING = NodeRequests.of("REPLICAOF", "NO", "ONE");
+    static final RedisRequest STOP_REPLICATING = NodeRequests.of("REPLICAOF", "NO", "ONE");
 
     private final WatchedNode node;
     private final Supplier<InfoReply> replication;
@@ -52,7 +52,7 @@ final class StandalonePromotion implements Promotion {
                 .nodeState()
                 .filter(nodeState -> nodeState.role() == NodeRole.REPLICA && nodeState.fullSyncBlocked())
                 .isPresent();
-        List<Request> requests =
+        List<RedisRequest> requests =
                 marks ? List.of(NodeRequests.MARK_AS_ELECTED, STOP_REPLICATING) : List.of(STOP_REPLICATING);
         return takeovers
                 .track(node.runAndRefresh(requests), node)

@@ -3,7 +3,7 @@ package io.slotkeeper.cli.setup.doctor;
 import io.slotkeeper.agent.health.FailoverChecks;
 import io.slotkeeper.cli.setup.host.ServerConfig;
 import io.slotkeeper.cli.setup.host.ServerProbe;
-import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 record CommandCheck(ServerProbe server, boolean running) {
     private static final String TOPIC = "commands";
 
-    static List<Finding> of(ServerProbe server) throws IOException {
-        Node node = server.node();
+    static List<CheckResult> of(ServerProbe server) throws IOException {
+        InventoryNode node = server.node();
         ServerConfig config = server.config();
         String file = server.layout().configFile();
         CommandCheck check = new CommandCheck(server, server.isRunning());
@@ -25,13 +25,13 @@ record CommandCheck(ServerProbe server, boolean running) {
         String repair = check.unusable(FailoverChecks.repairCommands(standalone));
         String subject = "The agent of " + node.name();
         String remedy = " Enable or rename them in " + file + ", and grant them to the agent's user.";
-        List<Finding> findings = new ArrayList<>();
+        List<CheckResult> findings = new ArrayList<>();
         if (!role.isEmpty()) {
-            findings.add(Finding.fail(
+            findings.add(CheckResult.fail(
                     TOPIC, subject + " cannot run commands that a failover needs: " + role + "." + remedy));
         }
         if (!repair.isEmpty()) {
-            findings.add(Finding.warn(
+            findings.add(CheckResult.warn(
                     TOPIC,
                     subject + " cannot run commands that switchovers or repairs need: " + repair + "." + remedy));
         }
@@ -40,13 +40,13 @@ record CommandCheck(ServerProbe server, boolean running) {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.joining(", "));
         if (!renamed.isEmpty()) {
-            findings.add(Finding.warn(
+            findings.add(CheckResult.warn(
                     TOPIC,
                     file + " renames " + renamed + ". The agent gets the new names, which must"
                             + " be the same on all servers. Slot migrations and backups use the original names."));
         }
         return findings.isEmpty()
-                ? List.of(Finding.ok(TOPIC, "No command that " + node.name() + " needs is disabled or denied."))
+                ? List.of(CheckResult.ok(TOPIC, "No command that " + node.name() + " needs is disabled or denied."))
                 : findings;
     }
 

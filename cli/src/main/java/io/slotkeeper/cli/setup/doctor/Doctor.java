@@ -21,10 +21,10 @@ public record Doctor(Machine machine, Bundle bundle) {
      *
      * @param wait how long to repeat failed checks. A host that is not installed listens on its ports meanwhile
      */
-    public List<Finding> examine(Duration wait) throws IOException, InterruptedException {
+    public List<CheckResult> examine(Duration wait) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + wait.toNanos();
-        List<Finding> prerequisites = new Prerequisites(machine, bundle).check();
-        if (prerequisites.get(0).level() == Finding.Level.FAIL) {
+        List<CheckResult> prerequisites = new Prerequisites(machine, bundle).check();
+        if (prerequisites.get(0).level() == CheckResult.Level.FAIL) {
             return prerequisites;
         }
         boolean installed = Files.exists(machine.path(bundle.namespace().installedBundle()));
@@ -33,18 +33,18 @@ public record Doctor(Machine machine, Bundle bundle) {
         InboundCheck inbound = new InboundCheck(machine, bundle);
         try (Listeners listeners = new Listeners(listen ? Port.of(bundle, bundle.host()) : List.of())) {
             while (true) {
-                List<Finding> changing = new ArrayList<>(outbound.check(installed || listen));
+                List<CheckResult> changing = new ArrayList<>(outbound.check(installed || listen));
                 if (installed) {
                     changing.add(inbound.ofServices());
                     changing.addAll(new InstalledChecks(machine, bundle).check());
                 } else if (listen) {
                     changing.addAll(inbound.ofListeners(listeners.callers()));
                 } else {
-                    changing.add(Finding.warn(
+                    changing.add(CheckResult.warn(
                             "inbound", "Not tested. Run this command with --wait 1m on all hosts at the same time."));
                 }
-                if (!Finding.anyFailed(changing) || System.nanoTime() - deadline >= 0) {
-                    List<Finding> findings = new ArrayList<>(prerequisites);
+                if (!CheckResult.anyFailed(changing) || System.nanoTime() - deadline >= 0) {
+                    List<CheckResult> findings = new ArrayList<>(prerequisites);
                     findings.addAll(plan(installed));
                     findings.add(timeService());
                     findings.addAll(changing);
@@ -55,21 +55,21 @@ public record Doctor(Machine machine, Bundle bundle) {
         }
     }
 
-    private List<Finding> plan(boolean installed) throws IOException {
+    private List<CheckResult> plan(boolean installed) throws IOException {
         InstallPlan plan = new InstallPlan(machine, bundle);
-        List<Finding> findings = new ArrayList<>();
-        plan.obstacles().forEach(obstacle -> findings.add(Finding.fail("server", obstacle)));
-        plan.conflicts().forEach(conflict -> findings.add(Finding.fail("files", conflict)));
+        List<CheckResult> findings = new ArrayList<>();
+        plan.obstacles().forEach(obstacle -> findings.add(CheckResult.fail("server", obstacle)));
+        plan.conflicts().forEach(conflict -> findings.add(CheckResult.fail("files", conflict)));
         plan.serversInUse()
                 .forEach(usage -> findings.add(
-                        Finding.warn("server", usage + ", so `slotkeeper install` needs --restart-with-data.")));
+                        CheckResult.warn("server", usage + ", so `slotkeeper install` needs --restart-with-data.")));
         if (installed) {
             findings.add(
                     plan.changes().isEmpty()
-                            ? Finding.ok(
+                            ? CheckResult.ok(
                                     "files",
                                     "The settings, the secrets, their rights and the services match the bundle.")
-                            : Finding.fail(
+                            : CheckResult.fail(
                                     "files",
                                     "The host differs from the bundle. `slotkeeper install` would: "
                                             + plan.changes().stream()
@@ -80,15 +80,15 @@ public record Doctor(Machine machine, Bundle bundle) {
         return findings;
     }
 
-    private Finding timeService() {
+    private CheckResult timeService() {
         try {
             return machine.run("timedatectl", "show", "--value", "--property", "NTPSynchronized")
                             .strip()
                             .equals("yes")
-                    ? Finding.ok("clock", "This host's clock is synchronized.")
-                    : Finding.warn("clock", "This host's clock is not synchronized. Enable NTP.");
+                    ? CheckResult.ok("clock", "This host's clock is synchronized.")
+                    : CheckResult.warn("clock", "This host's clock is not synchronized. Enable NTP.");
         } catch (IOException e) {
-            return Finding.warn("clock", "timedatectl cannot tell whether this host's clock is synchronized.");
+            return CheckResult.warn("clock", "timedatectl cannot tell whether this host's clock is synchronized.");
         }
     }
 }

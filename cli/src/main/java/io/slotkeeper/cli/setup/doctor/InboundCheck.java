@@ -24,8 +24,8 @@ record InboundCheck(Machine machine, Bundle bundle) {
     private static final String ESTABLISHED = "01";
 
     /** Checks that each host has connected to all the listeners that it needs. */
-    List<Finding> ofListeners(Map<Port, Set<InetAddress>> callers) {
-        List<Finding> findings = new ArrayList<>();
+    List<CheckResult> ofListeners(Map<Port, Set<InetAddress>> callers) {
+        List<CheckResult> findings = new ArrayList<>();
         for (Host host : others()) {
             List<Port> needed = callers.keySet().stream()
                     .filter(port -> port.neededBy().test(host))
@@ -35,12 +35,12 @@ record InboundCheck(Machine machine, Bundle bundle) {
                     .map(port -> String.valueOf(port.number()))
                     .collect(Collectors.joining(", "));
             if (!missing.isEmpty()) {
-                findings.add(Finding.fail(
+                findings.add(CheckResult.fail(
                         TOPIC,
                         host.name() + " has not connected to " + missing
                                 + ". Run `slotkeeper doctor` there at the same time, and check the firewall."));
             } else if (!needed.isEmpty()) {
-                findings.add(Finding.ok(
+                findings.add(CheckResult.ok(
                         TOPIC,
                         host.name() + " reaches the " + needed.size() + " free ports that it needs on this host."));
             }
@@ -49,7 +49,7 @@ record InboundCheck(Machine machine, Bundle bundle) {
     }
 
     /** Lists the hosts that are connected to this host's services. Either side may open a connection, so none is not a failure. */
-    Finding ofServices() throws IOException {
+    CheckResult ofServices() throws IOException {
         Set<Integer> ports =
                 Port.of(bundle, bundle.host()).stream().map(Port::number).collect(Collectors.toSet());
         Set<InetAddress> connected = new HashSet<>();
@@ -71,8 +71,8 @@ record InboundCheck(Machine machine, Bundle bundle) {
                 .collect(Collectors.joining(", "));
         String rest = " `slotkeeper doctor` on the other hosts tests each port.";
         return names.isEmpty()
-                ? Finding.warn(TOPIC, "No other host is connected to this one." + rest)
-                : Finding.ok(TOPIC, "This host has connections from " + names + "." + rest);
+                ? CheckResult.warn(TOPIC, "No other host is connected to this one." + rest)
+                : CheckResult.ok(TOPIC, "This host has connections from " + names + "." + rest);
     }
 
     /** The kernel prints each four bytes of an address as a number in its own byte order. */

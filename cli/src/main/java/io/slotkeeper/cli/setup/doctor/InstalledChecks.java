@@ -9,7 +9,7 @@ import io.slotkeeper.cli.setup.host.HostSettings;
 import io.slotkeeper.cli.setup.host.Machine;
 import io.slotkeeper.cli.setup.host.ServerProbe;
 import io.slotkeeper.cli.setup.inventory.Bundle;
-import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Port;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.core.protocol.FenceValue;
@@ -23,17 +23,17 @@ import java.util.Optional;
 
 /** The checks of a host that is installed. */
 record InstalledChecks(Machine machine, Bundle bundle) {
-    List<Finding> check() throws IOException {
-        List<Finding> findings = new ArrayList<>();
+    List<CheckResult> check() throws IOException {
+        List<CheckResult> findings = new ArrayList<>();
         for (Port port : ports()) {
             if (!machine.isListening(bundle.host().address(), port.number())) {
-                findings.add(Finding.fail(
+                findings.add(CheckResult.fail(
                         "ports",
                         "Nothing listens on port " + port + "."
                                 + (port.unit().isEmpty() ? "" : " See `journalctl -u " + port.unit() + "`.")));
             }
         }
-        for (Node node : bundle.nodes()) {
+        for (InventoryNode node : bundle.nodes()) {
             ServerProbe server = ServerProbe.of(machine, bundle, node);
             // The status reports the boot guard of a server that has stayed in place.
             if (!server.layout().inPlace()) {
@@ -57,18 +57,18 @@ record InstalledChecks(Machine machine, Bundle bundle) {
         return ports;
     }
 
-    private Finding bootGuard(String unit) throws IOException {
+    private CheckResult bootGuard(String unit) throws IOException {
         String start = machine.property(unit, "ExecStart");
         if (!start.contains("--" + FenceValue.SETTING)
                 || !start.contains(SyncGuard.SETTING + " " + SyncGuard.UNVERIFIED.value())) {
-            return Finding.fail(
+            return CheckResult.fail(
                     "boot guard", unit + " starts without it. `systemctl cat " + unit + "` shows the drop-ins.");
         }
-        return Finding.ok("boot guard", unit + " starts with it.");
+        return CheckResult.ok("boot guard", unit + " starts with it.");
     }
 
-    private Finding rights(ServerProbe server) throws IOException {
-        Node node = server.node();
+    private CheckResult rights(ServerProbe server) throws IOException {
+        InventoryNode node = server.node();
         String user = server.layout().inPlace()
                 ? server.layout().user()
                 : machine.property(server.layout().unit(), "User");
@@ -76,20 +76,20 @@ record InstalledChecks(Machine machine, Bundle bundle) {
                 ? bundle.namespace().hostAgentUnit()
                 : node.agentUnit();
         if (!machine.property(unit, "User").equals(user)) {
-            return Finding.fail(
+            return CheckResult.fail(
                     "rights",
                     "The agent of " + node.name()
                             + " does not run as the server's user, so it cannot kill a hung server.");
         }
         return server.login().isPresent()
-                ? Finding.ok("rights", node.name() + " has the bundle's login, and its agent runs as " + user + ".")
-                : Finding.fail(
+                ? CheckResult.ok("rights", node.name() + " has the bundle's login, and its agent runs as " + user + ".")
+                : CheckResult.fail(
                         "rights",
                         node.name() + " does not answer, refuses the bundle's login, or does not ask for it.");
     }
 
     /** The status includes the results of the agents' failover checks, which also decide an adoption. */
-    private Finding status() {
+    private CheckResult status() {
         List<URI> urls = bundle.inventory().urlsOf(bundle.inventory().coordinatorsBeside(bundle.host()));
         JsonNode status;
         try {
@@ -100,16 +100,16 @@ record InstalledChecks(Machine machine, Bundle bundle) {
                     urls);
             status = Json.parse(new CoordinatorClient(urls, access).get("/v1/status"));
         } catch (CommandFailure e) {
-            return Finding.fail("status", e.getMessage());
+            return CheckResult.fail("status", e.getMessage());
         }
         return Health.firstProblem(status)
                 .or(() -> missingMember(status))
-                .map(problem -> Finding.fail("status", "Not healthy: " + problem))
-                .orElse(Finding.ok("status", Json.text(status.path("text"))));
+                .map(problem -> CheckResult.fail("status", "Not healthy: " + problem))
+                .orElse(CheckResult.ok("status", Json.text(status.path("text"))));
     }
 
     private Optional<String> missingMember(JsonNode status) {
-        for (Node node : bundle.inventory().nodes()) {
+        for (InventoryNode node : bundle.inventory().nodes()) {
             Optional<JsonNode> reported = Json.elements(status.path("nodes"))
                     .filter(each -> Json.text(each.path("agent")).equals(node.name()))
                     .findFirst();

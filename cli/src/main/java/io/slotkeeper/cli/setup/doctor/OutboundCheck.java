@@ -4,7 +4,7 @@ import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.setup.host.Machine;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
-import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Port;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.resp.ServerReply;
@@ -45,9 +45,9 @@ final class OutboundCheck {
     }
 
     /** @param expectOpen whether a refused connection is a failure, because a service or a listener should be there */
-    List<Finding> check(boolean expectOpen) {
+    List<CheckResult> check(boolean expectOpen) {
         probe();
-        List<Finding> findings = new ArrayList<>();
+        List<CheckResult> findings = new ArrayList<>();
         results.values().stream()
                 .collect(Collectors.groupingBy(result -> result.port().host(), LinkedHashMap::new, Collectors.toList()))
                 .forEach((host, probes) -> {
@@ -72,8 +72,8 @@ final class OutboundCheck {
         }
     }
 
-    private static List<Finding> reachability(Host host, List<PortProbe> probes, boolean expectOpen) {
-        List<Finding> findings = new ArrayList<>();
+    private static List<CheckResult> reachability(Host host, List<PortProbe> probes, boolean expectOpen) {
+        List<CheckResult> findings = new ArrayList<>();
         probes.stream()
                 .filter(probe -> probe.failure().isPresent())
                 .collect(Collectors.groupingBy(
@@ -82,17 +82,17 @@ final class OutboundCheck {
                         Collectors.mapping(probe -> String.valueOf(probe.port().number()), Collectors.joining(", "))))
                 .forEach((reason, ports) -> findings.add(
                         reason.equals(PortProbe.REFUSED)
-                                ? new Finding(
-                                        expectOpen ? Finding.Level.FAIL : Finding.Level.WARN,
+                                ? new CheckResult(
+                                        expectOpen ? CheckResult.Level.FAIL : CheckResult.Level.WARN,
                                         "outbound",
                                         host.name() + " refuses connections to " + ports
                                                 + ". Nothing listens there yet, or a firewall rejects them.")
-                                : Finding.fail(
+                                : CheckResult.fail(
                                         "outbound",
                                         "Cannot reach " + ports + " on " + host.name() + " at " + host.address() + " ("
                                                 + reason + "). Check the address and the firewall.")));
         return findings.isEmpty()
-                ? List.of(Finding.ok(
+                ? List.of(CheckResult.ok(
                         "outbound",
                         "This host reaches the " + probes.size() + " ports that it needs on " + host.name() + "."))
                 : findings;
@@ -111,7 +111,7 @@ final class OutboundCheck {
                         .flatMap(this::serverClockOffset));
     }
 
-    private Optional<Long> serverClockOffset(Node node) {
+    private Optional<Long> serverClockOffset(InventoryNode node) {
         try {
             RedisAccess login = new RedisAccess(
                     node.access().user(), bundle.passwordsOf(node).stream().findFirst(), Optional.empty());
@@ -130,10 +130,10 @@ final class OutboundCheck {
     }
 
     /** Leases use monotonic clocks, so an offset is only a warning. */
-    private static Finding clock(Host host, long offsetMillis) {
+    private static CheckResult clock(Host host, long offsetMillis) {
         return Math.abs(offsetMillis) <= MAX_CLOCK_OFFSET_MILLIS
-                ? Finding.ok("clock", "The clock of " + host.name() + " is within 1 s of this host's.")
-                : Finding.warn(
+                ? CheckResult.ok("clock", "The clock of " + host.name() + " is within 1 s of this host's.")
+                : CheckResult.warn(
                         "clock",
                         "The clock of " + host.name() + " is " + Math.abs(offsetMillis) + " ms "
                                 + (offsetMillis > 0 ? "ahead" : "behind")

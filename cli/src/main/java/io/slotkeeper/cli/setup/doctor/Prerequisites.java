@@ -6,7 +6,7 @@ import io.slotkeeper.cli.setup.host.Machine;
 import io.slotkeeper.cli.setup.host.ServerProbe;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
-import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Port;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -29,17 +29,17 @@ import java.util.stream.Stream;
 public record Prerequisites(Machine machine, Bundle bundle) {
     private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
-    public List<Finding> check() throws IOException {
+    public List<CheckResult> check() throws IOException {
         Optional<String> unusable = whyUnusable();
         if (unusable.isPresent()) {
-            return List.of(Finding.fail("host", unusable.get()));
+            return List.of(CheckResult.fail("host", unusable.get()));
         }
         List<ServerProbe> servers = new ArrayList<>();
-        for (Node node : bundle.nodes()) {
+        for (InventoryNode node : bundle.nodes()) {
             ServerProbe server = ServerProbe.of(machine, bundle, node);
             if (!server.layout().inPlace() && !machine.isLoaded(server.layout().unit())) {
                 return List.of(
-                        Finding.fail(
+                        CheckResult.fail(
                                 "host",
                                 server.layout().unit() + " is missing or masked. Install the package of "
                                         + bundle.inventory().server()
@@ -47,8 +47,8 @@ public record Prerequisites(Machine machine, Bundle bundle) {
             }
             servers.add(server);
         }
-        List<Finding> findings = new ArrayList<>();
-        findings.add(Finding.ok("host", "This is " + bundle.host().name() + ", and its packages are installed."));
+        List<CheckResult> findings = new ArrayList<>();
+        findings.add(CheckResult.ok("host", "This is " + bundle.host().name() + ", and its packages are installed."));
         List<Bundle> others = InstallPlan.installedBundles(machine).stream()
                 .filter(other ->
                         !other.namespace().name().equals(bundle.namespace().name()))
@@ -100,21 +100,21 @@ public record Prerequisites(Machine machine, Bundle bundle) {
                 .toList();
     }
 
-    private Optional<Finding> overlap(Bundle other) {
+    private Optional<CheckResult> overlap(Bundle other) {
         Set<Integer> taken =
                 Port.of(other, other.host()).stream().map(Port::number).collect(Collectors.toSet());
         return Port.of(bundle, bundle.host()).stream()
                 .filter(port -> taken.contains(port.number()))
                 .findFirst()
                 .map(
-                        port -> Finding.fail(
+                        port -> CheckResult.fail(
                                 "ports",
                                 "Port " + port + " belongs to the installation in "
                                         + other.namespace().file("") + ". Installations that share a host need"
                                         + " their own port-offset and server ports. The name and port-offset of an installation cannot change."));
     }
 
-    private List<Finding> unlistedServices(List<Bundle> others) throws IOException {
+    private List<CheckResult> unlistedServices(List<Bundle> others) throws IOException {
         List<String> known = new ArrayList<>();
         for (Bundle each : Stream.concat(Stream.of(bundle), others.stream()).toList()) {
             each.nodes().forEach(node -> known.add(node.agentUnit()));
@@ -133,21 +133,21 @@ public record Prerequisites(Machine machine, Bundle bundle) {
                         .stream()
                         .filter(unit -> !known.contains(unit))
                         .map(
-                                unit -> Finding.fail(
+                                unit -> CheckResult.fail(
                                         "host",
                                         unit + " is enabled, but the inventory does not list it."
                                                 + " Add it to the inventory, or take it out of service and run `systemctl disable --now` on it."))
                         .toList();
     }
 
-    private List<Finding> unlistedServerFiles() throws IOException {
+    private List<CheckResult> unlistedServerFiles() throws IOException {
         String directory = bundle.namespace().serverDirectory();
         List<String> listed =
                 bundle.nodes().stream().map(bundle.namespace()::serverFile).toList();
         return fileNames(directory, "*.yaml").stream()
                 .map(name -> directory + "/" + name)
                 .filter(file -> !listed.contains(file))
-                .map(file -> Finding.fail(
+                .map(file -> CheckResult.fail(
                         "host",
                         file + " runs an agent, but the inventory does not list its server."
                                 + " Add it to the inventory, or take the server out of service and delete the file."))
@@ -164,13 +164,13 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         return names;
     }
 
-    private List<Finding> ports(List<ServerProbe> servers) throws IOException {
+    private List<CheckResult> ports(List<ServerProbe> servers) throws IOException {
         List<Port> ports = Port.of(bundle, bundle.host());
         String address = bundle.host().address();
         List<Port> taken = new ArrayList<>();
         Set<Integer> ofRunningAgents = new HashSet<>();
         Set<Integer> ofOtherAgents = new HashSet<>();
-        for (Node node : bundle.nodes()) {
+        for (InventoryNode node : bundle.nodes()) {
             boolean running = Files.exists(machine.path(bundle.namespace().serverFile(node)))
                     || machine.isRunning(node.agentUnit());
             Port.of(bundle, node).forEach(port -> (running ? ofRunningAgents : ofOtherAgents).add(port.number()));
@@ -193,15 +193,18 @@ public record Prerequisites(Machine machine, Bundle bundle) {
                         .forEach(taken::add);
             }
         }
-        List<Finding> findings = taken.stream()
-                .map(port -> Finding.fail("ports", "Another process uses port " + port + ". `ss -ltnp` shows which."))
+        List<CheckResult> findings = taken.stream()
+                .map(port ->
+                        CheckResult.fail("ports", "Another process uses port " + port + ". `ss -ltnp` shows which."))
                 .toList();
         String numbers =
                 ports.stream().map(Port::number).sorted().map(String::valueOf).collect(Collectors.joining(", "));
-        return findings.isEmpty() ? List.of(Finding.ok("ports", "No other process uses " + numbers + ".")) : findings;
+        return findings.isEmpty()
+                ? List.of(CheckResult.ok("ports", "No other process uses " + numbers + "."))
+                : findings;
     }
 
-    private Finding certificates(Instant now) {
+    private CheckResult certificates(Instant now) {
         Instant expiry = Instant.MAX;
         for (String name : bundle.secrets().keySet().stream()
                 .filter(each -> each.endsWith(".crt"))
@@ -210,10 +213,10 @@ public record Prerequisites(Machine machine, Bundle bundle) {
             try {
                 certificate = Pem.certificates(bundle.secret(name)).get(0);
             } catch (CertificateException e) {
-                return Finding.fail("secrets", name + " in the bundle is damaged. Run `slotkeeper setup` again.");
+                return CheckResult.fail("secrets", name + " in the bundle is damaged. Run `slotkeeper setup` again.");
             }
             if (now.isBefore(certificate.getNotBefore().toInstant())) {
-                return Finding.fail(
+                return CheckResult.fail(
                         "clock", name + " is not valid yet. The clock of this host or of the workstation is wrong.");
             }
             Instant end = certificate.getNotAfter().toInstant();
@@ -221,9 +224,9 @@ public record Prerequisites(Machine machine, Bundle bundle) {
         }
         String text = "The certificates are valid until " + expiry + ".";
         return now.plus(EXPIRY_WARNING).isBefore(expiry)
-                ? Finding.ok("secrets", text)
-                : new Finding(
-                        now.isBefore(expiry) ? Finding.Level.WARN : Finding.Level.FAIL,
+                ? CheckResult.ok("secrets", text)
+                : new CheckResult(
+                        now.isBefore(expiry) ? CheckResult.Level.WARN : CheckResult.Level.FAIL,
                         "secrets",
                         text + " Run `slotkeeper setup` again, and install the new bundle.");
     }

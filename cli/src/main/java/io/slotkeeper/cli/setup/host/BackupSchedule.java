@@ -2,8 +2,8 @@ package io.slotkeeper.cli.setup.host;
 
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Inventory.Backups;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Namespace;
-import io.slotkeeper.cli.setup.inventory.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +79,7 @@ record BackupSchedule(Bundle bundle, Backups backups) {
         files.add(unit(
                 units + ".timer",
                 "[Timer]\nOnCalendar=" + calendar() + "\nPersistent=true\n\n[Install]\nWantedBy=timers.target"));
-        Map<Optional<String>, Node> examples = new LinkedHashMap<>();
+        Map<Optional<String>, InventoryNode> examples = new LinkedHashMap<>();
         bundle.inventory().nodes().forEach(node -> examples.putIfAbsent(node.group(), node));
         examples.values().forEach(node -> addDataSet(node, files));
         return files;
@@ -98,7 +98,7 @@ record BackupSchedule(Bundle bundle, Backups backups) {
         return HostFile.settings(path, HostSettings.HEADER + text, HostSettings.READABLE);
     }
 
-    private void addDataSet(Node node, List<HostFile> files) {
+    private void addDataSet(InventoryNode node, List<HostFile> files) {
         Map<String, String> settings =
                 HostSettings.clientSettings(bundle.inventory(), addSecret(Bundle.ADMIN_TOKEN, files));
         settings.put("to", backups.to() + node.group().map(group -> "/" + group).orElse(""));

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
 import io.slotkeeper.cli.setup.inventory.Inventory;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Namespace;
-import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.cli.setup.inventory.Port;
 import java.io.IOException;
 import java.net.URI;
@@ -40,7 +40,7 @@ public final class HostSettings {
     final Optional<Service> hostAgent;
 
     /** The files that make the host agent run a node's agent. They are among the {@link #files}. */
-    final Map<Node, HostFile> serverFiles = new LinkedHashMap<>();
+    final Map<InventoryNode, HostFile> serverFiles = new LinkedHashMap<>();
 
     final Optional<Service> coordinator;
 
@@ -160,7 +160,7 @@ public final class HostSettings {
         return service(namespace.hostAgentUnit(), "host-agent", own, Map.of());
     }
 
-    private boolean isCustomized(Node node) throws IOException {
+    private boolean isCustomized(InventoryNode node) throws IOException {
         for (String unit : List.of(node.agentUnit(), "slotkeeper-agent@.service")) {
             Path dropIns = machine.path(UNITS + unit + ".d");
             if (Files.isDirectory(dropIns)) {
@@ -175,7 +175,7 @@ public final class HostSettings {
     }
 
     private void addSidecar(ServerProbe server) {
-        Node node = server.node();
+        InventoryNode node = server.node();
         Map<String, String> shared = sharedAgentSettings();
         Map<String, String> own = agentSettings(server);
         own.entrySet().removeAll(shared.entrySet());
@@ -226,7 +226,7 @@ public final class HostSettings {
     }
 
     private Map<String, String> agentSettings(ServerProbe server) {
-        Node node = server.node();
+        InventoryNode node = server.node();
         String user = server.layout().user();
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("name", node.name());
@@ -288,7 +288,7 @@ public final class HostSettings {
     private void addDrain(List<ServerProbe> servers) {
         Map<String, String> variables = new LinkedHashMap<>();
         for (ServerProbe server : servers) {
-            Node node = server.node();
+            InventoryNode node = server.node();
             if (!namespace.isDefault()) {
                 files.add(HostFile.settings(
                         Namespace.ROOT + "drain-"

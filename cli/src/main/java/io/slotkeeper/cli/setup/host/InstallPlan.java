@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.setup.host;
 
 import io.slotkeeper.cli.setup.inventory.Bundle;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Namespace;
-import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.cli.setup.inventory.Port;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -132,7 +132,7 @@ public final class InstallPlan {
 
     private List<ServerProbe> servers(Bundle of) throws IOException {
         List<ServerProbe> servers = new ArrayList<>();
-        for (Node node : of.nodes()) {
+        for (InventoryNode node : of.nodes()) {
             servers.add(ServerProbe.of(machine, of, node));
         }
         return servers;
@@ -202,7 +202,7 @@ public final class InstallPlan {
             Service hostAgent = settings.hostAgent.get();
             changes.addAll(hostAgent.changes(machine));
             int before = changes.size();
-            for (Map.Entry<Node, HostFile> server : settings.serverFiles.entrySet()) {
+            for (Map.Entry<InventoryNode, HostFile> server : settings.serverFiles.entrySet()) {
                 planHostedAgent(server.getKey(), server.getValue(), record);
             }
             if (changes.size() > before) {
@@ -216,7 +216,7 @@ public final class InstallPlan {
     }
 
     /** A sidecar is replaced only by a host agent that has joined, and one at a time, so that each node lacks an agent for about a second. */
-    private void planHostedAgent(Node node, HostFile file, InstalledFiles record) throws IOException {
+    private void planHostedAgent(InventoryNode node, HostFile file, InstalledFiles record) throws IOException {
         boolean replacesSidecar = machine.isRunning(node.agentUnit());
         if (replacesSidecar) {
             changes.add(awaitPort("the host agent", bundle.namespace().port(Port.HOST_AGENT)));
@@ -246,7 +246,7 @@ public final class InstallPlan {
     }
 
     private void planServer(ServerProbe server) throws IOException {
-        Node node = server.node();
+        InventoryNode node = server.node();
         List<String> former = installed.stream()
                 .flatMap(before -> before.nodes().stream()
                         .filter(same -> same.name().equals(node.name())

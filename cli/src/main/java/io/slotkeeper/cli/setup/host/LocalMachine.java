@@ -7,7 +7,7 @@ import io.slotkeeper.admin.Json;
 import io.slotkeeper.cli.Cli;
 import io.slotkeeper.cli.command.ClientTls;
 import io.slotkeeper.cli.process.ValidatingLauncher;
-import io.slotkeeper.cli.sentinel.Endpoint;
+import io.slotkeeper.cli.sentinel.CommandEndpoint;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.node.NodeAccess;
@@ -116,7 +116,7 @@ public final class LocalMachine implements Machine {
                             file.apply(ServerTls.CA),
                             file.apply(ServerTls.CERTIFICATE),
                             file.apply(ServerTls.KEY)));
-            return new Endpoint(target.address(), new NodeAccess(target.login(), tls, false))
+            return new CommandEndpoint(target.address(), new NodeAccess(target.login(), tls, false))
                     .ask(command[0].equals("SAVE") ? SAVE_TIMEOUT_MILLIS : TIMEOUT_MILLIS, command);
         } catch (CommandFailure e) {
             throw new IOException(e.getMessage(), e);

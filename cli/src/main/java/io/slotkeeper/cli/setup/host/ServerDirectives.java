@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.setup.host;
 
-import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ final class ServerDirectives {
     private static final String VECTOR_SETS = "vset-force-single-threaded-execution";
 
     private final ServerProbe server;
-    private final Node node;
+    private final InventoryNode node;
     private final ServerConfig config;
     private final List<String> missing = new ArrayList<>();
 
@@ -35,7 +35,7 @@ final class ServerDirectives {
      */
     static List<String> missing(ServerProbe server, boolean unused, boolean hasLogin) throws IOException {
         ServerDirectives directives = new ServerDirectives(server);
-        Node node = server.node();
+        InventoryNode node = server.node();
         ServerConfig config = server.config();
         if (config.text().isEmpty()) {
             directives.addNewInstance();

@@ -2,8 +2,8 @@ package io.slotkeeper.cli.setup.host;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Namespace;
-import io.slotkeeper.cli.setup.inventory.Node;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ public record ServerLayout(String unit, String configFile, String user, boolean 
             Pattern.compile("/system\\.slice/(?:[^/\n]+/)*([^/\n]+\\.service)$", Pattern.MULTILINE);
 
     /** Returns the layout of Debian's package, or of Red Hat's, which has no template unit. */
-    static ServerLayout ofPackage(Machine machine, String server, Node node) throws IOException {
+    static ServerLayout ofPackage(Machine machine, String server, InventoryNode node) throws IOException {
         String config = "/etc/" + server + "/" + server + (node.isInstance() ? "-" + node.name() : "") + ".conf";
         String unit = server + "-server" + (node.isInstance() ? "@" + node.name() : "") + ".service";
         boolean redHat = !node.isInstance() && !machine.isLoaded(unit) && machine.isLoaded(server + ".service");
@@ -40,7 +40,7 @@ public record ServerLayout(String unit, String configFile, String user, boolean 
     }
 
     /** Returns the layout that an earlier installation has found, which may be needed to connect to the server. */
-    static Optional<ServerLayout> saved(Machine machine, Node node) throws IOException {
+    static Optional<ServerLayout> saved(Machine machine, InventoryNode node) throws IOException {
         Path file = machine.path(fileOf(node));
         if (Files.notExists(file)) {
             return Optional.empty();
@@ -53,7 +53,7 @@ public record ServerLayout(String unit, String configFile, String user, boolean 
                 true));
     }
 
-    HostFile toFile(Node node) {
+    HostFile toFile(InventoryNode node) {
         return HostFile.settings(
                 fileOf(node),
                 new ObjectMapper()
@@ -65,7 +65,7 @@ public record ServerLayout(String unit, String configFile, String user, boolean 
                 "rw-r--r--");
     }
 
-    private static String fileOf(Node node) {
+    private static String fileOf(InventoryNode node) {
         return Namespace.ROOT + "server-" + node.name() + ".json";
     }
 

@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.setup.host;
 
-import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -80,7 +80,7 @@ record ServerPlan(List<Change> changes, List<String> obstacles, Optional<String>
     }
 
     private static List<String> obstaclesInPlace(ServerProbe probe) throws IOException {
-        Node node = probe.node();
+        InventoryNode node = probe.node();
         if (probe.login().isEmpty()) {
             return List.of("The existing server " + node.host().endpoint(node.activePort())
                     + " does not answer, or has another login than the"
@@ -96,7 +96,7 @@ record ServerPlan(List<Change> changes, List<String> obstacles, Optional<String>
 
     private static List<String> obstacles(ServerProbe probe, boolean hasLogin, Optional<String> usage) {
         Machine machine = probe.machine();
-        Node node = probe.node();
+        InventoryNode node = probe.node();
         ServerConfig config = probe.config();
         List<String> obstacles = new ArrayList<>();
         String file = probe.layout().configFile();
@@ -106,7 +106,7 @@ record ServerPlan(List<Change> changes, List<String> obstacles, Optional<String>
         if (Files.isSymbolicLink(machine.path(file))) {
             obstacles.add(file + " is a symbolic link. Replace it with a file, which may include the other one.");
         }
-        String port = config.value("port").orElse(Integer.toString(Node.DEFAULT_PORT));
+        String port = config.value("port").orElse(Integer.toString(InventoryNode.DEFAULT_PORT));
         boolean onlyTls = port.equals("0") && node.access().tls();
         if (!config.text().isEmpty() && !onlyTls && !port.equals(Integer.toString(node.port()))) {
             obstacles.add(

@@ -2,7 +2,7 @@ package io.slotkeeper.cli.setup.host;
 
 import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.setup.inventory.Bundle;
-import io.slotkeeper.cli.setup.inventory.Node;
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
@@ -17,14 +17,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds a server of this host, talks to it, and finds out whether it is in use. When in doubt, it is. */
-public record ServerProbe(Machine machine, Bundle bundle, Node node, ServerLayout layout, ServerConfig config) {
+public record ServerProbe(
+        Machine machine, Bundle bundle, InventoryNode node, ServerLayout layout, ServerConfig config) {
     /** An RDB without keys has only a header. Each database begins with SELECTDB, its number and RESIZEDB. */
     private static final Pattern DATABASE = Pattern.compile("\\xFE.{1,2}\\xFB", Pattern.DOTALL);
 
     private static final int MAX_EMPTY_RDB_BYTES = 300;
 
     /** Finds a server. It stays in place if it is in use or has a unit of its own, and already has the inventory's address and login. */
-    public static ServerProbe of(Machine machine, Bundle bundle, Node node) throws IOException {
+    public static ServerProbe of(Machine machine, Bundle bundle, InventoryNode node) throws IOException {
         ServerLayout packaged =
                 ServerLayout.ofPackage(machine, bundle.inventory().server(), node);
         if (Files.exists(machine.path(packaged.bootGuard()))) {
@@ -52,7 +53,8 @@ public record ServerProbe(Machine machine, Bundle bundle, Node node, ServerLayou
         return probe.layout.inPlace() ? probe : of(machine, bundle, node, packaged);
     }
 
-    private static ServerProbe of(Machine machine, Bundle bundle, Node node, ServerLayout layout) throws IOException {
+    private static ServerProbe of(Machine machine, Bundle bundle, InventoryNode node, ServerLayout layout)
+            throws IOException {
         ServerConfig config = layout.configFile().isEmpty()
                 ? ServerConfig.of(machine, "")
                 : ServerConfig.read(machine, layout.configFile());

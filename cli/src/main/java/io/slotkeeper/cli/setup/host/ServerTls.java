@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.setup.host;
 
+import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Namespace;
-import io.slotkeeper.cli.setup.inventory.Node;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,7 +18,7 @@ final class ServerTls {
     private ServerTls() {}
 
     /** Returns the files with which a client on the server's host connects. */
-    static Map<String, String> clientFiles(Node node, ServerConfig config, Namespace namespace) {
+    static Map<String, String> clientFiles(InventoryNode node, ServerConfig config, Namespace namespace) {
         if (config.value(CERTIFICATE).filter(name -> !name.isEmpty()).isEmpty()) {
             return ownFiles(node, namespace);
         }
@@ -32,7 +32,7 @@ final class ServerTls {
     }
 
     /** Returns the directives that the config file lacks, in an order in which a running server accepts them. */
-    static Map<String, String> missing(Node node, ServerConfig config, Namespace namespace) {
+    static Map<String, String> missing(InventoryNode node, ServerConfig config, Namespace namespace) {
         Map<String, String> directives = new LinkedHashMap<>();
         if (!node.access().tls() && node.access().tlsPort().isEmpty()) {
             return directives;
@@ -54,7 +54,7 @@ final class ServerTls {
         return directives;
     }
 
-    private static Map<String, String> ownFiles(Node node, Namespace namespace) {
+    private static Map<String, String> ownFiles(InventoryNode node, Namespace namespace) {
         String base = namespace.file(node.name());
         return Map.of(CA, namespace.caFile(), CERTIFICATE, base + ".crt", KEY, base + ".key");
     }

@@ -55,7 +55,7 @@ public record Bundle(
         if (hostAgents && !inventory.nodesOn(host).isEmpty()) {
             names.addAll(List.of(host.agentCertificate() + ".crt", host.agentCertificate() + ".key"));
         }
-        for (Node node : inventory.nodesOn(host)) {
+        for (InventoryNode node : inventory.nodesOn(host)) {
             node.access().passwordFile().ifPresent(names::add);
             names.addAll(List.of(node.name() + ".crt", node.name() + ".key"));
         }
@@ -108,7 +108,7 @@ public record Bundle(
                         + " is not a complete bundle. Use this host's file from the directory \"bundles\" of `slotkeeper setup`.");
     }
 
-    public List<Node> nodes() {
+    public List<InventoryNode> nodes() {
         return inventory.nodesOn(host);
     }
 
@@ -138,7 +138,7 @@ public record Bundle(
     }
 
     /** Returns the valid passwords of a server, the current one first. */
-    public List<String> passwordsOf(Node node) {
+    public List<String> passwordsOf(InventoryNode node) {
         return node.access().passwordFile().map(this::accepted).orElse(List.of());
     }
 

@@ -31,7 +31,7 @@ public record Inventory(
         List<Host> hosts,
         List<Host> coordinators,
         Optional<String> standbyZone,
-        List<Node> nodes,
+        List<InventoryNode> nodes,
         boolean drain,
         List<Token> tokens,
         Topology topology,
@@ -94,7 +94,7 @@ public record Inventory(
                 .toList();
     }
 
-    public List<Node> nodesOn(Host host) {
+    public List<InventoryNode> nodesOn(Host host) {
         return nodes.stream().filter(node -> node.host().equals(host)).toList();
     }
 

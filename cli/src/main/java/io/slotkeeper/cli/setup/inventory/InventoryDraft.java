@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.sentinel.Addresses;
-import io.slotkeeper.cli.sentinel.Endpoint;
+import io.slotkeeper.cli.sentinel.CommandEndpoint;
 import io.slotkeeper.cli.sentinel.SentinelLogins;
 import io.slotkeeper.cli.sentinel.SentinelSet;
 import io.slotkeeper.cli.sentinel.SentinelSet.Monitored;
@@ -46,7 +46,7 @@ public final class InventoryDraft {
     private final Set<String> usedPorts = new HashSet<>();
 
     /** The nodes that the file already has. */
-    private final List<Node> listed = new ArrayList<>();
+    private final List<InventoryNode> listed = new ArrayList<>();
 
     /** Starts with the groups that the file already has, so that several sets of Sentinels can share the coordinators. */
     public InventoryDraft(Path file, Secrets secrets) throws IOException {
@@ -222,7 +222,7 @@ public final class InventoryDraft {
 
     private ServerReply ask(NodeAddress address, NodeAccess access, String name, String... command) {
         ServerReply reply = send(address, access, command);
-        if (Endpoint.refusesLogin(reply)) {
+        if (CommandEndpoint.refusesLogin(reply)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "The server " + address + " refuses the login (" + reply.errorCode()
@@ -243,7 +243,7 @@ public final class InventoryDraft {
 
     private static ServerReply send(NodeAddress address, NodeAccess access, String... command) {
         try {
-            return new Endpoint(address, access).ask(command);
+            return new CommandEndpoint(address, access).ask(command);
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
@@ -298,9 +298,10 @@ public final class InventoryDraft {
                         port,
                         port + 10000)
                 .forEach(taken -> usedPorts.add(host + ":" + taken));
-        OptionalInt first = port > Node.MAX_DERIVING_PORT ? OptionalInt.of(FIRST_FREE_AGENT_PORT) : OptionalInt.empty();
+        OptionalInt first =
+                port > InventoryNode.MAX_DERIVING_PORT ? OptionalInt.of(FIRST_FREE_AGENT_PORT) : OptionalInt.empty();
         while (true) {
-            List<String> wanted = Node.agentPorts(port, first).stream()
+            List<String> wanted = InventoryNode.agentPorts(port, first).stream()
                     .map(each -> host + ":" + each)
                     .toList();
             if (Collections.disjoint(wanted, usedPorts)) {

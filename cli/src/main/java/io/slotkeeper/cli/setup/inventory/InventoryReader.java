@@ -37,7 +37,7 @@ public final class InventoryReader {
     private static final int BACKUP_GRACE_HOURS = 2;
 
     private final Map<String, Host> hosts = new LinkedHashMap<>();
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<InventoryNode> nodes = new ArrayList<>();
     private final Map<String, Sentinels> sentinels = new LinkedHashMap<>();
     private final Map<String, String> settings = new LinkedHashMap<>();
 
@@ -251,7 +251,7 @@ public final class InventoryReader {
             if (!GroupReport.NAME.matcher(entry.getKey()).matches()) {
                 throw group.error("has an invalid name. Use up to 64 letters, digits, dots, dashes and underscores.");
             }
-            int port = group.get("port").isSet() ? port(group.get("port")) : Node.DEFAULT_PORT;
+            int port = group.get("port").isSet() ? port(group.get("port")) : InventoryNode.DEFAULT_PORT;
             replicas = Math.min(replicas, addNodes(group, Optional.of(entry.getKey()), List.of(port)) - 1);
             if (group.get("sentinels").isSet()) {
                 sentinels.put(entry.getKey(), sentinels(group.get("sentinels")));
@@ -268,7 +268,7 @@ public final class InventoryReader {
                 ? cluster.get("ports").elements("ports").stream()
                         .map(InventoryReader::port)
                         .toList()
-                : List.of(Node.DEFAULT_PORT);
+                : List.of(InventoryNode.DEFAULT_PORT);
         addNodes(cluster, Optional.empty(), ports);
         if (nodes.size() < shards * (1 + replicas)) {
             throw cluster.error("has " + nodes.size() + " servers, but shards: " + shards + " with replicas: "
@@ -284,7 +284,7 @@ public final class InventoryReader {
 
     /** Adds the servers of a group or the cluster, and returns their number. */
     private int addNodes(Field set, Optional<String> group, List<Integer> ports) {
-        Node.Access access = new Node.Access(
+        InventoryNode.Access access = new InventoryNode.Access(
                 set.get("user").optionalText(NAME, NAME_RULE).filter(user -> !user.equals("default")),
                 passwordFile(set, Bundle.PASSWORD),
                 set.get("tls").flag(false),
@@ -305,12 +305,12 @@ public final class InventoryReader {
                     (member.get("config").isSet() ? member : set).get("config").optionalText(PATH, "an absolute path");
             OptionalInt agentPorts = member.get("agent-ports").optionalNumber(1024, 32764);
             for (int port : member.get("port").isSet() ? List.of(port(member.get("port"))) : ports) {
-                if (port > Node.MAX_DERIVING_PORT && agentPorts.isEmpty()) {
+                if (port > InventoryNode.MAX_DERIVING_PORT && agentPorts.isEmpty()) {
                     throw member.error(
                             "has a server on port " + port + ", from which no agent ports can be derived. Write {host: "
                                     + host.name() + ", port: " + port + ", agent-ports: 20000}.");
                 }
-                nodes.add(new Node(host, port, group, access, existing, config, agentPorts));
+                nodes.add(new InventoryNode(host, port, group, access, existing, config, agentPorts));
             }
         }
         return nodes.size() - before;

@@ -37,7 +37,7 @@ public record Namespace(String name, int portOffset) {
         return file("servers");
     }
 
-    public String serverFile(Node node) {
+    public String serverFile(InventoryNode node) {
         return serverDirectory() + "/" + node.name() + ".yaml";
     }
 

@@ -50,11 +50,11 @@ public record Port(Host host, int number, String purpose, String unit, Predicate
     }
 
     /** Returns the ports of a server and its agent. */
-    public static List<Port> of(Bundle bundle, Node node) {
+    public static List<Port> of(Bundle bundle, InventoryNode node) {
         return of(bundle.inventory(), node, bundle.hasHostAgents());
     }
 
-    private static List<Port> of(Inventory inventory, Node node, boolean hostAgents) {
+    private static List<Port> of(Inventory inventory, InventoryNode node, boolean hostAgents) {
         Predicate<Host> peers = other ->
                 inventory.nodesOn(other).stream().anyMatch(peer -> peer.group().equals(node.group()));
         Host host = node.host();

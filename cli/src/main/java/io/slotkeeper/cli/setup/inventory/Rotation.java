@@ -81,7 +81,7 @@ public record Rotation(Secrets secrets, Installer installAll) {
         for (Host host : inventory.coordinators()) {
             secrets.delete(host.coordinatorCertificate() + ".key");
         }
-        for (Node node : inventory.nodes()) {
+        for (InventoryNode node : inventory.nodes()) {
             secrets.delete(node.name() + ".key");
             secrets.delete(node.host().agentCertificate() + ".key");
         }

@@ -40,7 +40,7 @@ public record Secrets(Path directory) {
     List<String> complete(Inventory inventory, Instant now) throws IOException {
         Set<String> chosenHere = new LinkedHashSet<>(inventory.passwordFiles());
         inventory.nodes().stream()
-                .filter(Node::existing)
+                .filter(InventoryNode::existing)
                 .forEach(node -> node.access().passwordFile().ifPresent(chosenHere::remove));
         for (String name : inventory.topologyPasswordFiles()) {
             if (!has(name) && !chosenHere.contains(name)) {
@@ -69,11 +69,12 @@ public record Secrets(Path directory) {
                 issued.add(host.coordinatorCertificate());
             }
         }
-        for (Node node : inventory.nodes()) {
+        for (InventoryNode node : inventory.nodes()) {
             AgentScope scope = new AgentScope(node.name(), node.group().stream().collect(Collectors.toSet()));
             renew(authority, node.name(), scope, node.host(), now).ifPresent(issued::add);
         }
-        for (Host host : inventory.nodes().stream().map(Node::host).distinct().toList()) {
+        for (Host host :
+                inventory.nodes().stream().map(InventoryNode::host).distinct().toList()) {
             Set<String> groups = inventory.nodesOn(host).stream()
                     .flatMap(node -> node.group().stream())
                     .collect(Collectors.toSet());

@@ -141,7 +141,7 @@ public record SetupDirectory(Path root) {
 
     private static String describe(Inventory inventory, Host host) {
         List<String> parts = new ArrayList<>(inventory.hasCoordinator(host) ? List.of("coordinator") : List.of());
-        List<Node> nodes = inventory.nodesOn(host);
+        List<InventoryNode> nodes = inventory.nodesOn(host);
         if (nodes.size() > MAX_LISTED_NODES) {
             parts.add(nodes.size() + " nodes");
         } else {

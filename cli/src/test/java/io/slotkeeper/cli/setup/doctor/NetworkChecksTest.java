@@ -3,7 +3,7 @@ package io.slotkeeper.cli.setup.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.slotkeeper.cli.setup.doctor.Finding.Level;
+import io.slotkeeper.cli.setup.doctor.CheckResult.Level;
 import io.slotkeeper.cli.setup.host.LocalMachine;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
@@ -45,20 +45,20 @@ class NetworkChecksTest {
 
     @Test
     void aClosedPortFailsOnlyIfItShouldBeOpen() {
-        assertThat(outbound.check(false)).extracting(Finding::level).containsExactly(Level.WARN);
-        assertThat(outbound.check(true)).extracting(Finding::level).containsExactly(Level.FAIL);
+        assertThat(outbound.check(false)).extracting(CheckResult::level).containsExactly(Level.WARN);
+        assertThat(outbound.check(true)).extracting(CheckResult::level).containsExactly(Level.FAIL);
     }
 
     @Test
     void bothSidesSeeAConnectionToAListener() throws IOException {
         try (Listeners listeners = new Listeners(ports)) {
             assertThat(inbound.ofListeners(listeners.callers()))
-                    .extracting(Finding::level)
+                    .extracting(CheckResult::level)
                     .containsExactly(Level.FAIL);
 
             assertThat(outbound.check(true).get(0).level()).isEqualTo(Level.OK);
 
-            await().until(() -> !Finding.anyFailed(inbound.ofListeners(listeners.callers())));
+            await().until(() -> !CheckResult.anyFailed(inbound.ofListeners(listeners.callers())));
         }
     }
 }

@@ -122,7 +122,7 @@ public final class ClientSession {
      * @return usually one reply; a subscription command has one reply per channel. The future is already complete,
      *     except for {@code SENTINEL FAILOVER}. The next command must wait for it
      */
-    public Future<List<Reply>> answer(ClientCommand command, TopologyView topology) {
+    public Future<List<Reply>> answer(TopologyCommand command, TopologyView topology) {
         String keyword = command.keyword(0);
         if (HTTP_WORDS.contains(keyword)) {
             ended = true;
@@ -237,17 +237,17 @@ public final class ClientSession {
     }
 
     /** Answers a command of which a part is missing. That is possible only if the reply depends on nothing but a slot. */
-    private Reply handleLongCommand(ClientCommand command, TopologyView topology) {
+    private Reply handleLongCommand(TopologyCommand command, TopologyView topology) {
         if (command.keyword(0).equals("cluster") && command.keyword(1).equals("keyslot")) {
             return ClusterReplies.answer(command, topology);
         }
         // The command table does not list SENTINEL, and an unknown command is assumed to have a key.
         return command.keyword(0).equals("sentinel")
-                ? ClientCommand.TOO_LONG
-                : redirect(command, topology).orElse(ClientCommand.TOO_LONG);
+                ? TopologyCommand.TOO_LONG
+                : redirect(command, topology).orElse(TopologyCommand.TOO_LONG);
     }
 
-    private Future<Reply> sentinel(ClientCommand command, TopologyView topology) {
+    private Future<Reply> sentinel(TopologyCommand command, TopologyView topology) {
         kind = ClientKind.SENTINEL;
         SentinelReplies replies = new SentinelReplies(command, topology, backend);
         return command.keyword(1).equals("failover")
@@ -255,7 +255,7 @@ public final class ClientSession {
                 : Future.succeededFuture(replies.answer());
     }
 
-    private Reply handleQuery(ClientCommand query, TopologyView topology) {
+    private Reply handleQuery(TopologyCommand query, TopologyView topology) {
         String command = query.keyword(0);
         List<String> words = query.words();
         return switch (command) {
@@ -343,7 +343,7 @@ public final class ClientSession {
     }
 
     /** Redirects a command like a cluster node that does not own the key's slot. Returns empty if it has no key. */
-    private Optional<Reply> redirect(ClientCommand command, TopologyView topology) {
+    private Optional<Reply> redirect(TopologyCommand command, TopologyView topology) {
         OptionalInt firstKey = commands.keyPositions(command.words()).findFirst();
         if (firstKey.isEmpty()) {
             return Optional.empty();

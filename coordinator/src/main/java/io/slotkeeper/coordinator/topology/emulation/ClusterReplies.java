@@ -23,7 +23,7 @@ final class ClusterReplies {
 
     private ClusterReplies() {}
 
-    static Reply answer(ClientCommand command, TopologyView topology) {
+    static Reply answer(TopologyCommand command, TopologyView topology) {
         List<String> words = command.words();
         return switch (command.keyword(1)) {
             case "slots" -> slots(topology);

@@ -34,7 +34,7 @@ final class MapGate {
     }
 
     /** Returns whether a command that clients and load balancers use to test a connection must fail. */
-    boolean refusesHandshake(ClientCommand command) {
+    boolean refusesHandshake(TopologyCommand command) {
         boolean opens = firstCommand;
         firstCommand = false;
         String name = command.keyword(0);
@@ -43,7 +43,7 @@ final class MapGate {
     }
 
     /** Returns whether a command of an authenticated client must fail. */
-    boolean refuses(ClientCommand command) {
+    boolean refuses(TopologyCommand command) {
         MapStanding standing = backend.standing();
         return switch (command.keyword(0)) {
             case "client" -> {
@@ -58,7 +58,7 @@ final class MapGate {
         };
     }
 
-    private boolean refusesSentinel(ClientCommand command, MapStanding standing) {
+    private boolean refusesSentinel(TopologyCommand command, MapStanding standing) {
         String subcommand = command.keyword(1);
         if (subcommand.equals("masters") || subcommand.equals("primaries")) {
             return !standing.acceptsClients();

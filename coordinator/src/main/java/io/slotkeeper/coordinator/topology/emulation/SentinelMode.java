@@ -40,7 +40,7 @@ final class SentinelMode {
      *
      * @param subscribed whether the client is subscribed and uses RESP2
      */
-    static Optional<Reply> refusal(ClientCommand command, boolean subscribed) {
+    static Optional<Reply> refusal(TopologyCommand command, boolean subscribed) {
         String name = command.keyword(0);
         int count = command.words().size();
         Optional<Integer> arity = COMMANDS.named(name).map(CommandTable.Command::arity);
@@ -48,7 +48,7 @@ final class SentinelMode {
             return Optional.of(unknown(command.words()));
         }
         if (!command.isComplete()) {
-            return Optional.of(ClientCommand.TOO_LONG);
+            return Optional.of(TopologyCommand.TOO_LONG);
         }
         if ((arity.get() > 0 ? count != arity.get() : count < -arity.get()) || (name.equals("ping") && count > 2)) {
             return Optional.of(ClientSession.wrongArity(name));

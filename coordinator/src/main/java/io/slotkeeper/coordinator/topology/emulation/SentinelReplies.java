@@ -48,12 +48,12 @@ final class SentinelReplies {
             "sentinel-user", "",
             "sentinel-pass", "");
 
-    private final ClientCommand command;
+    private final TopologyCommand command;
     private final List<String> words;
     private final TopologyView topology;
     private final SessionBackend backend;
 
-    SentinelReplies(ClientCommand command, TopologyView topology, SessionBackend backend) {
+    SentinelReplies(TopologyCommand command, TopologyView topology, SessionBackend backend) {
         this.command = command;
         this.words = command.words();
         this.topology = topology;

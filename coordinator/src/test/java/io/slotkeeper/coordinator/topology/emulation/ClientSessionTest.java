@@ -56,7 +56,7 @@ class ClientSessionTest {
     }
 
     private String execute(String words) {
-        return lines(session.answer(ClientCommand.of(Arrays.asList(words.split(" ", -1))), topology)
+        return lines(session.answer(TopologyCommand.of(Arrays.asList(words.split(" ", -1))), topology)
                 .result());
     }
 

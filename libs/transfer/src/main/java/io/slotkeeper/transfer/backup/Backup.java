@@ -3,7 +3,7 @@ package io.slotkeeper.transfer.backup;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
 import io.slotkeeper.transfer.node.ShardMap;
@@ -44,7 +44,7 @@ public final class Backup {
     private static final long RETRY_DELAY_MILLIS = 1000;
     private static final long MEBIBYTE = 1 << 20;
 
-    private final DataSet data;
+    private final DataScope data;
     private final NodeAccess access;
     private final Throttle throttle;
     private final Consumer<String> listener;
@@ -64,7 +64,7 @@ public final class Backup {
 
     /** Creates a backup of the cluster, or of the only group. */
     public Backup(CoordinatorClient client, NodeAccess access, long bytesPerSecond, Consumer<String> listener) {
-        this(DataSet.select(client, Optional.empty()), access, bytesPerSecond, listener);
+        this(DataScope.select(client, Optional.empty()), access, bytesPerSecond, listener);
     }
 
     /**
@@ -73,7 +73,7 @@ public final class Backup {
      * @param bytesPerSecond the rate limit for all nodes together; 0 for no limit
      * @param listener receives progress messages, on any thread
      */
-    public Backup(DataSet data, NodeAccess access, long bytesPerSecond, Consumer<String> listener) {
+    public Backup(DataScope data, NodeAccess access, long bytesPerSecond, Consumer<String> listener) {
         this.data = data;
         this.access = access;
         this.throttle = new Throttle(bytesPerSecond);
@@ -138,7 +138,7 @@ public final class Backup {
             List<SavedRdb> saved = workers.runAll(started.stream()
                     .<Callable<SavedRdb>>map(snapshot -> () -> copy(snapshot, map, openSnapshots, target))
                     .toList());
-            Declarations declared = data.isManaged() ? declarations(map) : Declarations.NONE;
+            SavedDeclarations declared = data.isManaged() ? declarations(map) : SavedDeclarations.NONE;
             List<String> indexes = started.stream()
                     .flatMap(snapshot -> snapshot.indexes().stream())
                     .distinct()
@@ -164,10 +164,10 @@ public final class Backup {
         }
     }
 
-    private Declarations declarations(ShardMap atStart) throws IOException {
+    private SavedDeclarations declarations(ShardMap atStart) throws IOException {
         // The primary of a group may have failed while a replica sent the RDB.
         ShardMap map = data.isGroup() ? data.map() : atStart;
-        return Declarations.of(data, map.shards().get(0).primary(), access, listener);
+        return SavedDeclarations.of(data, map.shards().get(0).primary(), access, listener);
     }
 
     private static String text(Instant time) {

@@ -5,7 +5,7 @@ import io.slotkeeper.admin.Json;
 import io.slotkeeper.admin.ProblemException;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.core.settings.AclRules;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param group the group whose own entries they become; empty if they apply to all nodes
  */
-record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String> listener) {
+record DeclarationRestorer(DataScope data, Optional<String> group, Consumer<String> listener) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final int MAX_ATTEMPTS = 10;
     /** The error code while no agent can check a value, for example because one has just started. */
@@ -45,11 +45,11 @@ record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String
     }
 
     /** Creates a restorer that leaves other groups alone, unless the user asks otherwise. */
-    static DeclarationRestorer of(DataSet data, RestoreOptions options, Consumer<String> listener) {
+    static DeclarationRestorer of(DataScope data, RestoreOptions options, Consumer<String> listener) {
         Optional<String> group = data.group()
                 .filter(name -> !options.has(RestoreOptions.Flag.CHANGE_OTHER_GROUPS))
                 .filter(name -> {
-                    JsonNode declared = Json.parse(Declarations.query(data));
+                    JsonNode declared = Json.parse(SavedDeclarations.query(data));
                     return !data.otherGroups().isEmpty()
                             || declared.path("hasOwnEntries").asBoolean();
                 });
@@ -61,9 +61,9 @@ record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String
     }
 
     /** Returns the saved entries whose names the cluster does not manage yet. */
-    Declarations notYetDeclared(Declarations saved) {
+    SavedDeclarations notYetDeclared(SavedDeclarations saved) {
 
-        Declarations missing = saved.minus(Declarations.parse(Declarations.query(data)));
+        SavedDeclarations missing = saved.minus(SavedDeclarations.parse(SavedDeclarations.query(data)));
         List<Item> kept = items(saved.minus(missing));
         if (!kept.isEmpty()) {
             listener.accept("Already managed" + (data.isGroup() ? "" : " by the cluster")
@@ -73,11 +73,11 @@ record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String
     }
 
     /** Returns one sentence for each user, setting or function that the cluster would refuse. */
-    List<String> check(Declarations wanted) throws InterruptedException {
+    List<String> check(SavedDeclarations wanted) throws InterruptedException {
         List<String> refused = new ArrayList<>();
         for (Item item : items(wanted)) {
             try {
-                post(Declarations.PATH + "/check", item.request(group, false));
+                post(SavedDeclarations.PATH + "/check", item.request(group, false));
             } catch (ProblemException e) {
                 if (CANNOT_CHECK.equals(e.code())) {
                     listener.accept("Warning: users and settings cannot be checked in advance: " + e.getMessage());
@@ -94,12 +94,12 @@ record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String
      *
      * @param force whether to apply settings even if they cause evictions; other groups are never made to evict
      */
-    List<String> declare(Declarations wanted, boolean force) throws InterruptedException {
+    List<String> declare(SavedDeclarations wanted, boolean force) throws InterruptedException {
         List<String> problems = new ArrayList<>();
         List<Item> declared = new ArrayList<>();
         for (Item item : items(wanted)) {
             try {
-                post(Declarations.PATH, item.request(group, force && !changesOtherGroups()));
+                post(SavedDeclarations.PATH, item.request(group, force && !changesOtherGroups()));
                 declared.add(item);
             } catch (CommandFailure e) {
                 problems.add("The " + item + " was not restored: " + e.getMessage() + ".");
@@ -112,7 +112,7 @@ record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String
     }
 
     /** Returns, for example, {@code setting 'maxclients', user 'app'}. */
-    static String names(Declarations declarations) {
+    static String names(SavedDeclarations declarations) {
         return names(items(declarations));
     }
 
@@ -120,7 +120,7 @@ record DeclarationRestorer(DataSet data, Optional<String> group, Consumer<String
         return items.stream().map(Item::toString).collect(Collectors.joining(", "));
     }
 
-    private static List<Item> items(Declarations declarations) {
+    private static List<Item> items(SavedDeclarations declarations) {
         List<Item> items = new ArrayList<>();
         declarations.settings().forEach((name, value) -> items.add(new Item("setting", name, "value", value)));
         declarations.functions().forEach((name, code) -> items.add(new Item("function", name, "code", code)));

@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.resp.ServerReply;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.RefusedByNodeException;
@@ -20,14 +20,14 @@ import org.slf4j.LoggerFactory;
 final class GroupChecks {
     private static final Logger LOG = LoggerFactory.getLogger(GroupChecks.class);
 
-    private final DataSet group;
+    private final DataScope group;
     private final NodeAccess access;
     /** The server processes that the coordinators have confirmed as members of the group. */
     private final Set<String> confirmedRunIds = ConcurrentHashMap.newKeySet();
 
     private final Set<Integer> confirmedDatabases = ConcurrentHashMap.newKeySet();
 
-    GroupChecks(DataSet group, NodeAccess access) {
+    GroupChecks(DataScope group, NodeAccess access) {
         this.group = group;
         this.access = access;
     }

@@ -101,7 +101,7 @@ public record LibraryLoader(RestoreTarget target, Consumer<String> listener) {
         }
         return target.withRetries(() -> {
             try {
-                return Declarations.parse(Declarations.query(target.data()))
+                return SavedDeclarations.parse(SavedDeclarations.query(target.data()))
                         .functions()
                         .keySet();
             } catch (CommandFailure e) {

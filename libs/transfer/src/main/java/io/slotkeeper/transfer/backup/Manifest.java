@@ -35,7 +35,7 @@ public record Manifest(
         String begun,
         String ended,
         List<Dump> dumps,
-        Declarations declared,
+        SavedDeclarations declared,
         List<String> indexes) {
     /** The file name of the manifest, which is stored next to the RDBs. */
     public static final String NAME = "manifest.json";
@@ -131,8 +131,8 @@ public record Manifest(
     }
 
     /** Like {@link #declared}, but never null. */
-    public Declarations declarations() {
-        return Objects.requireNonNullElse(declared, Declarations.NONE);
+    public SavedDeclarations declarations() {
+        return Objects.requireNonNullElse(declared, SavedDeclarations.NONE);
     }
 
     /** Like {@link #indexes}, but never null. */

@@ -5,7 +5,7 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.slot.SlotSet;
 import io.slotkeeper.transfer.backup.RestoreOptions.Flag;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * </pre>
  */
 public final class Restore {
-    private final DataSet data;
+    private final DataScope data;
     private final NodeAccess access;
     private final RestoreOptions options;
     private final Consumer<String> listener;
@@ -38,7 +38,7 @@ public final class Restore {
 
     /** Creates a restore into the cluster, or into the only group. */
     public Restore(CoordinatorClient client, NodeAccess access, RestoreOptions options, Consumer<String> listener) {
-        this(DataSet.select(client, Optional.empty()), access, options, listener);
+        this(DataScope.select(client, Optional.empty()), access, options, listener);
     }
 
     /**
@@ -46,7 +46,7 @@ public final class Restore {
      *
      * @param listener receives progress and warnings, on any thread
      */
-    public Restore(DataSet data, NodeAccess access, RestoreOptions options, Consumer<String> listener) {
+    public Restore(DataScope data, NodeAccess access, RestoreOptions options, Consumer<String> listener) {
         this.data = data;
         this.access = access;
         this.options = options;
@@ -130,7 +130,7 @@ public final class Restore {
             if (plan.full()) {
                 checkKeyCount(plan, target, lossDetector);
                 problems.addAll(
-                        plan.declarations().equals(Declarations.NONE)
+                        plan.declarations().equals(SavedDeclarations.NONE)
                                 ? List.of()
                                 : DeclarationRestorer.of(data, options, listener)
                                         .declare(plan.declarations(), options.has(Flag.FORCE)));

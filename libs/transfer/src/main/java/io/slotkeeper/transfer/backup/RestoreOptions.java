@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.backup;
 
 import io.slotkeeper.core.slot.SlotSet;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import java.util.Optional;
 import java.util.Set;
 
@@ -50,7 +50,7 @@ public record RestoreOptions(
         return slots.isEmpty() && match.equals(Optional.of("*"));
     }
 
-    Selection selection(DataSet target) {
+    Selection selection(DataScope target) {
         return new Selection(
                 slots.orElse(SlotSet.all()),
                 match.map(KeyPattern::new),

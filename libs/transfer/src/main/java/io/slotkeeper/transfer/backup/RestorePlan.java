@@ -16,5 +16,5 @@ record RestorePlan(
         KeyTally tally,
         boolean full,
         Predicate<ShardMap.Shard> functionShards,
-        Declarations declarations,
+        SavedDeclarations declarations,
         boolean inOrder) {}

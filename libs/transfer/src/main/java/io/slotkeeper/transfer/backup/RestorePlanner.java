@@ -3,7 +3,7 @@ package io.slotkeeper.transfer.backup;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.transfer.backup.RestoreOptions.Flag;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * </pre>
  */
 final class RestorePlanner {
-    private final DataSet data;
+    private final DataScope data;
     private final RestoreTarget target;
     private final RestoreOptions options;
     private final Consumer<String> listener;
@@ -59,7 +59,7 @@ final class RestorePlanner {
         Predicate<ShardMap.Shard> functionShards =
                 shard -> full || (options.match().isEmpty() && shard.slots().intersects(selection.slots()));
         checkFunctions(input.contents(), functionShards);
-        Declarations declarations = full ? declarations(input) : Declarations.NONE;
+        SavedDeclarations declarations = full ? declarations(input) : SavedDeclarations.NONE;
         checkMemory(new MemoryCheck(target, input, tally.bytes()), declarations);
         boolean duplicates = checkDuplicates(input);
         if (!forceableProblems.isEmpty() && !options.has(Flag.FORCE)) {
@@ -132,21 +132,21 @@ final class RestorePlanner {
         }
     }
 
-    private Declarations declarations(RestoreInput input) throws IOException, InterruptedException {
-        Declarations saved = input.source()
+    private SavedDeclarations declarations(RestoreInput input) throws IOException, InterruptedException {
+        SavedDeclarations saved = input.source()
                 .manifest()
                 .declarations()
                 .without(options.skippedSettings())
                 .repairedFrom(input.contents().libraries());
         if (options.has(Flag.SKIP_MANAGED)) {
-            return Declarations.NONE;
+            return SavedDeclarations.NONE;
         }
-        if (saved.equals(Declarations.NONE)) {
+        if (saved.equals(SavedDeclarations.NONE)) {
             return saved;
         }
         DeclarationRestorer restorer = DeclarationRestorer.of(data, options, listener);
-        Declarations wanted = options.has(Flag.REPLACE) ? saved : restorer.notYetDeclared(saved);
-        if (restorer.changesOtherGroups() && !wanted.equals(Declarations.NONE)) {
+        SavedDeclarations wanted = options.has(Flag.REPLACE) ? saved : restorer.notYetDeclared(saved);
+        if (restorer.changesOtherGroups() && !wanted.equals(SavedDeclarations.NONE)) {
             wanted = changesToAllGroups(wanted);
         }
         forceableProblems.addAll(restorer.check(wanted));
@@ -154,12 +154,12 @@ final class RestorePlanner {
     }
 
     /** Returns the entries that would change anything, so that the other groups keep as much as possible. */
-    private Declarations changesToAllGroups(Declarations wanted) throws IOException {
+    private SavedDeclarations changesToAllGroups(SavedDeclarations wanted) throws IOException {
         return wanted.differingFrom(target.withRetries(
-                () -> Declarations.of(data, target.shards().get(0).primary(), target.access(), warning -> {})));
+                () -> SavedDeclarations.of(data, target.shards().get(0).primary(), target.access(), warning -> {})));
     }
 
-    private void checkMemory(MemoryCheck memoryCheck, Declarations declarations)
+    private void checkMemory(MemoryCheck memoryCheck, SavedDeclarations declarations)
             throws IOException, InterruptedException {
         memoryCheck.requireEnoughMemory();
         memoryCheck.checkSavedLimit(declarations.maxmemory()).ifPresent(forceableProblems::add);

@@ -4,7 +4,7 @@ import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.resp.Keyspace;
 import io.slotkeeper.resp.ServerReply;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.KeyText;
 import io.slotkeeper.transfer.node.NodeAccess;
 import io.slotkeeper.transfer.node.NodeLink;
@@ -43,7 +43,7 @@ public final class RestoreTarget {
     private static final String MAX_BULK_SETTING = "proto-max-bulk-len";
     private static final long DEFAULT_MAX_BULK_BYTES = 512L << 20;
 
-    private final DataSet data;
+    private final DataScope data;
     private final GroupChecks groupChecks;
     private final NodeAccess access;
     private final long maxBulkBytes;
@@ -66,7 +66,7 @@ public final class RestoreTarget {
 
     /** Creates the target for the cluster, or for the only group. */
     public RestoreTarget(CoordinatorClient client, NodeAccess access) throws IOException {
-        this(DataSet.select(client, Optional.empty()), access);
+        this(DataScope.select(client, Optional.empty()), access);
     }
 
     /**
@@ -74,7 +74,7 @@ public final class RestoreTarget {
      *
      * @throws CommandFailure if some slots have no owner
      */
-    public RestoreTarget(DataSet data, NodeAccess access) throws IOException {
+    public RestoreTarget(DataScope data, NodeAccess access) throws IOException {
         this.data = data;
         this.groupChecks = new GroupChecks(data, access);
         this.access = access;
@@ -232,7 +232,7 @@ public final class RestoreTarget {
     }
 
     /** Returns the cluster or group. */
-    public DataSet data() {
+    public DataScope data() {
         return data;
     }
 

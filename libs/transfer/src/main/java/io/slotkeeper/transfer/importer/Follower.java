@@ -17,7 +17,7 @@ interface Follower extends Closeable {
     boolean isInitialCopyDone();
 
     /** Returns a checkpoint at the source's current position. */
-    Checkpoint checkpoint() throws IOException, InterruptedException;
+    CatchUpPoint checkpoint() throws IOException, InterruptedException;
 
     /** Throws unless the followed server receives all writes to its keys. */
     void requireReceivesAllWrites() throws IOException, InterruptedException;

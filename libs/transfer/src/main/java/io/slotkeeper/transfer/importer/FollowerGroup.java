@@ -133,12 +133,12 @@ final class FollowerGroup implements Closeable {
     }
 
     /** Returns a checkpoint at the current position of all servers. */
-    Checkpoint checkpoint() throws IOException, InterruptedException {
-        List<Checkpoint> parts = new ArrayList<>();
+    CatchUpPoint checkpoint() throws IOException, InterruptedException {
+        List<CatchUpPoint> parts = new ArrayList<>();
         for (Follower follower : followers) {
             parts.add(follower.checkpoint());
         }
-        return Checkpoint.ofAll(parts);
+        return CatchUpPoint.ofAll(parts);
     }
 
     /** Stops all followers and waits until none of them writes to the cluster any more. */

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * cases: a group is one shard with all slots and several databases.
  *
  * <pre>
- * prepare   find the source's servers; the cluster must be empty or hold an unfinished import ({@link Preflight})
+ * prepare   find the source's servers; the cluster must be empty or hold an unfinished import ({@link ImportPreflight})
  * copy      copy all keys; a marker key in the cluster shows that the import is unfinished
  * follow    apply changes until the operator requests the cutover
  * verify    optionally compare all keys ({@link Verification})
@@ -123,7 +123,7 @@ public final class Import {
         boolean done = false;
         try {
             context.target().data().requireManaged();
-            Preflight.Start start = new Preflight(context, marker).check(findSource(), plan);
+            ImportPreflight.Start start = new ImportPreflight(context, marker).check(findSource(), plan);
             started = true;
             marker.track(start.servers());
             marker.write();
@@ -374,11 +374,11 @@ public final class Import {
 
         @Override
         public Set<SourceKey> catchUp() throws IOException, InterruptedException {
-            Checkpoint now = followers.checkpoint();
-            for (Checkpoint.State state = now.state(); state != Checkpoint.State.REACHED; state = now.state()) {
+            CatchUpPoint now = followers.checkpoint();
+            for (CatchUpPoint.State state = now.state(); state != CatchUpPoint.State.REACHED; state = now.state()) {
                 keepAlive();
                 TimeUnit.MILLISECONDS.sleep(1);
-                now = state == Checkpoint.State.STALE ? followers.checkpoint() : now;
+                now = state == CatchUpPoint.State.STALE ? followers.checkpoint() : now;
             }
             // Keys that the cluster has lost in a failover must be copied again, not reported as differences.
             checkNothingLost();

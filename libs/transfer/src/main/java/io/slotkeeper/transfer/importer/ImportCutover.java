@@ -115,10 +115,10 @@ final class ImportCutover {
     }
 
     private static boolean catchUp(FollowerGroup followers, long startNanos) throws IOException, InterruptedException {
-        Checkpoint last = followers.checkpoint();
+        CatchUpPoint last = followers.checkpoint();
         while (true) {
-            Checkpoint.State state = last.state();
-            if (state == Checkpoint.State.REACHED) {
+            CatchUpPoint.State state = last.state();
+            if (state == CatchUpPoint.State.REACHED) {
                 if (followers.staleKeys().isEmpty()) {
                     return true;
                 }
@@ -126,7 +126,7 @@ final class ImportCutover {
                 followers.setUrgent(true);
             }
             followers.requireHealthy();
-            if (state == Checkpoint.State.STALE || System.nanoTime() - startNanos > MAX_PAUSE_NANOS) {
+            if (state == CatchUpPoint.State.STALE || System.nanoTime() - startNanos > MAX_PAUSE_NANOS) {
                 return false;
             }
             // A server that has just sent its RDB may wait for an acknowledgement.

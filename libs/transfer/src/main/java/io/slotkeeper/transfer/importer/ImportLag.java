@@ -10,15 +10,15 @@ import java.util.Locale;
 final class ImportLag {
     private static final double SECOND = 1e9;
 
-    private Checkpoint awaited = () -> Checkpoint.State.STALE;
+    private CatchUpPoint awaited = () -> CatchUpPoint.State.STALE;
     private long checkpointNanos;
     private long lastLagNanos = Long.MAX_VALUE;
 
     /** Takes a new checkpoint whenever the previous one is reached or has become stale. */
     void measure(FollowerGroup followers) throws IOException, InterruptedException {
-        Checkpoint.State state = awaited.state();
-        if (state != Checkpoint.State.AHEAD) {
-            lastLagNanos = state == Checkpoint.State.REACHED ? System.nanoTime() - checkpointNanos : Long.MAX_VALUE;
+        CatchUpPoint.State state = awaited.state();
+        if (state != CatchUpPoint.State.AHEAD) {
+            lastLagNanos = state == CatchUpPoint.State.REACHED ? System.nanoTime() - checkpointNanos : Long.MAX_VALUE;
             checkpointNanos = System.nanoTime();
             awaited = followers.checkpoint();
         }

@@ -6,7 +6,7 @@ import io.slotkeeper.resp.ServerReply;
 import io.slotkeeper.transfer.backup.RestoreFailure;
 import io.slotkeeper.transfer.backup.RestoreTarget;
 import io.slotkeeper.transfer.importer.ValueComparison.Side;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.NodeLink;
 import io.slotkeeper.transfer.node.ShardNode;
 import java.io.Closeable;
@@ -65,7 +65,7 @@ final class KeyComparison implements Closeable {
             return !text.isEmpty();
         }
 
-        String text(DataSet target) {
+        String text(DataScope target) {
             return this == MISSING ? text + target.kind() : text;
         }
     }

@@ -243,7 +243,7 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
     }
 
     @Override
-    public Checkpoint checkpoint() throws IOException, InterruptedException {
+    public CatchUpPoint checkpoint() throws IOException, InterruptedException {
         control.history().check(control.ask("INFO", "replication"));
         detectUnnotifiedWrites();
         enableNotifications();
@@ -259,11 +259,11 @@ final class NotificationFollower implements Follower, NotificationChannel.Listen
         }
     }
 
-    private synchronized Checkpoint.State state(NotificationChannel link, long barrier) {
+    private synchronized CatchUpPoint.State state(NotificationChannel link, long barrier) {
         if (!link.equals(channel)) {
-            return Checkpoint.State.STALE;
+            return CatchUpPoint.State.STALE;
         }
-        return appliedBarrier >= barrier && isInitialCopyDone() ? Checkpoint.State.REACHED : Checkpoint.State.AHEAD;
+        return appliedBarrier >= barrier && isInitialCopyDone() ? CatchUpPoint.State.REACHED : CatchUpPoint.State.AHEAD;
     }
 
     @Override

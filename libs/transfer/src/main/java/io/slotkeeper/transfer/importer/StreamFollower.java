@@ -199,11 +199,11 @@ final class StreamFollower implements Follower {
     }
 
     @Override
-    public Checkpoint checkpoint() throws IOException {
+    public CatchUpPoint checkpoint() throws IOException {
         Optional<ServerReply> reply = control.askOnce("INFO", "replication");
         if (reply.isEmpty()) {
             // Do not retry here: the caller has to look for a successor meanwhile.
-            return () -> Checkpoint.State.STALE;
+            return () -> CatchUpPoint.State.STALE;
         }
         ServerReply replication = reply.get();
         control.history().check(replication);
@@ -214,9 +214,9 @@ final class StreamFollower implements Follower {
             boolean reached =
                     copied && appliedOffset >= end && slotsToCopy.get().isEmpty() && !copying;
             if (!followed || !feedAtCheckpoint.equals(feed)) {
-                return Checkpoint.State.STALE;
+                return CatchUpPoint.State.STALE;
             }
-            return reached ? Checkpoint.State.REACHED : Checkpoint.State.AHEAD;
+            return reached ? CatchUpPoint.State.REACHED : CatchUpPoint.State.AHEAD;
         };
     }
 

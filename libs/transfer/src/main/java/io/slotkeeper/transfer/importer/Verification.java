@@ -1,7 +1,7 @@
 package io.slotkeeper.transfer.importer;
 
 import io.slotkeeper.transfer.importer.KeyComparison.Outcome;
-import io.slotkeeper.transfer.node.DataSet;
+import io.slotkeeper.transfer.node.DataScope;
 import io.slotkeeper.transfer.node.KeyText;
 import io.slotkeeper.transfer.node.ShardMap;
 import java.io.Closeable;
@@ -64,7 +64,7 @@ final class Verification implements Closeable {
     static final class DifferenceException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        DifferenceException(long keys, DataSet target) {
+        DifferenceException(long keys, DataScope target) {
             super(keys + (keys == 1 ? " key differs" : " keys differ") + " between the source and " + target
                     + (keys > MAX_LISTED ? " (the first " + MAX_LISTED + " are listed)" : ""));
         }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The shards of a {@link DataSet}, according to the coordinators' slot map. */
+/** The shards of a {@link DataScope}, according to the coordinators' slot map. */
 public record ShardMap(long version, List<Shard> shards) {
     /**
      * One shard.

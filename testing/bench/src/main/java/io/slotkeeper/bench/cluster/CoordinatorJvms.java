@@ -1,6 +1,6 @@
 package io.slotkeeper.bench.cluster;
 
-import io.slotkeeper.bus.line.ConnectionManager;
+import io.slotkeeper.bus.connection.ConnectionManager;
 import io.slotkeeper.local.FreePorts;
 import io.vertx.core.net.SocketAddress;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.slotkeeper.bench.scale;
 
 import io.slotkeeper.bus.Heartbeats;
-import io.slotkeeper.bus.line.MessageTransport;
+import io.slotkeeper.bus.connection.MessageTransport;
 import io.slotkeeper.core.detect.HeartbeatPacer;
 import io.slotkeeper.core.protocol.AddressNames;
 import io.slotkeeper.core.protocol.AgentCommand;

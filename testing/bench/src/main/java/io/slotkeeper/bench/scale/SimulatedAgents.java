@@ -1,8 +1,8 @@
 package io.slotkeeper.bench.scale;
 
 import io.slotkeeper.bench.cluster.Disposable;
-import io.slotkeeper.bus.line.ConnectionManager;
-import io.slotkeeper.bus.line.PeriodicTimer;
+import io.slotkeeper.bus.connection.ConnectionManager;
+import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.slotkeeper.cli.process.ServerLifecycle;
 import io.slotkeeper.core.protocol.AgentIdentity;
 import io.slotkeeper.local.FreePorts;

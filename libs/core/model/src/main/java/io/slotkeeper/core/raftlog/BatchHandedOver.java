@@ -51,7 +51,7 @@ public record BatchHandedOver(long operation, int batch, long keys, long bytes) 
         }
         Operations next =
                 state.operations().replace(current.withJournal(current.journal().handOver(batch, keys, bytes)));
-        return MapChange.published(
+        return MigrationMapChange.published(
                 state,
                 next,
                 "SLOTS_MOVED",

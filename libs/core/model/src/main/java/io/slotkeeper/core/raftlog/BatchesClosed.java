@@ -38,7 +38,7 @@ public record BatchesClosed(long operation, List<Integer> batches) implements Sl
                         current.journal().close(batches, current.state() != OperationState.ABORTING)));
         return next.openMigrations().equals(state.operations().openMigrations())
                 ? ApplyOutcome.unpublished(state.withOperations(next))
-                : MapChange.published(state, next, "MIGRATION_TAKEN_BACK", List.of());
+                : MigrationMapChange.published(state, next, "MIGRATION_TAKEN_BACK", List.of());
     }
 
     private static boolean mayClose(Operation operation, int number) {

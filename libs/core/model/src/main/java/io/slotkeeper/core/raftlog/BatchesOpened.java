@@ -45,7 +45,7 @@ public record BatchesOpened(long operation, int firstBatch, List<SlotMove> moves
         try {
             Operations next = state.operations()
                     .replace(current.withJournal(current.journal().open(moves)));
-            return MapChange.published(state, next, "MIGRATION_STARTED", List.of());
+            return MigrationMapChange.published(state, next, "MIGRATION_STARTED", List.of());
         } catch (IllegalArgumentException notPending) {
             return ApplyOutcome.rejected(state, RejectReason.STALE_OPERATION, notPending.getMessage());
         }

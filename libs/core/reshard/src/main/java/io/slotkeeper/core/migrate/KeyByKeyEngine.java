@@ -57,9 +57,9 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
         SETTLED
     }
 
-    private final Preflight preflight = new Preflight(this);
+    private final BatchPreflight preflight = new BatchPreflight(this);
     private final boolean inherited;
-    private final KeyMover mover;
+    private final KeyMoveSender mover;
     private final long expectedBytes;
     /**
      * Whether the target may hold the only copy of some keys: clients were redirected to it, or keys were found there.
@@ -89,7 +89,7 @@ final class KeyByKeyEngine extends AbstractMigrationEngine<KeyByKeyEngine.Step> 
             long expectedBytes,
             boolean inherited) {
         super(port, limiter, pace, operation, batch, firstStep(batch));
-        this.mover = new KeyMover(this, bigKeyBytes, this::onSourceDrained, this::onMoveInterrupted);
+        this.mover = new KeyMoveSender(this, bigKeyBytes, this::onSourceDrained, this::onMoveInterrupted);
         this.expectedBytes = expectedBytes;
         this.inherited = inherited;
     }

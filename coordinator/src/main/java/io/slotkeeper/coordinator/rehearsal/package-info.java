@@ -1,2 +1,0 @@
-/** Warms up the JIT for the decision code by running it on a simulated cluster. */
-package io.slotkeeper.coordinator.rehearsal;

@@ -1,0 +1,137 @@
+package io.slotkeeper.coordinator.warmup;
+
+import io.slotkeeper.coordinator.publish.FrameEncoder;
+import io.slotkeeper.core.control.ControlLoop;
+import io.slotkeeper.core.detect.Moment;
+import io.slotkeeper.core.loop.ControlEvent;
+import io.slotkeeper.core.loop.Effect;
+import io.slotkeeper.core.options.ControlOptions;
+import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.CommandReply;
+import io.slotkeeper.core.protocol.FeatureLevel;
+import io.slotkeeper.core.protocol.GuardedCommand;
+import io.slotkeeper.core.protocol.Heartbeat;
+import io.slotkeeper.core.protocol.HeartbeatReader;
+import io.slotkeeper.core.protocol.LeaseGrant;
+import io.slotkeeper.core.protocol.ProcessState;
+import io.slotkeeper.core.raftlog.ApplyOutcome;
+import io.slotkeeper.core.raftlog.ClusterInitialized;
+import io.slotkeeper.core.raftlog.ClusterState;
+import io.slotkeeper.core.raftlog.ElectionKind;
+import io.slotkeeper.core.raftlog.NodeRegistered;
+import io.slotkeeper.core.raftlog.RecordCodec;
+import io.slotkeeper.core.raftlog.ShardFormed;
+import io.slotkeeper.core.raftlog.ShardsPlanned;
+import io.slotkeeper.core.raftlog.SlotMapRecord;
+import io.slotkeeper.core.request.PromotionRequest;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Warms up the JIT by running failovers and switchovers of a simulated shard through a separate control loop, including
+ * all encodings.
+ *
+ * <p>A real failover may be the first time that a process runs this code. Class loading, linking and interpretation
+ * would then add tens of milliseconds in which the shard has no primary.
+ *
+ * <p>The simulation is possible because decisions are pure: no effect leaves this class, and time is just a number. It
+ * serves as a warm-up and a self-check, and never affects the real state. Not thread-safe.
+ */
+public final class WarmUpScenario {
+    private static final long TIME_BETWEEN_NANOS = 5_000_000_000L;
+    private static final long STEP_NANOS = 1_000_000;
+
+    private final WarmUpNodes cluster = new WarmUpNodes();
+    private final ControlLoop loop =
+            new ControlLoop(ControlOptions.of(new ClusterSettings(1, 1)).withWarmUpRounds(0));
+    private ClusterState state = ClusterState.initial();
+    private long nanos = TIME_BETWEEN_NANOS;
+
+    /**
+     * Runs the given number of rounds, each with one failover and one switchover. Blocks for a few hundred milliseconds
+     * at most.
+     *
+     * @return the number of completed promotions, which is {@code 2 * rounds} unless the code is broken
+     */
+    public static int run(int rounds) {
+        return run(rounds, () -> {});
+    }
+
+    /** Like {@link #run(int)}, but runs a callback before each round. */
+    public static int run(int rounds, Runnable beforeRound) {
+        WarmUpScenario scenario = new WarmUpScenario();
+        scenario.form();
+        for (int round = 0; round < rounds; round++) {
+            beforeRound.run();
+            scenario.failover();
+            scenario.switchover(round);
+        }
+        return Math.toIntExact(scenario.state.map().shard("s1").orElseThrow().epoch() - 1);
+    }
+
+    private void form() {
+        apply(new ClusterInitialized("warm-up", new ClusterSettings(1, 1), 0));
+        cluster.nodes.forEach(node -> apply(new NodeRegistered(node, 0)));
+        apply(new ShardsPlanned(List.of(cluster.planned()), 0));
+        apply(new ShardFormed("s1", 0, 0));
+        step(new ControlEvent.LeadershipGained(1, state, "warm-up"));
+    }
+
+    private void failover() {
+        nanos += TIME_BETWEEN_NANOS;
+        reportBoth();
+        report(cluster.primary(), ProcessState.GONE);
+    }
+
+    private void switchover(int round) {
+        nanos += TIME_BETWEEN_NANOS;
+        reportBoth();
+        step(new ControlEvent.Requested(
+                round,
+                new PromotionRequest(
+                        ElectionKind.SWITCHOVER, "s1", Optional.empty(), PromotionRequest.DEFAULT_TIMEOUT_MILLIS)));
+    }
+
+    private void reportBoth() {
+        report(cluster.primary(), ProcessState.UP);
+        report(cluster.replica(), ProcessState.UP);
+        // The leader sends a promotion only to an agent whose heartbeat arrived before a leadership confirmation.
+        step(new ControlEvent.Tick(0));
+    }
+
+    private void report(int node, ProcessState process) {
+        receive(Heartbeat.of(FeatureLevel.LATEST, cluster.report(node, process, nanos)));
+    }
+
+    private void receive(Heartbeat heartbeat) {
+        step(new ControlEvent.HeartbeatReceived(new HeartbeatReader().read(heartbeat.encode())));
+    }
+
+    private void step(ControlEvent event) {
+        nanos += STEP_NANOS;
+        loop.step(event, new Moment(nanos, nanos / 1_000_000)).forEach(this::perform);
+    }
+
+    private void perform(Effect effect) {
+        if (effect instanceof Effect.Propose propose) {
+            SlotMapRecord record = RecordCodec.decode(RecordCodec.encode(propose.record()));
+            step(new ControlEvent.RecordApplied(record, apply(record)));
+        } else if (effect instanceof Effect.Send send) {
+            GuardedCommand command = GuardedCommand.decode(send.command().encode());
+            byte[] reply = cluster.execute(send.agent(), command, nanos).encode();
+            step(new ControlEvent.ReplyReceived(CommandReply.decode(reply)));
+        } else if (effect instanceof Effect.ConfirmLeadership confirm) {
+            step(new ControlEvent.LeadershipConfirmed(confirm.round(), FeatureLevel.LATEST));
+        } else if (effect instanceof Effect.Grant grant) {
+            LeaseGrant.decode(grant.grant().encode());
+        }
+    }
+
+    private ApplyOutcome apply(SlotMapRecord record) {
+        ApplyOutcome outcome = record.applyTo(state);
+        state = outcome.state();
+        outcome.delta()
+                .ifPresent(delta -> FrameEncoder.change(delta, outcome.state().map()));
+        return outcome;
+    }
+}

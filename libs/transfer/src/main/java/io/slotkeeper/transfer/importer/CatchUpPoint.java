@@ -1,0 +1,27 @@
+package io.slotkeeper.transfer.importer;
+
+import java.util.List;
+
+/** A position that lies after all writes that the source had executed at some moment. */
+@FunctionalInterface
+interface CatchUpPoint {
+    /** The cluster's progress towards the checkpoint, from best to worst. */
+    enum State {
+        /** All writes before the checkpoint are in the cluster. */
+        REACHED,
+        AHEAD,
+        /**
+         * The checkpoint is not in the stream that is being followed, for example after a restart of the source. It
+         * will never be reached.
+         */
+        STALE
+    }
+
+    State state();
+
+    /** Returns a checkpoint that is reached when all of the given ones are. */
+    static CatchUpPoint ofAll(List<CatchUpPoint> parts) {
+        return () ->
+                parts.stream().map(CatchUpPoint::state).max(State::compareTo).orElse(State.REACHED);
+    }
+}
