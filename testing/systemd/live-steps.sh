@@ -231,7 +231,7 @@ test_fleet() {
   on 1 systemctl start slotkeeper-backup
   on 1 slotkeeper backup list /var/backups/slotkeeper/mymaster
 
-  block 2 | sed '/^#/d; s/mymaster: {/pages: {port: 6380, /; $a name: second\nport-offset: 100' >"$work/second.yaml"
+  { block 2 | sed 's/mymaster: {/pages: {port: 6380, /' && printf 'name: second\nport-offset: 100\n'; } >"$work/second.yaml"
   on_workstation <<<'slotkeeper setup second.yaml'
   for host in 1 2 3; do on "$host" slotkeeper install - <"$work/second/bundles/db$host.bundle"; done
   doctor_on 1 | grep status
