@@ -37,7 +37,7 @@ class CoordinatorsTest {
         assertThat(coordinators.token()).contains("first");
         Files.writeString(file, "second\n");
         assertThat(coordinators.token()).contains("second");
-        Files.write(file, "\uFEFFthird\r\n".getBytes(StandardCharsets.UTF_16LE));
+        Files.write(file, "\uFEFFthird\r\n".getBytes(StandardCharsets.UTF_8));
         assertThat(coordinators.token()).contains("third");
         assertThat(coordinators.toString()).contains("c1").doesNotContain("second");
     }

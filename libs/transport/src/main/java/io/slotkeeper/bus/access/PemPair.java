@@ -1,7 +1,5 @@
 package io.slotkeeper.bus.access;
 
-import io.slotkeeper.core.codec.MalformedEncodingException;
-import io.slotkeeper.core.codec.SavedText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.io.ByteArrayInputStream;
@@ -51,14 +49,9 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
         return new PemPair(keys, chain);
     }
 
-    /** Reads a file and strips a byte order mark. Text between the PEM blocks may be in any encoding. */
+    /** Reads a file without its byte order mark. Text between the PEM blocks may be in any encoding. */
     private static String text(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        try {
-            return SavedText.decode(bytes);
-        } catch (MalformedEncodingException e) {
-            return new String(bytes, StandardCharsets.ISO_8859_1);
-        }
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\uFEFF", "");
     }
 
     private static X509ExtendedKeyManager keys(Path key, String certificateText, String keyText)

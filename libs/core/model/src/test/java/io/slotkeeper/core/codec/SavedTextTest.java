@@ -3,17 +3,13 @@ package io.slotkeeper.core.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SavedTextTest {
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void stripsTheByteOrderMark(String charset) {
-        assertThat(SavedText.decode("\uFEFFpässword\r\n".getBytes(Charset.forName(charset))))
+    @Test
+    void stripsTheByteOrderMark() {
+        assertThat(SavedText.decode("\uFEFFpässword\r\n".getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo("pässword\r\n");
     }
 
@@ -30,6 +26,8 @@ class SavedTextTest {
         assertThatThrownBy(() -> SavedText.decode("pässword".getBytes(StandardCharsets.ISO_8859_1)))
                 .isInstanceOf(MalformedEncodingException.class)
                 .hasMessage("it is not valid UTF-8 text; save it as UTF-8 text");
+        assertThatThrownBy(() -> SavedText.decode("password".getBytes(StandardCharsets.UTF_16)))
+                .hasMessageContaining("save it as UTF-8");
         assertThatThrownBy(() -> SavedText.decode("password".getBytes(StandardCharsets.UTF_16LE)))
                 .hasMessageContaining("NUL bytes")
                 .hasMessageNotContaining("password");
