@@ -236,5 +236,5 @@ test_fleet() {
   for host in 1 2 3; do on "$host" slotkeeper install - <"$work/second/bundles/db$host.bundle"; done
   doctor_on 1 | grep status
   on 1 slotkeeper status --installation second | grep pages
-  on 1 slotkeeper status | grep mymaster
+  on_workstation <<<'slotkeeper status --installation production' | grep mymaster
 }
