@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats the comparisons for the terminal and for docs/benchmarks.md. */
+/** Formats the comparisons as lines and as Markdown tables. */
 public record Report(List<Comparison> comparisons) {
     /** Explains each comparison that has not passed, and counts all of them. */
     public String summary() {
