@@ -187,19 +187,22 @@ class S3StorageTest {
         assertThat(messages).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"version 2", "ignores version 2", "refuses version 2"})
-    void aListingHasAllPages(String dialect) throws IOException {
+    @Test
+    void aListingHasAllPages() throws IOException {
         List.of("redis/a", "redis/b/c", "redis/d", "redis2/e").forEach(key -> s3.objects.put(key, new byte[1]));
-        s3.hasOnlyListVersion1 = !dialect.equals("version 2");
-        s3.fault = exchange -> dialect.startsWith("refuses")
-                && exchange.getRequestURI().getQuery().contains("list-type")
-                && FakeS3.refuse(exchange, 501, "NotImplemented");
 
         Folder.Listing listing = folder().list();
 
         assertThat(listing.files()).containsOnlyKeys("a", "d");
         assertThat(listing.folders()).containsExactly("b");
+    }
+
+    @Test
+    void aListingThatCannotBeContinuedIsAnError() {
+        List.of("redis/a", "redis/b").forEach(key -> s3.objects.put(key, new byte[1]));
+        s3.hasOnlyListVersion1 = true;
+
+        assertThatThrownBy(() -> folder().list()).hasMessageContaining("must support ListObjectsV2");
     }
 
     @ParameterizedTest
