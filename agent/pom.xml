@@ -18,6 +18,10 @@
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-resp</artifactId>
     </dependency>
     <dependency>

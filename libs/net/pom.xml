@@ -10,7 +10,7 @@
   </parent>
   <artifactId>slotkeeper-net</artifactId>
   <name>Slotkeeper net</name>
-  <description>URLs and TLS for host names that the JDK rejects. JDK only.</description>
+  <description>PEM certificates, and URLs and TLS for host names that the JDK rejects. JDK only.</description>
 
   <properties>
     <layer.shared>io.slotkeeper:slotkeeper-model</layer.shared>

@@ -20,6 +20,10 @@
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-model</artifactId>
     </dependency>
     <dependency>

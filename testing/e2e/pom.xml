@@ -19,6 +19,11 @@
   <dependencies>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-net</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-certs</artifactId>
       <scope>test</scope>
     </dependency>

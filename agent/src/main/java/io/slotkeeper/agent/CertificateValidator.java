@@ -1,9 +1,7 @@
 package io.slotkeeper.agent;
 
-import java.io.ByteArrayInputStream;
+import io.slotkeeper.net.PemCertificates;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPath;
@@ -20,14 +18,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Validates a certificate as the other nodes will: against the shared CAs and the current time. */
 final class CertificateValidator {
-    private static final Pattern PEM_BLOCK =
-            Pattern.compile("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", Pattern.DOTALL);
-
     private CertificateValidator() {}
 
     /**
@@ -42,11 +35,7 @@ final class CertificateValidator {
         }
         Path file = tls.identity().get().certificate();
         try {
-            List<X509Certificate> chain = read(file);
-            if (chain.isEmpty()) {
-                return Optional.of(file + " contains no certificate");
-            }
-            validate(chain, read(tls.caFile()));
+            validate(PemCertificates.read(file), PemCertificates.read(tls.caFile()));
             return Optional.empty();
         } catch (CertificateExpiredException | CertificateNotYetValidException e) {
             return Optional.of("the other nodes would reject " + file + ": it has expired or is not valid yet ("
@@ -55,20 +44,8 @@ final class CertificateValidator {
             return Optional.of("the other nodes would reject " + file + ", which is not trusted by the CA in "
                     + tls.caFile() + ": " + e.getMessage());
         } catch (GeneralSecurityException e) {
-            return Optional.of(file + " or " + tls.caFile() + " cannot be read: " + e.getMessage());
+            return Optional.of(e.getMessage());
         }
-    }
-
-    private static List<X509Certificate> read(Path file) throws IOException, GeneralSecurityException {
-        CertificateFactory factory = CertificateFactory.getInstance("X.509");
-        List<X509Certificate> certificates = new ArrayList<>();
-        // The file may also contain a private key, or text that a tool has written before the certificate.
-        Matcher blocks = PEM_BLOCK.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-        while (blocks.find()) {
-            byte[] block = blocks.group().getBytes(StandardCharsets.ISO_8859_1);
-            certificates.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block)));
-        }
-        return certificates;
     }
 
     private static void validate(List<X509Certificate> chain, List<X509Certificate> caCertificates)

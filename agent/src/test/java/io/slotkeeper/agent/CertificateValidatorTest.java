@@ -46,7 +46,8 @@ class CertificateValidatorTest {
     void namesAFileWithoutACertificate() throws IOException {
         Certificates own = Certificates.in(directory);
         Files.writeString(own.certificate(), Files.readString(own.key()));
-        assertThat(problem(own.authority(), own)).contains(own.certificate() + " contains no certificate");
+        assertThat(problem(own.authority(), own))
+                .contains(own.certificate() + " contains no certificate in PEM format");
     }
 
     private static Optional<String> problem(Path caFile, Certificates certificates) throws IOException {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.certs.Credential;
-import io.slotkeeper.certs.Pem;
 import io.slotkeeper.cli.setup.host.Change;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Rotation;
@@ -14,6 +13,7 @@ import io.slotkeeper.cli.setup.inventory.SetupDirectory;
 import io.slotkeeper.cli.setup.inventory.TextFiles;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.net.PemCertificates;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -298,16 +298,16 @@ class InstallationTest {
         }
 
         assertThat(steps).hasValueGreaterThan(interruptedStep);
-        assertThat(Pem.certificates(machine.read("/etc/slotkeeper/ca.crt")))
+        assertThat(PemCertificates.parse("ca.crt", machine.read("/etc/slotkeeper/ca.crt")))
                 .hasSize(1)
-                .isNotEqualTo(Pem.certificates(old));
+                .isNotEqualTo(PemCertificates.parse("ca.crt", old));
     }
 
     private static void assertTrusts(Bundle verifier, Bundle presenter) {
         try {
-            X509Certificate certificate =
-                    Pem.certificates(presenter.secret("db1-6379.crt")).get(0);
-            assertThat(Pem.certificates(verifier.secret(Bundle.CA)))
+            X509Certificate certificate = PemCertificates.parse("db1-6379.crt", presenter.secret("db1-6379.crt"))
+                    .get(0);
+            assertThat(PemCertificates.parse("ca.crt", verifier.secret(Bundle.CA)))
                     .anyMatch(authority -> Credential.hasIssued(authority, certificate));
         } catch (CertificateException e) {
             throw new AssertionError(e);

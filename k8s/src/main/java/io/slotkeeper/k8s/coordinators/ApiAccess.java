@@ -3,21 +3,19 @@ package io.slotkeeper.k8s.coordinators;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.slotkeeper.admin.ClientAccess;
-import io.slotkeeper.commandline.CaFile;
 import io.slotkeeper.k8s.render.ApiTokens;
 import io.slotkeeper.k8s.render.Encryption;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.render.SecretResources;
+import io.slotkeeper.net.PemCertificates;
 import io.slotkeeper.net.UnderscoreTrust;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /**
  * How the Kubernetes operator reaches one set of coordinators.
@@ -49,9 +47,8 @@ public record ApiAccess(ClientAccess client, Optional<ResourceNames> group) {
     /** A damaged Secret is about to be replaced, and the coordinators count as unreachable until then. */
     private static Optional<SSLContext> trust(String authorities, ResourceNames coordinators) {
         try {
-            InputStream in = new ByteArrayInputStream(authorities.getBytes(StandardCharsets.US_ASCII));
-            return Optional.of(
-                    UnderscoreTrust.forNames(CaFile.read(in, "ca.crt"), List.of(coordinators.coordinatorsHost())));
+            TrustManager[] trust = PemCertificates.trust(PemCertificates.parse("ca.crt", authorities));
+            return Optional.of(UnderscoreTrust.forNames(trust, List.of(coordinators.coordinatorsHost())));
         } catch (IOException | GeneralSecurityException damaged) {
             return Optional.empty();
         }

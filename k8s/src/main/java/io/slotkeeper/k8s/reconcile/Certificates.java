@@ -7,6 +7,7 @@ import io.slotkeeper.core.protocol.AgentScope;
 import io.slotkeeper.k8s.api.RedisResource;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.render.SecretResources;
+import io.slotkeeper.net.PemCertificates;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -236,7 +237,7 @@ record Certificates(ClusterActions actions, RedisResource owner) {
 
     private static List<X509Certificate> certificates(Secret secret, String key) {
         try {
-            return Pem.certificates(SecretResources.text(secret, key).orElse(""));
+            return PemCertificates.parse(key, SecretResources.text(secret, key).orElse(""));
         } catch (GeneralSecurityException damaged) {
             return List.of();
         }

@@ -3,11 +3,11 @@ package io.slotkeeper.k8s.reconcile;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.slotkeeper.certs.Pem;
 import io.slotkeeper.k8s.api.RedisClusterSpec;
 import io.slotkeeper.k8s.render.Inherited;
 import io.slotkeeper.k8s.render.ResourceNames;
 import io.slotkeeper.k8s.render.SecretResources;
+import io.slotkeeper.net.PemCertificates;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.util.Base64;
@@ -69,8 +69,8 @@ final class TlsSecret {
     /** A server reports a certificate that cannot be parsed. */
     private static Stream<String> hostNames(Secret secret) {
         try {
-            Collection<List<?>> names = Pem.certificates(
-                            SecretResources.text(secret, "tls.crt").orElse(""))
+            Collection<List<?>> names = PemCertificates.parse(
+                            "tls.crt", SecretResources.text(secret, "tls.crt").orElse(""))
                     .get(0)
                     .getSubjectAlternativeNames();
             return Stream.ofNullable(names).flatMap(Collection::stream).map(name -> String.valueOf(name.get(1)));

@@ -1,23 +1,18 @@
 package io.slotkeeper.k8s.redis;
 
 import io.slotkeeper.k8s.render.Ports;
+import io.slotkeeper.net.PemCertificates;
 import io.slotkeeper.resp.RespReader;
 import io.slotkeeper.resp.RespWriter;
 import io.slotkeeper.resp.ServerReply;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** A RESP2 connection to the server in a pod. Methods block. Not thread-safe. */
 final class ServerConnection {
@@ -53,20 +48,11 @@ final class ServerConnection {
     /** Wraps a socket in TLS. Verifies the CA but not the host name, as Redis servers do among themselves. */
     private static Socket withTls(Socket plain, String address, String caCertificates) throws IOException {
         try {
-            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (Certificate certificate : CertificateFactory.getInstance("X.509")
-                    .generateCertificates(
-                            new ByteArrayInputStream(caCertificates.getBytes(StandardCharsets.US_ASCII)))) {
-                trusted.setCertificateEntry("authority-" + trusted.size(), certificate);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
+            context.init(null, PemCertificates.trust(PemCertificates.parse("ca.crt", caCertificates)), null);
             return context.getSocketFactory().createSocket(plain, address, Ports.REDIS, true);
         } catch (GeneralSecurityException e) {
-            throw new IOException("ca.crt cannot be used: " + e.getMessage(), e);
+            throw new IOException(e.getMessage(), e);
         }
     }
 

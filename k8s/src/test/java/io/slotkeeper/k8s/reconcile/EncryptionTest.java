@@ -8,6 +8,7 @@ import io.slotkeeper.certs.Pem;
 import io.slotkeeper.k8s.Clusters;
 import io.slotkeeper.k8s.render.Encryption;
 import io.slotkeeper.k8s.render.SecretResources;
+import io.slotkeeper.net.PemCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,14 +155,16 @@ class EncryptionTest extends ReconcilerFixture {
     }
 
     private List<X509Certificate> certificates(String secret, String key) throws GeneralSecurityException {
-        return Pem.certificates(SecretResources.text(
-                        api.client()
-                                .secrets()
-                                .inNamespace("ns")
-                                .withName(secret)
-                                .require(),
-                        key)
-                .orElseThrow());
+        return PemCertificates.parse(
+                "the Secret",
+                SecretResources.text(
+                                api.client()
+                                        .secrets()
+                                        .inNamespace("ns")
+                                        .withName(secret)
+                                        .require(),
+                                key)
+                        .orElseThrow());
     }
 
     private Credential authority(String name) throws GeneralSecurityException {

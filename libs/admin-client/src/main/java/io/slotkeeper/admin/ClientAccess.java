@@ -1,9 +1,9 @@
 package io.slotkeeper.admin;
 
-import io.slotkeeper.commandline.CaFile;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.SecretFile;
+import io.slotkeeper.net.PemCertificates;
 import io.slotkeeper.net.UnderscoreTrust;
 import java.io.IOException;
 import java.net.URI;
@@ -55,7 +55,7 @@ public record ClientAccess(Optional<String> token, Optional<SSLContext> trust) {
 
     private static SSLContext readTrustedCas(Path caFile, List<URI> coordinators) {
         try {
-            return UnderscoreTrust.context(CaFile.read(caFile), coordinators);
+            return UnderscoreTrust.context(PemCertificates.trust(PemCertificates.read(caFile)), coordinators);
         } catch (IOException | GeneralSecurityException e) {
             throw new CommandFailure(
                     ExitCode.USAGE,

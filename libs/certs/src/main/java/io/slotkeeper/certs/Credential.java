@@ -1,5 +1,6 @@
 package io.slotkeeper.certs;
 
+import io.slotkeeper.net.PemCertificates;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -53,7 +54,8 @@ public record Credential(PrivateKey key, X509Certificate certificate) {
 
     /** Reads the first certificate of a PEM text, and its key. */
     public static Credential parse(String certificateText, String keyText) throws GeneralSecurityException {
-        X509Certificate certificate = Pem.certificates(certificateText).get(0);
+        X509Certificate certificate =
+                PemCertificates.parse("the certificate file", certificateText).getFirst();
         return new Credential(Pem.key(keyText, certificate.getPublicKey()), certificate);
     }
 

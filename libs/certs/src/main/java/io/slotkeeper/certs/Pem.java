@@ -1,22 +1,18 @@
 package io.slotkeeper.certs;
 
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Collection;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Converts certificates and keys from and to PEM text. */
+/** Writes certificates and keys as PEM text, and reads the key of a CA. */
 public final class Pem {
     private static final Base64.Encoder BASE64 = Base64.getMimeEncoder(64, new byte[] {'\n'});
     private static final Pattern KEY =
@@ -40,23 +36,6 @@ public final class Pem {
 
     private static String block(String type, byte[] content) {
         return "-----BEGIN " + type + "-----\n" + BASE64.encodeToString(content) + "\n-----END " + type + "-----\n";
-    }
-
-    /**
-     * Reads the certificates in a text.
-     *
-     * @throws CertificateException if there is none
-     */
-    public static List<X509Certificate> certificates(String text) throws CertificateException {
-        List<X509Certificate> all = CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)))
-                .stream()
-                .map(X509Certificate.class::cast)
-                .toList();
-        if (all.isEmpty()) {
-            throw new CertificateException("there is no certificate in PEM format");
-        }
-        return all;
     }
 
     /** Reads an unencrypted key in PKCS #8, or in the older formats of RSA and EC keys, which cert-manager writes by default. */

@@ -1,2 +1,2 @@
-/** Supports host names with underscores, as Docker Compose creates them. The JDK rejects them in URLs and in TLS. */
+/** Reads PEM certificates, and supports host names with underscores. Docker Compose creates such names, and the JDK rejects them. */
 package io.slotkeeper.net;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.certs.Credential;
 import io.slotkeeper.certs.Pem;
+import io.slotkeeper.net.PemCertificates;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -70,7 +71,8 @@ class EncryptionIT extends KubernetesTest {
                                 .at("/data/tls.crt")
                                 .asText()),
                 StandardCharsets.US_ASCII);
-        assertThat(authority.hasIssued(Pem.certificates(issued).get(0))).isTrue();
+        assertThat(authority.hasIssued(PemCertificates.parse("tls.crt", issued).get(0)))
+                .isTrue();
 
         namespace.kubectl("scale rdc demo --replicas=1");
         cluster.await(

@@ -1,6 +1,5 @@
 package io.slotkeeper.cli.setup.doctor;
 
-import io.slotkeeper.certs.Pem;
 import io.slotkeeper.cli.setup.host.InstallPlan;
 import io.slotkeeper.cli.setup.host.Machine;
 import io.slotkeeper.cli.setup.host.ServerProbe;
@@ -8,6 +7,7 @@ import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
 import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Port;
+import io.slotkeeper.net.PemCertificates;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -211,7 +211,7 @@ public record Prerequisites(Machine machine, Bundle bundle) {
                 .toList()) {
             X509Certificate certificate;
             try {
-                certificate = Pem.certificates(bundle.secret(name)).get(0);
+                certificate = PemCertificates.parse(name, bundle.secret(name)).getFirst();
             } catch (CertificateException e) {
                 return CheckResult.fail("secrets", name + " in the bundle is damaged. Run `slotkeeper setup` again.");
             }

@@ -1,12 +1,12 @@
 package io.slotkeeper.cli.setup.inventory;
 
 import io.slotkeeper.bus.access.ClusterRole;
-import io.slotkeeper.certs.Pem;
 import io.slotkeeper.cli.certs.CertificateAuthority;
 import io.slotkeeper.cli.certs.Tokens;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.core.protocol.AgentScope;
+import io.slotkeeper.net.PemCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,8 +184,10 @@ public record Secrets(Path directory) {
             return false;
         }
         try {
-            X509Certificate certificate = Pem.certificates(read(name + ".crt")).get(0);
-            certificate.verify(Pem.certificates(read(Bundle.CA)).get(0).getPublicKey());
+            X509Certificate certificate =
+                    PemCertificates.parse(name, read(name + ".crt")).getFirst();
+            certificate.verify(
+                    PemCertificates.parse(Bundle.CA, read(Bundle.CA)).getFirst().getPublicKey());
             Collection<List<?>> addresses = certificate.getSubjectAlternativeNames();
             return ClusterRole.scopeOf(certificate)
                             .map(AgentScope::groups)

@@ -1,11 +1,12 @@
 package io.slotkeeper.transfer.storage;
 
-import io.slotkeeper.commandline.CaFile;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.net.PemCertificates;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -196,8 +197,8 @@ final class S3Clients {
 
     private static TrustManager[] trust(Path bundle) {
         try {
-            return CaFile.read(bundle);
-        } catch (IOException e) {
+            return PemCertificates.trust(PemCertificates.read(bundle));
+        } catch (IOException | GeneralSecurityException e) {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "AWS_CA_BUNDLE must name a file of PEM certificates; " + bundle + " cannot be used: " + e + ".",

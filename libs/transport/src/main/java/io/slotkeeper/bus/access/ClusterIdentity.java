@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.slotkeeper.core.protocol.AgentScope;
+import io.slotkeeper.net.PemCertificates;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.NetClientOptions;
@@ -102,7 +103,7 @@ public final class ClusterIdentity implements AutoCloseable {
      */
     private PemPair read() throws IOException, GeneralSecurityException {
         PemPair pair = PemPair.read(files.certificate(), files.key());
-        X509TrustManager trusted = PemPair.readTrustManager(files.ca());
+        X509TrustManager trusted = (X509TrustManager) PemCertificates.trust(PemCertificates.read(files.ca()))[0];
         X509Certificate[] chain = pair.chain().toArray(X509Certificate[]::new);
         ClusterTrust others = new ClusterTrust(() -> trusted, role, reason -> {});
         try {

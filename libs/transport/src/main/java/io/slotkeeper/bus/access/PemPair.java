@@ -1,24 +1,19 @@
 package io.slotkeeper.bus.access;
 
+import io.slotkeeper.net.PemCertificates;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
-import javax.net.ssl.X509TrustManager;
 
 /**
  * A certificate and its private key, loaded from PEM files.
@@ -39,7 +34,7 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
     static PemPair read(Path certificate, Path key) throws IOException, GeneralSecurityException {
         String certificateText = text(certificate);
         String keyText = text(key);
-        List<X509Certificate> chain = certificates(certificate, certificateText);
+        List<X509Certificate> chain = PemCertificates.parse(certificate.toString(), certificateText);
         X509ExtendedKeyManager keys = keys(key, certificateText, keyText);
         String algorithm = chain.get(0).getPublicKey().getAlgorithm();
         String[] aliases = keys.getServerAliases(algorithm, null);
@@ -86,31 +81,5 @@ record PemPair(X509ExtendedKeyManager keys, List<X509Certificate> chain) {
         signature.initVerify(certificate.getPublicKey());
         signature.update(text);
         return signature.verify(signed);
-    }
-
-    /** Returns a trust manager for the CA certificates in a file. Blocks. */
-    static X509TrustManager readTrustManager(Path file) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        int number = 0;
-        for (X509Certificate each : certificates(file, text(file))) {
-            store.setCertificateEntry("authority-" + number++, each);
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
-        return (X509TrustManager) trust.getTrustManagers()[0];
-    }
-
-    private static List<X509Certificate> certificates(Path file, String text) throws CertificateException {
-        try {
-            var all = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)));
-            if (!all.isEmpty()) {
-                return all.stream().map(X509Certificate.class::cast).toList();
-            }
-        } catch (CertificateException e) {
-            throw new CertificateException(file + " holds no certificate in PEM format (" + e.getMessage() + ")", e);
-        }
-        throw new CertificateException(file + " holds no certificate in PEM format");
     }
 }

@@ -56,7 +56,7 @@ class ClusterIdentityTest {
         assertRefused(
                 new ClusterFiles(ca, agent.key(), agent.key()),
                 ClusterRole.AGENT,
-                agent.key() + " holds no certificate");
+                agent.key() + " contains no certificate");
         assertRefused(
                 new ClusterFiles(ca, agent.certificate(), agent.certificate()),
                 ClusterRole.AGENT,
