@@ -47,6 +47,7 @@ class ArchitectureTest {
 
     private static final JavaClasses CORE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.slotkeeper.core");
 
     /** Types in the allowed packages that give access to time, randomness, threads, processes, files or the network. */
