@@ -31,6 +31,8 @@
     <module>libs/local-cluster</module>
     <module>libs/admin-client</module>
     <module>libs/transfer</module>
+    <module>libs/procedures</module>
+    <module>libs/node</module>
     <module>agent</module>
     <module>coordinator</module>
     <module>cli</module>
@@ -234,6 +236,16 @@
       <dependency>
         <groupId>io.slotkeeper</groupId>
         <artifactId>slotkeeper-transfer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-procedures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.slotkeeper</groupId>
+        <artifactId>slotkeeper-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -12,10 +12,15 @@
   <description>The sidecar of a Redis node: probes, heartbeats, leases, fencing and the leader's commands.</description>
 
   <properties>
+    <layer.may-use>io.slotkeeper:slotkeeper-node</layer.may-use>
     <it.forks>4</it.forks>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-node</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-net</artifactId>

@@ -38,6 +38,10 @@
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-procedures</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-resp</artifactId>
     </dependency>
     <dependency>
@@ -67,6 +71,10 @@
     <dependency>
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.slotkeeper</groupId>
+      <artifactId>slotkeeper-node</artifactId>
     </dependency>
     <dependency>
       <groupId>io.slotkeeper</groupId>

@@ -1,7 +1,15 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.agent.node.AgentTiming;
+import io.slotkeeper.agent.node.Announce;
+import io.slotkeeper.agent.node.Credentials;
+import io.slotkeeper.agent.node.NodeOptions;
+import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.RedisTls;
+import io.slotkeeper.agent.node.RenamedCommands;
 import io.slotkeeper.core.protocol.DrillPermission;
 import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.core.protocol.NodeCondition;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -25,7 +33,7 @@ import java.util.regex.Pattern;
  * @param group the group of a server without cluster mode, see {@link GroupReport#NAME}; if empty, the agent detects
  *     the server's mode
  * @param roleHook the program to run when the node's role changes
- * @param priority the promotion priority, 0 to {@link #MAX_PRIORITY}; if empty, the server's {@code replica-priority}
+ * @param priority the promotion priority, 0 to {@link NodeCondition#MAX_PRIORITY}; if empty, the server's {@code replica-priority}
  * @param renamed the commands that have other names on the servers
  * @param lostWrites where and how much to save of the writes that a failover loses
  */
@@ -44,28 +52,9 @@ public record AgentOptions(
         Optional<RoleHook> roleHook,
         OptionalInt priority,
         RenamedCommands renamed,
-        LostWritesOptions lostWrites) {
-    /** The highest number for a priority, which is the least preferred one. */
-    public static final int MAX_PRIORITY = 999_999_999;
-
+        LostWritesOptions lostWrites)
+        implements NodeOptions {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,63}");
-
-    /**
-     * The address at which clients and other nodes reach a node.
-     *
-     * @param host the host name or IP address
-     * @param port the client port, 1 to 65535
-     * @param busPort the cluster bus port, 1 to 65535; 0 uses the port that the node reports, and {@code port + 10000}
-     *     until then
-     */
-    public record Announce(String host, int port, int busPort) {
-        public Announce {
-            if (host.isBlank() || port < 1 || port > 65_535 || busPort < 0 || busPort > 65_535) {
-                throw new IllegalArgumentException("the announced address '" + host + ":" + port + "' with bus port "
-                        + busPort + " is invalid; give a host and ports from 1 to 65535");
-            }
-        }
-    }
 
     public AgentOptions {
         if (!NAME.matcher(name).matches()) {
@@ -89,9 +78,9 @@ public record AgentOptions(
                     + " dots, dashes and underscores, starting with a letter or digit");
         }
         Objects.requireNonNull(roleHook);
-        if (priority.orElse(0) < 0 || priority.orElse(0) > MAX_PRIORITY) {
+        if (priority.orElse(0) < 0 || priority.orElse(0) > NodeCondition.MAX_PRIORITY) {
             throw new IllegalArgumentException(
-                    "the priority is " + priority.getAsInt() + "; it must be 0 to " + MAX_PRIORITY);
+                    "the priority is " + priority.getAsInt() + "; it must be 0 to " + NodeCondition.MAX_PRIORITY);
         }
     }
 
@@ -140,7 +129,7 @@ public record AgentOptions(
                 LostWritesOptions.DEFAULTS);
     }
 
-    /** Returns the address at which clients and other nodes reach the node. */
+    @Override
     public Announce announced() {
         return announce.orElseGet(() -> new Announce(redis.host(), redis.port(), 0));
     }

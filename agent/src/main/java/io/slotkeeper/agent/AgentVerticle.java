@@ -20,6 +20,7 @@ import io.slotkeeper.agent.health.LoadReporter;
 import io.slotkeeper.agent.health.ServingRole;
 import io.slotkeeper.agent.history.ReplicationHistoryWatch;
 import io.slotkeeper.agent.lostwrites.LostWritesSaver;
+import io.slotkeeper.agent.node.Announce;
 import io.slotkeeper.agent.node.ClientConnection;
 import io.slotkeeper.agent.node.InitialSyncAck;
 import io.slotkeeper.agent.node.NodeSettings;
@@ -328,7 +329,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     }
 
     private AgentIdentity identity(String instance, int busPort) {
-        AgentOptions.Announce announce = options.announced();
+        Announce announce = options.announced();
         return new AgentIdentity(options.name(), instance, options.zone(), announce.host(), announce.port(), busPort);
     }
 
@@ -341,7 +342,7 @@ final class AgentVerticle extends VerticleBase implements NodeWatch.Listener {
     }
 
     private int guessedBusPort() {
-        AgentOptions.Announce announce = options.announced();
+        Announce announce = options.announced();
         return announce.busPort() > 0 ? announce.busPort() : Math.min(announce.port() + BUS_PORT_OFFSET, MAX_PORT);
     }
 }

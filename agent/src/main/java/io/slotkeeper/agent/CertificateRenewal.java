@@ -3,6 +3,7 @@ package io.slotkeeper.agent;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisTls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,5 +1,6 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.agent.node.RedisTls;
 import io.slotkeeper.net.PemCertificates;
 import java.io.IOException;
 import java.nio.file.Path;

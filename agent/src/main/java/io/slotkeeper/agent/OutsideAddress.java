@@ -1,5 +1,6 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.core.map.Address;
 import java.io.IOException;
 import java.nio.file.Files;

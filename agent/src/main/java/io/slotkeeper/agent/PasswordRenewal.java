@@ -1,10 +1,12 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
 import io.slotkeeper.agent.node.NodeWatch;
 import io.slotkeeper.agent.node.ReplicationLogin;
+import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.bus.connection.PeriodicTimer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

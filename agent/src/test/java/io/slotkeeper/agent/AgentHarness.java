@@ -1,5 +1,6 @@
 package io.slotkeeper.agent;
 
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.bus.Heartbeats;
 import io.slotkeeper.bus.connection.ConnectionManager;
 import io.slotkeeper.bus.connection.MessageTransport;

@@ -2,6 +2,7 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.bus.ClusterBus;

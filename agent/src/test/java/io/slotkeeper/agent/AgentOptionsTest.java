@@ -3,6 +3,11 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.agent.node.AgentTiming;
+import io.slotkeeper.agent.node.Announce;
+import io.slotkeeper.agent.node.Credentials;
+import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +22,7 @@ class AgentOptionsTest {
     @Test
     void announcesTheTcpAddressByDefault() {
         AgentOptions options = AgentOptions.of("a1", RedisAddress.parse("10.0.0.1:7000"));
-        assertThat(options.announced()).isEqualTo(new AgentOptions.Announce("10.0.0.1", 7000, 0));
+        assertThat(options.announced()).isEqualTo(new Announce("10.0.0.1", 7000, 0));
         assertThat(options.timing().heartbeat()).isEqualTo(Duration.ofMillis(100));
     }
 
@@ -61,7 +66,7 @@ class AgentOptionsTest {
     void refusesInvalidPortsAndDurations() {
         AgentOptions options = AgentOptions.of("a1", RedisAddress.parse("h:1"));
         assertThatThrownBy(() -> options.withHealthPort(70_000)).hasMessageContaining("70000");
-        assertThatThrownBy(() -> new AgentOptions.Announce("h", 0, 0)).hasMessageContaining("1 to 65535");
+        assertThatThrownBy(() -> new Announce("h", 0, 0)).hasMessageContaining("1 to 65535");
         AgentTiming t = AgentTiming.defaults();
         assertThatThrownBy(() -> new AgentTiming(
                         Duration.ZERO,

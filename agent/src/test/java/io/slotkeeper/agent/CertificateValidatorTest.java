@@ -2,6 +2,8 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.node.RedisTls;
+import io.slotkeeper.agent.node.TlsIdentity;
 import io.slotkeeper.testkit.Certificates;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.agent.node.ClientConnection;
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
+import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.local.RedisServerOptions;
 import io.slotkeeper.testkit.RedisProbe;

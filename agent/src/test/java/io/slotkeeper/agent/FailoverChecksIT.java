@@ -2,6 +2,7 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.node.RenamedCommands;
 import io.slotkeeper.core.protocol.FailoverCheck;
 import io.slotkeeper.core.protocol.NodeCondition;
 import io.slotkeeper.local.RedisBinary;

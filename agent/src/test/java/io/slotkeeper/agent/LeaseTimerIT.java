@@ -3,6 +3,8 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slotkeeper.agent.node.Credentials;
+import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.CommandReply;
 import io.slotkeeper.core.protocol.CommandReply.Result;

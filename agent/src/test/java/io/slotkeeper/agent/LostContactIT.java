@@ -2,6 +2,7 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.core.protocol.AgentReport;
 import io.slotkeeper.core.protocol.ContactLoss;
 import io.slotkeeper.core.protocol.Heartbeat;

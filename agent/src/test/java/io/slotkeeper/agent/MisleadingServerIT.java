@@ -3,6 +3,7 @@ package io.slotkeeper.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.slotkeeper.agent.node.AgentTiming;
 import io.slotkeeper.core.protocol.ProcessState;
 import io.slotkeeper.core.protocol.ReportedNodeState;
 import io.slotkeeper.local.RedisBinary;

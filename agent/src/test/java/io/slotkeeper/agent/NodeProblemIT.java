@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.slotkeeper.agent.node.Announce;
+import io.slotkeeper.agent.node.Credentials;
+import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeProblem;
 import io.slotkeeper.core.protocol.ProcessState;
@@ -238,7 +242,7 @@ class NodeProblemIT {
                 new AgentHarness(RedisBinary.find(), 1, options -> options.withUnixSocket(socket))) {
             int port = harness.redis.server(0).port();
             harness.redis.server(0).stop();
-            AgentOptions.Announce announce = new AgentOptions.Announce("127.0.0.1", port, 0);
+            Announce announce = new Announce("127.0.0.1", port, 0);
             AgentOptions options = AgentOptions.of("u", RedisAddress.parse("unix:" + socket), announce);
             Agent first = harness.startAgent(options);
             harness.await(

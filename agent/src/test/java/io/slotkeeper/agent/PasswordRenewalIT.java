@@ -2,6 +2,8 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.node.Credentials;
+import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.core.protocol.AgentCommand;
 import io.slotkeeper.core.protocol.NodeConfig;
 import io.slotkeeper.core.protocol.NodeProblem;

@@ -36,7 +36,7 @@ class ReplicationFactsIT {
 
             server.command("CONFIG", "SET", "replica-priority", "2147483647");
             harness.awaitCondition(
-                    0, condition -> condition.priority().equals(OptionalInt.of(AgentOptions.MAX_PRIORITY)));
+                    0, condition -> condition.priority().equals(OptionalInt.of(NodeCondition.MAX_PRIORITY)));
         }
     }
 

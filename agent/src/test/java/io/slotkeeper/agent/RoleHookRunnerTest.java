@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slotkeeper.agent.health.ServingRole;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;

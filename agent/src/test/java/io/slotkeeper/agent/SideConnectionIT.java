@@ -2,8 +2,10 @@ package io.slotkeeper.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.local.RedisBinary;
 import io.slotkeeper.testkit.RedisProbe;

@@ -1,9 +1,9 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;

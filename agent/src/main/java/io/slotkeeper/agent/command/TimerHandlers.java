@@ -1,9 +1,9 @@
 package io.slotkeeper.agent.command;
 
-import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.TimerRequests;
 import io.slotkeeper.core.agent.TimerHolder;
 import io.slotkeeper.core.protocol.AgentCommand;

@@ -1,9 +1,9 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSockets;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.core.protocol.SlotCommand;
 import io.slotkeeper.resp.RespWriter;

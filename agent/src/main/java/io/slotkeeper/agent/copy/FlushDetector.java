@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.copy;
 
-import io.slotkeeper.agent.Credentials;
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.resp.RespWriter;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -1,9 +1,9 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeSockets;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.core.protocol.Endpoint;
 import io.slotkeeper.core.protocol.ReplicationPosition;
 import io.slotkeeper.core.slot.SlotSet;

@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.copy;
 
-import io.slotkeeper.agent.Credentials;
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;

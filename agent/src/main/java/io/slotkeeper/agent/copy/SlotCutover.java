@@ -1,11 +1,11 @@
 package io.slotkeeper.agent.copy;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.EpochReply;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeSockets;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.bus.connection.TimeLimit;
 import io.slotkeeper.core.protocol.Capability;
 import io.slotkeeper.core.protocol.Endpoint;

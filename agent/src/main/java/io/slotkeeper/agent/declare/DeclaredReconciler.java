@@ -1,6 +1,6 @@
 package io.slotkeeper.agent.declare;
 
-import io.slotkeeper.agent.Credentials;
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.RedisRequest;

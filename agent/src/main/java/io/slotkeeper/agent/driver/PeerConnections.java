@@ -1,8 +1,8 @@
 package io.slotkeeper.agent.driver;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.NodeReply;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.bus.connection.TimeLimit;

@@ -1,12 +1,12 @@
 package io.slotkeeper.agent.driver;
 
-import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.handler.CommandHandler;
 import io.slotkeeper.agent.handler.Outcome;
 import io.slotkeeper.agent.handler.Validity;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.TimerRequests;
 import io.slotkeeper.core.protocol.AgentCommand;

@@ -2,10 +2,10 @@ package io.slotkeeper.agent.gate;
 
 import io.slotkeeper.agent.AgentEndpoints;
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.agent.RedisTls;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeSockets;
+import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.RedisTls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,8 +1,9 @@
 package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.agent.node.Announce;
 import io.slotkeeper.agent.node.ReconnectingConnection;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.core.agent.ConnectFailure;
 import io.slotkeeper.core.protocol.WriteObstacle;
 import io.vertx.core.Vertx;
@@ -49,7 +50,7 @@ final class AdmissionProbe implements ReconnectingConnection.Listener {
             return;
         }
         checkedSettings = settings;
-        AgentOptions.Announce announced = options.announced();
+        Announce announced = options.announced();
         loopbackOnly = !LOOPBACK.matcher(announced.host()).matches()
                 && Arrays.stream(bind.split(" ", -1)).allMatch(LOOPBACK.asMatchPredicate());
         attempt = Optional.of(

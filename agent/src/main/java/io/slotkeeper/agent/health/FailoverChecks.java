@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.health;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.Credentials;
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;

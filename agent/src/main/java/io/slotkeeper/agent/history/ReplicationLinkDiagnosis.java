@@ -1,14 +1,14 @@
 package io.slotkeeper.agent.history;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.Credentials;
-import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeLostException;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.ReplicationLogin;
 import io.slotkeeper.agent.node.SideConnection;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.slotkeeper.agent.slots;
 
-import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.gate.ImportGate;
+import io.slotkeeper.agent.node.Credentials;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.HostNames;

@@ -1,11 +1,11 @@
 package io.slotkeeper.agent.slots;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.node.InfoReply;
 import io.slotkeeper.agent.node.NodeCommands;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.SideConnection;
 import io.slotkeeper.agent.slots.KeyLister.SlotKeyCount;

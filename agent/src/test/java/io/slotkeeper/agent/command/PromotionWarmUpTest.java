@@ -3,13 +3,13 @@ package io.slotkeeper.agent.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.driver.NodeDriver;
 import io.slotkeeper.agent.driver.cluster.ClusterDriver;
 import io.slotkeeper.agent.node.ClusterNodesReply;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
 import io.slotkeeper.agent.node.NodeSettings;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.agent.node.WatchedNode;
 import io.slotkeeper.core.agent.NodeState;

@@ -1,11 +1,11 @@
 package io.slotkeeper.cli.command;
 
 import io.slotkeeper.admin.CoordinatorClient;
-import io.slotkeeper.cli.redis.NodeAddress;
-import io.slotkeeper.cli.sentinel.GroupOutput;
-import io.slotkeeper.cli.sentinel.SentinelTakeover;
 import io.slotkeeper.cli.setup.InventoryGroups;
 import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.procedures.redis.NodeAddress;
+import io.slotkeeper.procedures.sentinel.GroupOutput;
+import io.slotkeeper.procedures.sentinel.SentinelTakeover;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.command;
 
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.cli.output.Cell;
-import io.slotkeeper.cli.output.Table;
+import io.slotkeeper.commandline.Cell;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.commandline.Table;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.transfer.backup.Catalog;
 import io.slotkeeper.transfer.backup.Manifest;

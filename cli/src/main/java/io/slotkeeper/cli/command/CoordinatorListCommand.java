@@ -3,8 +3,8 @@ package io.slotkeeper.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.CoordinatorClient;
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.cli.output.Cell;
-import io.slotkeeper.cli.output.Table;
+import io.slotkeeper.commandline.Cell;
+import io.slotkeeper.commandline.Table;
 import io.slotkeeper.commandline.Terminal;
 import picocli.CommandLine.Command;
 

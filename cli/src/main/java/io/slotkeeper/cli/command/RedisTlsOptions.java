@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.agent.RedisTls;
+import io.slotkeeper.agent.node.RedisTls;
 import io.slotkeeper.cli.process.TlsFiles;
 import io.slotkeeper.transfer.node.NodeAccess;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.sentinel.SentinelLogins;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.commandline.SecretFile;
+import io.slotkeeper.procedures.sentinel.SentinelLogins;
 import io.slotkeeper.transfer.node.NodeAccess;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.slotkeeper.cli.command;
 
-import io.slotkeeper.cli.redis.NodeAddress;
-import io.slotkeeper.cli.sentinel.Addresses;
-import io.slotkeeper.cli.sentinel.GroupOutput;
-import io.slotkeeper.cli.sentinel.SentinelLogins;
 import io.slotkeeper.cli.setup.InventoryGroups;
 import io.slotkeeper.cli.setup.inventory.SetupDirectory;
 import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
+import io.slotkeeper.procedures.redis.NodeAddress;
+import io.slotkeeper.procedures.sentinel.Addresses;
+import io.slotkeeper.procedures.sentinel.GroupOutput;
+import io.slotkeeper.procedures.sentinel.SentinelLogins;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

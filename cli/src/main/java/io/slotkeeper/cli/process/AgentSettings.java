@@ -2,15 +2,16 @@ package io.slotkeeper.cli.process;
 
 import io.slotkeeper.agent.AgentEndpoints;
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.AgentTiming;
-import io.slotkeeper.agent.Credentials;
 import io.slotkeeper.agent.LostWritesOptions;
 import io.slotkeeper.agent.OutsideAddress;
-import io.slotkeeper.agent.RedisAddress;
-import io.slotkeeper.agent.RedisTls;
-import io.slotkeeper.agent.RenamedCommands;
 import io.slotkeeper.agent.RoleHook;
-import io.slotkeeper.agent.Secret;
+import io.slotkeeper.agent.node.AgentTiming;
+import io.slotkeeper.agent.node.Announce;
+import io.slotkeeper.agent.node.Credentials;
+import io.slotkeeper.agent.node.RedisAddress;
+import io.slotkeeper.agent.node.RedisTls;
+import io.slotkeeper.agent.node.RenamedCommands;
+import io.slotkeeper.agent.node.Secret;
 import io.slotkeeper.bus.access.AccessOptions;
 import io.slotkeeper.bus.access.ClusterIdentity;
 import io.slotkeeper.commandline.RedisAccess;
@@ -129,7 +130,7 @@ public record AgentSettings(
     }
 
     /** Parses {@code host:port} or {@code host:port@busport}. */
-    private static AgentOptions.Announce announce(String text) {
+    private static Announce announce(String text) {
         int at = text.lastIndexOf('@');
         RedisAddress address = RedisAddress.parse(at < 0 ? text : text.substring(0, at));
         String busPort = at < 0 ? "0" : text.substring(at + 1);
@@ -137,7 +138,7 @@ public record AgentSettings(
             throw new IllegalArgumentException(
                     "--announce '" + text + "' is not an address: use HOST:PORT or HOST:PORT@BUSPORT");
         }
-        return new AgentOptions.Announce(address.host(), address.port(), Integer.parseInt(busPort));
+        return new Announce(address.host(), address.port(), Integer.parseInt(busPort));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.process;
 
-import io.slotkeeper.agent.RedisTls;
-import io.slotkeeper.agent.TlsIdentity;
+import io.slotkeeper.agent.node.RedisTls;
+import io.slotkeeper.agent.node.TlsIdentity;
 import io.slotkeeper.commandline.CommandFailure;
 import java.nio.file.Path;
 import java.util.Optional;

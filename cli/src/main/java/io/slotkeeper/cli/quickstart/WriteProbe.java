@@ -2,11 +2,11 @@ package io.slotkeeper.cli.quickstart;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.cli.redis.NodeAddress;
-import io.slotkeeper.cli.redis.RedisCallException;
-import io.slotkeeper.cli.redis.RedisSession;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.local.HashTags;
+import io.slotkeeper.procedures.redis.NodeAddress;
+import io.slotkeeper.procedures.redis.RedisCallException;
+import io.slotkeeper.procedures.redis.RedisSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.slotkeeper.cli.server;
 
-import io.slotkeeper.agent.RenamedCommands;
 import io.slotkeeper.agent.RoleHook;
+import io.slotkeeper.agent.node.RenamedCommands;
 import io.slotkeeper.cli.command.RedisLoginOptions;
 import io.slotkeeper.cli.command.RedisTlsOptions;
 import io.slotkeeper.cli.config.CountConverter;

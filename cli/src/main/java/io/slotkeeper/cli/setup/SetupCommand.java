@@ -1,9 +1,6 @@
 package io.slotkeeper.cli.setup;
 
 import io.slotkeeper.cli.command.SentinelLoginOptions;
-import io.slotkeeper.cli.redis.NodeAddress;
-import io.slotkeeper.cli.sentinel.Addresses;
-import io.slotkeeper.cli.sentinel.SentinelLogins;
 import io.slotkeeper.cli.setup.host.LocalMachine;
 import io.slotkeeper.cli.setup.host.ServerConfig;
 import io.slotkeeper.cli.setup.inventory.Host;
@@ -17,6 +14,9 @@ import io.slotkeeper.commandline.CommandFailure;
 import io.slotkeeper.commandline.ExitCode;
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.commandline.Terminal;
+import io.slotkeeper.procedures.redis.NodeAddress;
+import io.slotkeeper.procedures.sentinel.Addresses;
+import io.slotkeeper.procedures.sentinel.SentinelLogins;
 import io.slotkeeper.transfer.node.NodeAccess;
 import java.io.IOException;
 import java.nio.file.Path;

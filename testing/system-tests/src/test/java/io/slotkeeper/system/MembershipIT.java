@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slotkeeper.agent.Agent;
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.bus.BusMember;
 import io.slotkeeper.bus.BusOptions;
 import io.slotkeeper.bus.ClusterBus;

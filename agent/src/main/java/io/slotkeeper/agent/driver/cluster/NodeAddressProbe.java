@@ -1,11 +1,11 @@
 package io.slotkeeper.agent.driver.cluster;
 
 import io.slotkeeper.agent.AgentOptions;
-import io.slotkeeper.agent.RedisAddress;
 import io.slotkeeper.agent.driver.PeerConnections;
 import io.slotkeeper.agent.node.ClusterNodeLine;
 import io.slotkeeper.agent.node.NodeReply;
 import io.slotkeeper.agent.node.NodeRequests;
+import io.slotkeeper.agent.node.RedisAddress;
 import io.slotkeeper.agent.node.RedisRequest;
 import io.slotkeeper.bus.RedisPing;
 import io.slotkeeper.core.protocol.AgentCommand;

@@ -1,12 +1,12 @@
 package io.slotkeeper.cli.setup.doctor;
 
-import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.setup.host.Machine;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.Host;
 import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.cli.setup.inventory.Port;
 import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.procedures.redis.NodeAddress;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.util.ArrayList;

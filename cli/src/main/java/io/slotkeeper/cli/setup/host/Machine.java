@@ -1,8 +1,8 @@
 package io.slotkeeper.cli.setup.host;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.procedures.redis.NodeAddress;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.net.URI;

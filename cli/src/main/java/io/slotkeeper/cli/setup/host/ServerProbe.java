@@ -1,9 +1,9 @@
 package io.slotkeeper.cli.setup.host;
 
-import io.slotkeeper.cli.redis.NodeAddress;
 import io.slotkeeper.cli.setup.inventory.Bundle;
 import io.slotkeeper.cli.setup.inventory.InventoryNode;
 import io.slotkeeper.commandline.RedisAccess;
+import io.slotkeeper.procedures.redis.NodeAddress;
 import io.slotkeeper.resp.ServerReply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.slotkeeper.cli.setup.inventory;
 
-import io.slotkeeper.cli.redis.NodeAddress;
+import io.slotkeeper.procedures.redis.NodeAddress;
 import java.net.URI;
 import java.time.LocalTime;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.slotkeeper.cli.setup.inventory;
 
 import io.netty.util.NetUtil;
-import io.slotkeeper.cli.sentinel.Addresses;
-import io.slotkeeper.cli.sentinel.SentinelSet;
 import io.slotkeeper.cli.setup.inventory.Inventory.Backups;
 import io.slotkeeper.cli.setup.inventory.Inventory.Sentinels;
 import io.slotkeeper.cli.setup.inventory.Inventory.Token;
 import io.slotkeeper.cli.setup.inventory.Inventory.Topology;
 import io.slotkeeper.core.protocol.GroupReport;
+import io.slotkeeper.procedures.sentinel.Addresses;
+import io.slotkeeper.procedures.sentinel.SentinelSet;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.slotkeeper.bench.simulate;
 
 import io.slotkeeper.admin.Json;
-import io.slotkeeper.cli.output.Cell;
-import io.slotkeeper.cli.output.Table;
+import io.slotkeeper.commandline.Cell;
+import io.slotkeeper.commandline.Table;
 import io.slotkeeper.commandline.Terminal;
 import io.slotkeeper.simulation.cluster.Flaw;
 import io.slotkeeper.simulation.loss.Exemption;

@@ -25,6 +25,9 @@ public record NodeCondition(String agent, String instance, SortedMap<String, Str
     /** The priority of a node that reports none. It is also the default of {@code replica-priority}. */
     public static final int DEFAULT_PRIORITY = 100;
 
+    /** The highest number for a priority, which is the least preferred one. */
+    public static final int MAX_PRIORITY = 999_999_999;
+
     private static final int FORMAT = 1;
     private static final String OBSTACLE = "obstacle";
     private static final String USER = "user:";

@@ -1,2 +1,0 @@
-/** Request/response access to Redis for commands, through the Vert.x Redis Client. */
-package io.slotkeeper.cli.redis;

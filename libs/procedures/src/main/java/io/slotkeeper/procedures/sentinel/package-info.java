@@ -1,0 +1,2 @@
+/** Takes a group over from running Redis Sentinels, and hands it back to them. */
+package io.slotkeeper.procedures.sentinel;
