@@ -667,11 +667,14 @@
                   <ignoredUnusedDeclaredDependency>ch.qos.logback:logback-classic</ignoredUnusedDeclaredDependency>
                 </ignoredUnusedDeclaredDependencies>
                 <ignoredNonTestScopedDependencies>
+                  <!-- The control loop needs it at run time, also in modules where only tests name its classes. -->
+                  <ignoredNonTestScopedDependency>io.slotkeeper:slotkeeper-reshard</ignoredNonTestScopedDependency>
                   <!-- A transitive dependency of the bus. A coordinator test uses it to inspect the Hazelcast
                        members. -->
                   <ignoredNonTestScopedDependency>com.hazelcast:hazelcast</ignoredNonTestScopedDependency>
-                  <!-- A transitive dependency of the Kubernetes client, which uses it for the Kubernetes operator's
-                       leader election. Tests inspect the Lease. -->
+                  <!-- Transitive dependencies of the Kubernetes client, which needs them at run time. Tests inspect the
+                       Lease, and generate the roles. -->
+                  <ignoredNonTestScopedDependency>io.fabric8:kubernetes-model-rbac</ignoredNonTestScopedDependency>
                   <ignoredNonTestScopedDependency>io.fabric8:kubernetes-model-coordination</ignoredNonTestScopedDependency>
                 </ignoredNonTestScopedDependencies>
               </configuration>

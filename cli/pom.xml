@@ -49,10 +49,6 @@
       <artifactId>slotkeeper-local-cluster</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-redis-client</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-model</artifactId>
     </dependency>
@@ -125,11 +121,6 @@
     <dependency>
       <groupId>io.slotkeeper</groupId>
       <artifactId>slotkeeper-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.slotkeeper</groupId>
-      <artifactId>slotkeeper-proptest</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
