@@ -45,7 +45,7 @@ record DeclarationEndpoints(CoordinatorOperations operations) {
     }
 
     private void show(RoutingContext ctx) {
-        Declared all = operations.state().maintenance().declared();
+        Declared all = operations.state().declared();
         Optional<String> group =
                 QueryParameter.group(ctx).or(HttpAccess.caller(ctx).grant()::group);
         Declared declared = group.map(all::ofGroup).orElse(all);

@@ -33,8 +33,7 @@ public final class StandbyMetrics {
 
     private void sample(CoordinatorOperations operations, SiteOperations sites) {
         ClusterState state = operations.state();
-        if (state.sites().zone().isEmpty()
-                && state.maintenance().replicaRoles().standbys().isEmpty()) {
+        if (state.sites().zone().isEmpty() && state.replicaRoles().standbys().isEmpty()) {
             ready = Double.NaN;
             lagBytes = Double.NaN;
             return;

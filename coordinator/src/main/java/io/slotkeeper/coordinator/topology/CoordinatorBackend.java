@@ -111,7 +111,7 @@ final class CoordinatorBackend implements SessionBackend {
 
     /** Retries until the leader has recorded the lookup, because the client may never ask again. */
     private void report(NodeId node) {
-        if (operations.state().maintenance().sentinelTargets().contains(node)
+        if (operations.state().sentinelTargets().contains(node)
                 || !operations.state().nodes().containsKey(node)) {
             unrecorded.remove(node);
             return;

@@ -107,7 +107,7 @@ class GoldenDataDirectoryIT {
 
         assertThat(state.clusterId()).isEqualTo("9e8f3af6-b431-46f3-a7c4-0e0f13a3adc9");
         assertTopology(state);
-        assertMaintenance(state.maintenance());
+        assertMaintenance(state);
         assertHistory(state.history());
     }
 
@@ -155,13 +155,14 @@ class GoldenDataDirectoryIT {
         assertThat(state.elections()).isEmpty();
     }
 
-    private static void assertMaintenance(Maintenance maintenance) {
+    private static void assertMaintenance(ClusterState state) {
+        Maintenance maintenance = state.maintenance();
         assertThat(maintenance.pauses())
                 .containsExactly(entry("s2", new Maintenance.Pause(86_400_000, "kernel upgrade")));
         assertThat(maintenance.drained().keySet())
                 .map(Object::toString)
                 .containsExactly("e254595dd48236b17ef491bc2f6627923e4decee");
-        assertThat(maintenance.declared().values())
+        assertThat(state.declared().values())
                 .containsExactly(
                         entry("function:golden", LIBRARY),
                         entry("setting:maxmemory-policy", "volatile-lru"),
@@ -216,8 +217,16 @@ class GoldenDataDirectoryIT {
                 state.electedEpochs(),
                 List.of(),
                 state.nextSequence(),
-                state.maintenance(),
                 state.featureLevel(),
-                state.dataSets());
+                state.dataSets(),
+                state.replicaRoles(),
+                state.writeRules(),
+                state.sentinelTargets(),
+                state.membership(),
+                state.operations(),
+                state.unclaimedSlots(),
+                state.management(),
+                state.declared(),
+                state.maintenance());
     }
 }

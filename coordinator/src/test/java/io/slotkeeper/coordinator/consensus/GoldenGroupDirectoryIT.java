@@ -62,7 +62,7 @@ class GoldenGroupDirectoryIT {
         assertThat(state.map().acksOf(jobs)).hasValue(1);
         assertThat(state.checkpoint("jobs")).isPresent();
         assertThat(state.map().downNodes()).containsExactly(NodeId.ofAgent("a1"));
-        assertThat(state.maintenance().replicaRoles().standbys()).containsExactly(NodeId.ofAgent("a3"));
+        assertThat(state.replicaRoles().standbys()).containsExactly(NodeId.ofAgent("a3"));
         assertThat(state.featureLevel()).isZero();
     }
 }

@@ -36,7 +36,7 @@ class LogBackupIT {
             String leader = three.awaitLeader();
             ConsensusLog log = three.running.get(leader);
             assertThat(log.state().history()).startsWith(state.history().get(0));
-            assertThat(log.state().maintenance().management().mode()).isEqualTo(ManagementMode.OBSERVING);
+            assertThat(log.state().management().mode()).isEqualTo(ManagementMode.OBSERVING);
             LogGroup.commit(log, 3);
 
             String name = GroupManifest.read(three.options(leader).dataDir()).group();

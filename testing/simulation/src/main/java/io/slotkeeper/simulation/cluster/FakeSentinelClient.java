@@ -33,7 +33,7 @@ public final class FakeSentinelClient {
         connection = connection.filter(Connection::isOpen).or(this::connect);
         connection.ifPresent(open -> {
             // A coordinator reports a lookup until the leader has recorded it.
-            if (!cluster.consensus().state().maintenance().sentinelTargets().contains(open.node.id)) {
+            if (!cluster.consensus().state().sentinelTargets().contains(open.node.id)) {
                 cluster.request(new MaintenanceRequest.SentinelLookup(open.node.id));
             }
             cluster.redis().clientWrites(open.node);

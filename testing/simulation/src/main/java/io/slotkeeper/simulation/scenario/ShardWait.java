@@ -66,7 +66,7 @@ public enum ShardWait {
                 STANDBY_AHEAD,
                 replicas.stream()
                         .anyMatch(node -> node.offset == mostData
-                                && state.maintenance().replicaRoles().standbys().contains(node.id)));
+                                && state.replicaRoles().standbys().contains(node.id)));
         causes.put(
                 REPLICA_RESYNCED,
                 replicas.stream()

@@ -145,7 +145,7 @@ class DeclarationChecksScenarioTest {
     }
 
     private Declared declared() {
-        return cluster.log().state().maintenance().declared();
+        return cluster.log().state().declared();
     }
 
     private static void assertDone(MaintenanceResult result) {

@@ -178,7 +178,7 @@ class DeclarationScenarioTest {
         replica.reportCondition(condition(replica)
                 .withDeclared(2, "", Map.of("setting:maxclients", "4000", "user:app", "on ~app:* +get")));
         adopting.run(5000);
-        Declared declared = adopting.log().state().maintenance().declared();
+        Declared declared = adopting.log().state().declared();
         assertThat(declared.value("setting:maxclients")).contains("4000");
         assertThat(declared.value("user:app")).contains("on ~app:* +get");
     }
@@ -326,6 +326,6 @@ class DeclarationScenarioTest {
     }
 
     private static Declared declaredIn(StagedCluster cluster) {
-        return cluster.log().state().maintenance().declared();
+        return cluster.log().state().declared();
     }
 }

@@ -56,7 +56,7 @@ class FeatureLevelScenarioTest {
     }
 
     private static boolean hasDroppedPeer(StagedCluster cluster) {
-        return !cluster.log().state().maintenance().membership().joining().isEmpty();
+        return !cluster.log().state().membership().joining().isEmpty();
     }
 
     private static MaintenanceResult lookUp(StagedCluster cluster) {

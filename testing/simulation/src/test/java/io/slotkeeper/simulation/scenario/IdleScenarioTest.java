@@ -36,8 +36,7 @@ class IdleScenarioTest {
         assertThat(cluster.effects(Effect.Grant.class).count() - grants).isBetween(200L, 275L);
         assertThat(cluster.effects(Effect.ConfirmLeadership.class).count() - rounds)
                 .isBetween(200L, 335L);
-        assertThat(cluster.consensus().state().maintenance().membership().joining())
-                .isEmpty();
+        assertThat(cluster.consensus().state().membership().joining()).isEmpty();
     }
 
     /** Returns offsets that cover the whole interval between two checks of the leader. */

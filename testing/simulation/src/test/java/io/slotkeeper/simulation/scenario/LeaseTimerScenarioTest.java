@@ -231,7 +231,7 @@ class LeaseTimerScenarioTest {
     }
 
     private Set<NodeId> joining() {
-        return cluster.log().state().maintenance().membership().joining();
+        return cluster.log().state().membership().joining();
     }
 
     private boolean isReplaced() {

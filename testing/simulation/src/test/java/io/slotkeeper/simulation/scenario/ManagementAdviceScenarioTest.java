@@ -85,6 +85,6 @@ class ManagementAdviceScenarioTest {
     }
 
     private static ManagementMode mode(StagedCluster cluster) {
-        return cluster.log().state().maintenance().management().mode();
+        return cluster.log().state().management().mode();
     }
 }

@@ -354,7 +354,7 @@ class ManagementModeScenarioTest {
     }
 
     private static ManagementMode mode(StagedCluster cluster) {
-        return cluster.log().state().maintenance().management().mode();
+        return cluster.log().state().management().mode();
     }
 
     private static List<String> codes(StagedCluster cluster) {

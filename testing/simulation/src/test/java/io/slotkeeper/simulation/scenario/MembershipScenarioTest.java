@@ -376,6 +376,6 @@ class MembershipScenarioTest {
     }
 
     private static Membership membership(StagedCluster cluster) {
-        return cluster.log().state().maintenance().membership();
+        return cluster.log().state().membership();
     }
 }

@@ -115,6 +115,6 @@ class ReleaseScenarioTest {
     }
 
     private ManagementMode mode() {
-        return cluster.log().state().maintenance().management().mode();
+        return cluster.log().state().management().mode();
     }
 }

@@ -42,7 +42,7 @@ class SentinelClientsScenarioTest {
     private void assertDisconnectedOnce() {
         cluster.run(3000);
         assertThat(disconnected()).containsExactly(old.name());
-        assertThat(cluster.log().state().maintenance().sentinelTargets()).isEmpty();
+        assertThat(cluster.log().state().sentinelTargets()).isEmpty();
     }
 
     @Test
@@ -90,7 +90,7 @@ class SentinelClientsScenarioTest {
         cluster.run(3000);
 
         assertThat(disconnected()).isEmpty();
-        assertThat(cluster.log().state().maintenance().sentinelTargets())
+        assertThat(cluster.log().state().sentinelTargets())
                 .containsExactly(old.node().id());
     }
 }

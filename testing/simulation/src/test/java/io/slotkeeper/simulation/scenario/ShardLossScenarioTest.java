@@ -47,7 +47,7 @@ class ShardLossScenarioTest {
     }
 
     private static boolean areSlotsClaimed(StagedCluster cluster) {
-        return cluster.log().state().maintenance().unclaimedSlots().isEmpty()
+        return cluster.log().state().unclaimedSlots().isEmpty()
                 && cluster.map().shards().stream()
                         .filter(shard -> shard.state() == ShardState.ACTIVE)
                         .allMatch(shard ->

@@ -42,7 +42,7 @@ final class QuietAgents {
     /** Only a probe shows the primary's agent that a lease timer has expired. */
     private boolean mayPausePrimary(ObservedNode replica) {
         return replica.agentLost()
-                ? !context.state().maintenance().membership().joining().contains(replica.id())
+                ? !context.state().membership().joining().contains(replica.id())
                 : replica.timer().filter(TimerStatus::expired).isPresent();
     }
 

@@ -57,7 +57,7 @@ final class NodeStatusBuilder {
     }
 
     private boolean isRemoved(NodeId node) {
-        return context.state().maintenance().membership().retired().contains(node)
+        return context.state().membership().retired().contains(node)
                 && context.state().map().shardOf(node).isEmpty();
     }
 

@@ -120,7 +120,7 @@ final class ProtectionWarnings {
 
     private String whyInactive(Shard shard) {
         String subject = ShardNames.capitalized(shard) + " does not protect confirmed writes, because ";
-        if (context.state().maintenance().replicaRoles().promotable(shard).isEmpty()) {
+        if (context.state().replicaRoles().promotable(shard).isEmpty()) {
             return subject + "it has no replica that could be promoted. Add one with `slotkeeper add-replica "
                     + shard.id() + "`.";
         }

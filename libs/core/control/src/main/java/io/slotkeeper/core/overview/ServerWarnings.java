@@ -74,7 +74,7 @@ final class ServerWarnings {
                 .map()
                 .shardOf(node.id())
                 .filter(shard -> cluster.state()
-                        .maintenance()
+                        .writeRules()
                         .requiredReplicas(shard.id())
                         .isPresent())
                 .isPresent();

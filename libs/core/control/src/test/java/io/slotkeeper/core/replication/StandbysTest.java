@@ -24,7 +24,7 @@ class StandbysTest {
     void aStandbyIsNeitherAPeerNorAMemberUntilItsPriorityChanges() {
         formWithStandby("a1", "a2", "a3");
 
-        assertThat(groups.state().maintenance().replicaRoles().promotable(groups.group("jobs")))
+        assertThat(groups.state().replicaRoles().promotable(groups.group("jobs")))
                 .extracting(Node::agent)
                 .containsExactly("a2");
         assertThat(groups.state().map().acksOf(groups.group("jobs"))).hasValue(1);
@@ -33,7 +33,7 @@ class StandbysTest {
         groups.server("a3").priority = 10;
         groups.settle();
         assertThat(groups.state().map().acksOf(groups.group("jobs"))).hasValue(2);
-        assertThat(groups.state().maintenance().membership().joining()).isEmpty();
+        assertThat(groups.state().membership().joining()).isEmpty();
         assertThat(groups.codes()).filteredOn("STANDBY_CHANGED"::equals).hasSize(2);
     }
 

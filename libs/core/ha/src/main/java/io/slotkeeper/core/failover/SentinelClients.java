@@ -53,7 +53,7 @@ public final class SentinelClients {
 
     /** Checks all targets. */
     public void tick() {
-        Set<NodeId> targets = context.state().maintenance().sentinelTargets();
+        Set<NodeId> targets = context.state().sentinelTargets();
         graceStartNanos.keySet().retainAll(targets);
         targets.stream().filter(id -> !pending.contains(id)).forEach(this::reconcile);
     }

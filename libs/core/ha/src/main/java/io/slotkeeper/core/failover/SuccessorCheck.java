@@ -13,7 +13,7 @@ public final class SuccessorCheck {
     /** Returns a clause about the replica, with its remedy; empty if it lacks nothing, or if its agent does not compare settings. */
     public static Optional<String> shortfall(ClusterState state, ShardView view, ObservedNode replica) {
         boolean leaderSetsReplicas =
-                state.maintenance().requiredReplicas(view.shard().id()).isPresent();
+                state.writeRules().requiredReplicas(view.shard().id()).isPresent();
         return replica.condition()
                 .filter(condition -> condition.shardSettings().isPresent())
                 .flatMap(condition -> condition

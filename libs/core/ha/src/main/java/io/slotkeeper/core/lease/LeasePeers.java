@@ -57,7 +57,7 @@ final class LeasePeers {
 
     /** Returns the replicas whose agents grant peer leases. */
     List<Node> all(Shard shard) {
-        return context.state().maintenance().replicaRoles().leasePeers(shard);
+        return context.state().replicaRoles().leasePeers(shard);
     }
 
     List<NodeId> holders(Shard shard) {
@@ -128,7 +128,7 @@ final class LeasePeers {
             return;
         }
         ShardView view = context.view(shard);
-        List<NodeId> diverged = context.state().maintenance().replicaRoles().diverged(shard.id());
+        List<NodeId> diverged = context.state().replicaRoles().diverged(shard.id());
         for (ObservedNode replica : view.replicas()) {
             if (isDropped(replica.id()) && hasReturned(view, replica)) {
                 droppedNanos.remove(replica.id());
@@ -196,7 +196,7 @@ final class LeasePeers {
     }
 
     private Set<NodeId> joining() {
-        return context.state().maintenance().membership().joining();
+        return context.state().membership().joining();
     }
 
     private long leaseNanos() {

@@ -51,7 +51,7 @@ public final class StrictWrites {
             inSyncSince.remove(shard.id());
             return;
         }
-        OptionalLong current = context.state().maintenance().requiredReplicas(shard.id());
+        OptionalLong current = context.state().writeRules().requiredReplicas(shard.id());
         ShardView view = context.view(shard);
         if (context.options().policies().writeSafety() == WriteSafety.STRICT) {
             enforceStrict(view, current);

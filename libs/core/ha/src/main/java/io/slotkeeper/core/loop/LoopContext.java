@@ -341,7 +341,7 @@ public final class LoopContext extends ClusterModel {
                                         .filter(nodeState -> nodeState.knownNodes() > 1)
                                         .isPresent())
                         .map(Node::id),
-                state().maintenance().membership().departed());
+                state().membership().departed());
     }
 
     /**

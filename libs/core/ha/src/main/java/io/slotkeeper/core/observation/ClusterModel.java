@@ -397,7 +397,7 @@ public abstract class ClusterModel {
                                 replica, Optional.of(shard.primary().id())))
                         .toList(),
                 moving,
-                state.maintenance().unclaimedSlots(shard.id()),
+                state.unclaimedSlots(shard.id()),
                 state.map().shards().size() == 1,
                 shard.slots().isEmpty() ? Optional.empty() : state.checkpoint(shard.id()),
                 new CommittedData(
@@ -464,7 +464,7 @@ public abstract class ClusterModel {
     }
 
     public ManagementState management() {
-        return state.maintenance().management();
+        return state.management();
     }
 
     /** Returns whether the cluster has nodes that receive their commands from this coordinator group. */

@@ -21,7 +21,7 @@ public record Eligibility(ClusterState state) {
     public Map<NodeId, Exclusion> notPromotable() {
         Map<NodeId, Exclusion> excluded = new HashMap<>();
         state.maintenance().drained().keySet().forEach(node -> excluded.put(node, Exclusion.DRAINED));
-        state.maintenance().membership().joining().forEach(node -> excluded.put(node, Exclusion.JOINING));
+        state.membership().joining().forEach(node -> excluded.put(node, Exclusion.JOINING));
         return excluded;
     }
 
@@ -34,7 +34,7 @@ public record Eligibility(ClusterState state) {
         if (excluded.containsValue(Exclusion.JOINING) && view.primary().agentAlive()) {
             List<NodeId> kept = isFailureReported(view)
                     ? List.of()
-                    : state.maintenance().replicaRoles().diverged(view.shard().id());
+                    : state.replicaRoles().diverged(view.shard().id());
             excluded.entrySet()
                     .removeIf(entry -> entry.getValue() == Exclusion.JOINING && !kept.contains(entry.getKey()));
         }
@@ -55,14 +55,13 @@ public record Eligibility(ClusterState state) {
 
     /** Returns whether a node has priority 0, according to the log or to a report that the log does not reflect yet. */
     public boolean isStandby(ObservedNode node) {
-        return node.priority() == 0
-                || state.maintenance().replicaRoles().standbys().contains(node.id());
+        return node.priority() == 0 || state.replicaRoles().standbys().contains(node.id());
     }
 
     /** Returns whether a primary can get a peer lease without this replica, and may therefore outlast its promotion. */
     public boolean isOutsidePeerLease(NodeId replica) {
-        return state.maintenance().replicaRoles().standbys().contains(replica)
-                || state.maintenance().membership().joining().contains(replica);
+        return state.replicaRoles().standbys().contains(replica)
+                || state.membership().joining().contains(replica);
     }
 
     /** Returns the replicas whose agents hold a lease timer that the primary cannot outlast. */

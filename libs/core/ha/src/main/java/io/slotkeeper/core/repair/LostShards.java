@@ -119,8 +119,7 @@ public final class LostShards {
     }
 
     private void recordTakenSlots(ShardView view) {
-        SlotSet untaken =
-                context.state().maintenance().unclaimedSlots(view.shard().id());
+        SlotSet untaken = context.state().unclaimedSlots(view.shard().id());
         boolean owns = view.primary().isUpAs(NodeRole.PRIMARY)
                 && view.primary()
                         .reportedState()

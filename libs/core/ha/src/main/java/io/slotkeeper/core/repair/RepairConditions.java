@@ -52,7 +52,7 @@ final class RepairConditions {
     private static OptionalLong decidedReplicas(RepairCase c) {
         return c.context()
                 .state()
-                .maintenance()
+                .writeRules()
                 .requiredReplicas(c.shard().shard().id());
     }
 
@@ -309,12 +309,8 @@ final class RepairConditions {
     }
 
     static AgentCommand configure(RepairCase c) {
-        Map<String, String> declared = c.context()
-                .state()
-                .maintenance()
-                .declared()
-                .ofGroup(c.shard().shard().id())
-                .values();
+        Map<String, String> declared =
+                c.context().state().declared().ofGroup(c.shard().shard().id()).values();
         Map<String, String> settings = new TreeMap<>(NodeConfig.RECOMMENDED);
         settings.keySet().removeIf(name -> declared.containsKey(Declared.SETTING + name));
         settings.putAll(NodeConfig.REQUIRED);

@@ -89,7 +89,7 @@ public final class InSyncSets {
         if (shard.state() == ShardState.OBSERVED || context.management().mode() == ManagementMode.OBSERVING) {
             return Optional.of("Slotkeeper does not manage it");
         }
-        return context.state().maintenance().replicaRoles().promotable(shard).isEmpty()
+        return context.state().replicaRoles().promotable(shard).isEmpty()
                 ? Optional.of("it has no replica that could be promoted")
                 : Optional.empty();
     }

@@ -21,7 +21,7 @@ public final class Standbys {
     }
 
     public void reconcile(Shard shard) {
-        List<NodeId> committed = context.state().maintenance().replicaRoles().standbys();
+        List<NodeId> committed = context.state().replicaRoles().standbys();
         context.view(shard)
                 .nodes()
                 .filter(ObservedNode::isUp)

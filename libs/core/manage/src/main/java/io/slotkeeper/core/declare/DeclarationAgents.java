@@ -70,7 +70,7 @@ final class DeclarationAgents {
     }
 
     private Declared declared() {
-        return context.state().maintenance().declared();
+        return context.state().declared();
     }
 
     /** Returns the committed entries that apply to a group; to all nodes if it is empty. */

@@ -50,7 +50,7 @@ final class DeclarationRequests {
     }
 
     private Declared all() {
-        return context.state().maintenance().declared();
+        return context.state().declared();
     }
 
     private Declared declared() {

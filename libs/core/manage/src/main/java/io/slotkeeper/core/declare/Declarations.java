@@ -64,7 +64,7 @@ public final class Declarations {
     }
 
     private Declared declared() {
-        return context.state().maintenance().declared();
+        return context.state().declared();
     }
 
     /** Updates the nodes that differ from the managed configuration. */

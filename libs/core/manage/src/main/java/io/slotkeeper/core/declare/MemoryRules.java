@@ -52,7 +52,7 @@ public final class MemoryRules {
     static Optional<String> risk(
             String entry, String value, ClusterState state, List<Node> nodes, Map<NodeId, NodeInventory> answers) {
         String name = Declared.withoutGroup(entry);
-        Declared all = state.maintenance().declared();
+        Declared all = state.declared();
         Declared declared = Declared.groupOf(entry).map(all::ofGroup).orElse(all);
         Set<NodeId> primaries = state.map().shards().stream()
                 .filter(shard -> shard.state().isManaged())

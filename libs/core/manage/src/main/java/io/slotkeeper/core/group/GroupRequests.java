@@ -144,12 +144,7 @@ record GroupRequests(LoopContext context, GroupRecords records, Declarations dec
         GroupNodes nodes = checkAdoptable(group).nodes();
         String roles = GroupRecords.describe(group)
                 + StandbyNotice.of(context, List.of(group))
-                + (context.state()
-                                .maintenance()
-                                .declared()
-                                .ofGroup(group.id())
-                                .values()
-                                .isEmpty()
+                + (context.state().declared().ofGroup(group.id()).values().isEmpty()
                         ? ""
                         : " The managed users, settings and functions apply to it too.")
                 + SettingChanges.ofAdoption(nodes.all())

@@ -57,7 +57,7 @@ public final class GroupMembership {
     /** Returns whether the operator has removed the node from its group. It then joins only on request. */
     public boolean isRemoved(Node node) {
         return context.state().map().shardOf(node.id()).isEmpty()
-                && context.state().maintenance().membership().retired().contains(node.id());
+                && context.state().membership().retired().contains(node.id());
     }
 
     /** Returns why a node that is up cannot join its group now, as the rest of a sentence about the node. */

@@ -69,14 +69,14 @@ public final class MembershipProgress {
                                         .filter(ReportedNodeState::synced)
                                         .isPresent())
                         .isPresent()
-                && !context.state().maintenance().membership().joining().contains(node.id());
+                && !context.state().membership().joining().contains(node.id());
         boolean elsewhere = shard.isEmpty() || shard.get().primary().id().equals(node.id());
         return synced || elsewhere;
     }
 
     private Optional<String> leaving(Operation operation) {
         Stream<Node> nodes = operation.plan().kind() == OperationKind.REMOVE_SHARD
-                ? context.state().maintenance().membership().retired().stream()
+                ? context.state().membership().retired().stream()
                         .flatMap(id -> Stream.ofNullable(context.state().nodes().get(id)))
                 : operation.plan().nodes().stream()
                         .filter(node -> context.state().nodes().containsKey(node.id()));

@@ -68,7 +68,6 @@ public final class RetiredNodes {
 
     public void tick() {
         context.state()
-                .maintenance()
                 .membership()
                 .departed()
                 .filter(id -> context.state().map().shardOf(id).isEmpty())

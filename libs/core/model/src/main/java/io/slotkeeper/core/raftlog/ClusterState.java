@@ -12,6 +12,7 @@ import io.slotkeeper.core.operation.Operation;
 import io.slotkeeper.core.operation.OperationPlan;
 import io.slotkeeper.core.operation.Operations;
 import io.slotkeeper.core.plan.ClusterSettings;
+import io.slotkeeper.core.protocol.Declared;
 import io.slotkeeper.core.protocol.FeatureLevel;
 import io.slotkeeper.core.protocol.FencingToken;
 import io.slotkeeper.core.safety.DataSet;
@@ -20,11 +21,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -40,9 +43,17 @@ import java.util.stream.Stream;
  *     aborted. This map also stores the {@link #generation}
  * @param history the history events, newest last; see {@link HistoryRetention}
  * @param nextSequence the sequence number of the next history event
- * @param maintenance the replicated decisions that are not part of the slot map
  * @param featureLevel the level of the last {@link FeatureLevelRaised}; 0 if there is none
  * @param dataSets the identity of each managed shard's data
+ * @param replicaRoles the checkpoints of confirmed writes, and the standbys
+ * @param writeRules the required replicas and the leases
+ * @param sentinelTargets the nodes that Sentinel clients were directed to, and may still be connected to
+ * @param membership the nodes that are joining or leaving shards
+ * @param operations the long-running operations, both unfinished and finished
+ * @param unclaimedSlots the slots that each shard received from a lost shard, and that its primary has not claimed yet
+ * @param management the management mode
+ * @param declared the managed users, settings and functions
+ * @param maintenance the pauses, drains and backups
  */
 public record ClusterState(
         String clusterId,
@@ -53,9 +64,17 @@ public record ClusterState(
         SortedMap<String, Long> electedEpochs,
         List<HistoryEntry> history,
         long nextSequence,
-        Maintenance maintenance,
         int featureLevel,
-        SortedMap<String, DataSet> dataSets) {
+        SortedMap<String, DataSet> dataSets,
+        ReplicaRoles replicaRoles,
+        WriteRules writeRules,
+        SortedSet<NodeId> sentinelTargets,
+        Membership membership,
+        Operations operations,
+        SortedMap<String, SlotSet> unclaimedSlots,
+        ManagementState management,
+        Declared declared,
+        Maintenance maintenance) {
     /**
      * The key of the coordinator generation in {@code electedEpochs}. No shard has this name, and releases that predate
      * generations preserve the entry.
@@ -72,23 +91,39 @@ public record ClusterState(
         electedEpochs = Collections.unmodifiableSortedMap(electedEpochs);
         history = Collections.unmodifiableList(history);
         dataSets = Collections.unmodifiableSortedMap(dataSets);
+        sentinelTargets = Collections.unmodifiableSortedSet(sentinelTargets);
+        unclaimedSlots = Collections.unmodifiableSortedMap(unclaimedSlots);
     }
 
     /** Returns the state of an empty log. */
     public static ClusterState initial() {
-        NavigableMap<NodeId, Node> noNodes = new TreeMap<>();
         return new ClusterState(
                 "",
                 Optional.empty(),
                 SlotMap.empty(),
-                noNodes,
+                new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
                 List.of(),
                 1,
-                Maintenance.none(),
                 0,
-                new TreeMap<>());
+                new TreeMap<>(),
+                ReplicaRoles.NONE,
+                WriteRules.NONE,
+                new TreeSet<>(),
+                Membership.none(),
+                Operations.none(),
+                new TreeMap<>(),
+                ManagementState.initial(),
+                Declared.NONE,
+                Maintenance.NONE);
+    }
+
+    /** Returns a copy with the fields that {@code change} sets. */
+    ClusterState edit(Consumer<StateDraft> change) {
+        StateDraft draft = new StateDraft(this);
+        change.accept(draft);
+        return draft.build();
     }
 
     /**
@@ -145,30 +180,16 @@ public record ClusterState(
         List<Shard> settled = map.shards().stream()
                 .map(shard -> shard.state() == ShardState.LOST ? shard : shard.withState(settledState))
                 .toList();
-        Maintenance next = maintenance
-                .withManagement(maintenance.management().withMode(mode))
-                .withOperations(operations().ended())
-                .withReplicaRoles(maintenance
-                        .replicaRoles()
-                        .withDataBounds(new TreeMap<>())
-                        .withSites(sites().withRole(Sites.Role.ACTIVE)));
-        for (Shard shard : settled) {
-            next = next.withUnclaimedSlots(shard.id(), SlotSet.empty());
-        }
-        SlotMap restoredMap =
-                SlotMap.of(map.version(), settled, List.of()).withExternalAddresses(map.externalAddresses());
-        return new ClusterState(
-                clusterId,
-                settings,
-                restoredMap,
-                nodes,
-                new TreeMap<>(),
-                electedEpochs,
-                history,
-                nextSequence,
-                next,
-                featureLevel,
-                new TreeMap<>());
+        return edit(draft -> {
+            draft.map = SlotMap.of(map.version(), settled, List.of()).withExternalAddresses(map.externalAddresses());
+            draft.elections = new TreeMap<>();
+            draft.dataSets = new TreeMap<>();
+            draft.replicaRoles =
+                    replicaRoles.withDataBounds(new TreeMap<>()).withSites(sites().withRole(Sites.Role.ACTIVE));
+            draft.operations = operations.ended();
+            draft.unclaimedSlots = new TreeMap<>();
+            draft.management = management.withMode(mode);
+        });
     }
 
     /**
@@ -180,27 +201,15 @@ public record ClusterState(
     }
 
     ClusterState withFeatureLevel(int level) {
-        return new ClusterState(
-                clusterId,
-                settings,
-                map,
-                nodes,
-                elections,
-                electedEpochs,
-                history,
-                nextSequence,
-                maintenance,
-                level,
-                dataSets);
+        return edit(draft -> draft.featureLevel = level);
     }
 
     public Sites sites() {
-        return maintenance.replicaRoles().sites();
+        return replicaRoles.sites();
     }
 
     ClusterState withSites(Sites next) {
-        return withMaintenance(
-                maintenance.withReplicaRoles(maintenance.replicaRoles().withSites(next)));
+        return withReplicaRoles(replicaRoles.withSites(next));
     }
 
     ClusterState withGeneration(long generation) {
@@ -208,19 +217,7 @@ public record ClusterState(
     }
 
     ClusterState withElectedEpoch(String shard, long epoch) {
-        SortedMap<String, Long> epochs = SortedMaps.with(electedEpochs, shard, epoch);
-        return new ClusterState(
-                clusterId,
-                settings,
-                map,
-                nodes,
-                elections,
-                epochs,
-                history,
-                nextSequence,
-                maintenance,
-                featureLevel,
-                dataSets);
+        return edit(draft -> draft.electedEpochs = SortedMaps.with(electedEpochs, shard, epoch));
     }
 
     /** Returns the nodes whose id (40 hexadecimal digits) or agent name matches. */
@@ -235,18 +232,10 @@ public record ClusterState(
     }
 
     ClusterState initializedAs(String id, ClusterSettings desired) {
-        return new ClusterState(
-                id,
-                Optional.of(desired),
-                map,
-                nodes,
-                elections,
-                electedEpochs,
-                history,
-                nextSequence,
-                maintenance,
-                featureLevel,
-                dataSets);
+        return edit(draft -> {
+            draft.clusterId = id;
+            draft.settings = Optional.of(desired);
+        });
     }
 
     ClusterState withMap(SlotMapDelta delta) {
@@ -255,7 +244,7 @@ public record ClusterState(
 
     /** Returns whether the shard has data that Slotkeeper is responsible for. Any other data may be replaced unnoticed. */
     public boolean canHaveDataSet(Shard shard) {
-        return maintenance.management().mode() != ManagementMode.OBSERVING
+        return management.mode() != ManagementMode.OBSERVING
                 && shard.state() != ShardState.OBSERVED
                 && shard.state() != ShardState.LOST
                 && !shard.slots().isEmpty();
@@ -278,27 +267,15 @@ public record ClusterState(
 
     /** Returns the bounds of each shard's data, by shard ID. */
     public SortedMap<String, DataBounds> dataBounds() {
-        return maintenance.replicaRoles().dataBounds();
+        return replicaRoles.dataBounds();
     }
 
     ClusterState withDataBounds(SortedMap<String, DataBounds> next) {
-        return withMaintenance(
-                maintenance.withReplicaRoles(maintenance.replicaRoles().withDataBounds(next)));
+        return withReplicaRoles(replicaRoles.withDataBounds(next));
     }
 
     ClusterState withDataSets(SortedMap<String, DataSet> next) {
-        return new ClusterState(
-                clusterId,
-                settings,
-                map,
-                nodes,
-                elections,
-                electedEpochs,
-                history,
-                nextSequence,
-                maintenance,
-                featureLevel,
-                next);
+        return edit(draft -> draft.dataSets = next);
     }
 
     /** Returns a copy with other external addresses, by agent name. */
@@ -313,20 +290,18 @@ public record ClusterState(
     /** Returns the shard's checkpoint, if it protects confirmed writes. */
     public Optional<Checkpoint> checkpoint(String shard) {
         return map.inSyncSets().containsKey(shard)
-                ? Optional.ofNullable(maintenance.replicaRoles().checkpoints().get(shard))
+                ? Optional.ofNullable(replicaRoles.checkpoints().get(shard))
                 : Optional.empty();
     }
 
     ClusterState withInSyncSet(String shard, Checkpoint checkpoint, int acks) {
         return withInSyncSets(SortedMaps.with(map.inSyncSets(), shard, new InSyncSet(checkpoint.members(), acks)))
-                .withMaintenance(
-                        maintenance.withReplicaRoles(maintenance.replicaRoles().withCheckpoint(shard, checkpoint)));
+                .withReplicaRoles(replicaRoles.withCheckpoint(shard, checkpoint));
     }
 
     ClusterState withoutInSyncSet(String shard) {
         return withInSyncSets(SortedMaps.without(map.inSyncSets(), shard))
-                .withMaintenance(
-                        maintenance.withReplicaRoles(maintenance.replicaRoles().withoutCheckpoint(shard)));
+                .withReplicaRoles(replicaRoles.withoutCheckpoint(shard));
     }
 
     ClusterState withInSyncSets(Map<String, InSyncSet> sets) {
@@ -334,85 +309,25 @@ public record ClusterState(
     }
 
     private ClusterState with(SlotMap next) {
-        return new ClusterState(
-                clusterId,
-                settings,
-                next,
-                nodes,
-                elections,
-                electedEpochs,
-                history,
-                nextSequence,
-                maintenance,
-                featureLevel,
-                dataSets);
+        return edit(draft -> draft.map = next);
     }
 
     ClusterState withNode(Node node) {
-        SortedMap<NodeId, Node> next = SortedMaps.with(nodes, node.id(), node);
-        return new ClusterState(
-                clusterId,
-                settings,
-                map,
-                next,
-                elections,
-                electedEpochs,
-                history,
-                nextSequence,
-                maintenance,
-                featureLevel,
-                dataSets);
+        return edit(draft -> draft.nodes = SortedMaps.with(nodes, node.id(), node));
     }
 
     ClusterState withoutNode(NodeId node) {
-        SortedMap<NodeId, Node> next = SortedMaps.without(nodes, node);
-        Maintenance remaining =
-                maintenance.withReplicaRoles(maintenance.replicaRoles().withStandby(node, false));
-        return new ClusterState(
-                clusterId,
-                settings,
-                map,
-                next,
-                elections,
-                electedEpochs,
-                history,
-                nextSequence,
-                remaining,
-                featureLevel,
-                dataSets);
+        return edit(draft -> draft.nodes = SortedMaps.without(nodes, node))
+                .withReplicaRoles(replicaRoles.withStandby(node, false));
     }
 
     ClusterState withElection(Election election) {
-        SortedMap<String, Election> next = SortedMaps.with(elections, election.shard(), election);
-        SortedMap<String, Long> epochs = SortedMaps.with(electedEpochs, election.shard(), election.epoch());
-        return new ClusterState(
-                clusterId,
-                settings,
-                map,
-                nodes,
-                next,
-                epochs,
-                history,
-                nextSequence,
-                maintenance,
-                featureLevel,
-                dataSets);
+        return edit(draft -> draft.elections = SortedMaps.with(elections, election.shard(), election))
+                .withElectedEpoch(election.shard(), election.epoch());
     }
 
     ClusterState withoutElection(String shard) {
-        SortedMap<String, Election> next = SortedMaps.without(elections, shard);
-        return new ClusterState(
-                clusterId,
-                settings,
-                map,
-                nodes,
-                next,
-                electedEpochs,
-                history,
-                nextSequence,
-                maintenance,
-                featureLevel,
-                dataSets);
+        return edit(draft -> draft.elections = SortedMaps.without(elections, shard));
     }
 
     /** Appends a history event at the current version of the slot map. */
@@ -426,23 +341,10 @@ public record ClusterState(
     }
 
     ClusterState withHistory(List<HistoryEntry> entries, long sequence) {
-        return new ClusterState(
-                clusterId,
-                settings,
-                map,
-                nodes,
-                elections,
-                electedEpochs,
-                entries,
-                sequence,
-                maintenance,
-                featureLevel,
-                dataSets);
-    }
-
-    /** Returns the long-running operations, both unfinished and finished. */
-    public Operations operations() {
-        return maintenance.operations();
+        return edit(draft -> {
+            draft.history = entries;
+            draft.nextSequence = sequence;
+        });
     }
 
     /**
@@ -467,22 +369,54 @@ public record ClusterState(
     }
 
     ClusterState withOperations(Operations next) {
-        return withMaintenance(maintenance.withOperations(next));
+        return edit(draft -> draft.operations = next);
+    }
+
+    ClusterState withReplicaRoles(ReplicaRoles next) {
+        return edit(draft -> draft.replicaRoles = next);
+    }
+
+    ClusterState withWriteRules(WriteRules next) {
+        return edit(draft -> draft.writeRules = next);
+    }
+
+    ClusterState withMembership(Membership next) {
+        return edit(draft -> draft.membership = next);
+    }
+
+    ClusterState withManagement(ManagementState next) {
+        return edit(draft -> draft.management = next);
+    }
+
+    ClusterState withDeclared(Declared next) {
+        return edit(draft -> draft.declared = next);
     }
 
     ClusterState withMaintenance(Maintenance next) {
-        return new ClusterState(
-                clusterId,
-                settings,
-                map,
-                nodes,
-                elections,
-                electedEpochs,
-                history,
-                nextSequence,
-                next,
-                featureLevel,
-                dataSets);
+        return edit(draft -> draft.maintenance = next);
+    }
+
+    ClusterState withSentinelTargets(Collection<NodeId> targets) {
+        return edit(draft -> draft.sentinelTargets = new TreeSet<>(targets));
+    }
+
+    /** Returns the slots that the slot map assigns to a shard, but that its primary has not claimed yet. Usually empty. */
+    public SlotSet unclaimedSlots(String shard) {
+        return unclaimedSlots.getOrDefault(shard, SlotSet.empty());
+    }
+
+    ClusterState withUnclaimedSlots(String shard, SlotSet slots) {
+        return edit(draft -> draft.unclaimedSlots = slots.isEmpty()
+                ? SortedMaps.without(unclaimedSlots, shard)
+                : SortedMaps.with(unclaimedSlots, shard, slots));
+    }
+
+    /** Removes all decisions about a shard, because a new shard may reuse its id. */
+    ClusterState withoutDecisionsAbout(String shard) {
+        return withWriteRules(writeRules.withoutShard(shard))
+                .withReplicaRoles(replicaRoles.withoutCheckpoint(shard))
+                .withMaintenance(maintenance.withoutShard(shard))
+                .withUnclaimedSlots(shard, SlotSet.empty());
     }
 
     /** Returns a slot map change that replaces the given shards. */

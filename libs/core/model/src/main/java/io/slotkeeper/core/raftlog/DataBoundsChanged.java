@@ -33,7 +33,6 @@ public record DataBoundsChanged(String shard, DataBounds bounds) implements Slot
                 .filter(node ->
                         state.map().shard(shard).orElseThrow().replica(node).isPresent())
                 .toList();
-        return ApplyOutcome.unpublished(next.withMaintenance(next.maintenance()
-                .withMembership(next.maintenance().membership().join(members))));
+        return ApplyOutcome.unpublished(next.withMembership(next.membership().join(members)));
     }
 }

@@ -23,7 +23,7 @@ public record DeclarationChanged(long revision, String name, Optional<String> va
 
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
-        Declared next = state.maintenance().declared().with(name, value);
+        Declared next = state.declared().with(name, value);
         if (next.revision() != revision) {
             return ApplyOutcome.rejected(
                     state,
@@ -35,15 +35,14 @@ public record DeclarationChanged(long revision, String name, Optional<String> va
         String text = removed
                 ? Declared.label(name) + " was removed from the managed configuration."
                 : Declared.label(name) + " is now managed on all nodes.";
-        return ApplyOutcome.unpublished(
-                state.withMaintenance(state.maintenance().withDeclared(next))
-                        .withHistory(
-                                atMillis,
-                                "",
-                                type(),
-                                removed ? "DECLARATION_REMOVED" : "DECLARED",
-                                Character.toUpperCase(text.charAt(0)) + text.substring(1),
-                                Map.of("revision", revision)));
+        return ApplyOutcome.unpublished(state.withDeclared(next)
+                .withHistory(
+                        atMillis,
+                        "",
+                        type(),
+                        removed ? "DECLARATION_REMOVED" : "DECLARED",
+                        Character.toUpperCase(text.charAt(0)) + text.substring(1),
+                        Map.of("revision", revision)));
     }
 
     /** Omits the value, which may contain a password hash. */

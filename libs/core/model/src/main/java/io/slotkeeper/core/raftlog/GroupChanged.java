@@ -65,12 +65,11 @@ public record GroupChanged(
                 reason.code(),
                 after.stream().toList(),
                 after.isEmpty() ? List.of(group) : List.of());
-        ManagementState management = state.maintenance().management().withAdopted(originalConfig);
-        Declared declared = state.maintenance().declared();
+        ManagementState management = state.management().withAdopted(originalConfig);
+        Declared declared = state.declared();
         ClusterState changed = state.withMap(delta)
-                .withMaintenance(state.maintenance()
-                        .withManagement(management)
-                        .withDeclared(after.isEmpty() ? declared.afterRemovalOf(group) : declared))
+                .withManagement(management)
+                .withDeclared(after.isEmpty() ? declared.afterRemovalOf(group) : declared)
                 .withHistory(atMillis, group, type(), reason.code(), reason.text(), Map.of());
         // A group that returns under the same name must continue with higher epochs.
         return ApplyOutcome.changed(

@@ -41,8 +41,7 @@ public record LeaseChanged(String shard, long epoch, long leaseMillis, String co
                     RejectReason.WRONG_STATE,
                     "shard " + shard + " is " + current.state().label());
         }
-        return ApplyOutcome.unpublished(
-                state.withMaintenance(state.maintenance().withLease(shard, leaseMillis))
-                        .withHistory(atMillis, shard, type(), code, text, Map.of("leaseMillis", leaseMillis)));
+        return ApplyOutcome.unpublished(state.withWriteRules(state.writeRules().withLease(shard, leaseMillis))
+                .withHistory(atMillis, shard, type(), code, text, Map.of("leaseMillis", leaseMillis)));
     }
 }

@@ -64,7 +64,7 @@ public record ManagementModeChanged(
 
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
-        ManagementState before = state.maintenance().management();
+        ManagementState before = state.management();
         if (before.mode() != from) {
             return ApplyOutcome.rejected(
                     state,
@@ -91,8 +91,7 @@ public record ManagementModeChanged(
                         originalConfig,
                         from == ManagementMode.HANDING_BACK ? before.ownSettings() : new TreeMap<>())
                 : before.withMode(to);
-        ClusterState changed =
-                state.withMaintenance(state.maintenance().withManagement(after)).withoutObsoleteDataSets();
+        ClusterState changed = state.withManagement(after).withoutObsoleteDataSets();
         return shards.isEmpty()
                 ? ApplyOutcome.unpublished(withHistoryEvent(changed))
                 : replaceShards(state.map().shards().isEmpty() ? withActualSize(changed) : changed);

@@ -72,10 +72,8 @@ final class MembershipChange {
         if (plan.added().isPresent()) {
             Shard added = plan.added().get();
             return changed(
-                    state.withMaintenance(state.maintenance()
-                            .withMembership(state.maintenance()
-                                    .membership()
-                                    .formShard(added.nodes().map(Node::id).toList()))),
+                    state.withMembership(state.membership()
+                            .formShard(added.nodes().map(Node::id).toList())),
                     "SHARD_ADDED",
                     List.of(added));
         }
@@ -105,11 +103,8 @@ final class MembershipChange {
         Shard shard = state.map().shard(plan.shard()).orElseThrow();
         List<Node> replicas = new ArrayList<>(shard.replicas());
         plan.nodes().forEach(node -> replicas.add(state.nodes().get(node.id())));
-        Membership joined = state.maintenance().membership().join(ids(plan.nodes()));
-        return changed(
-                state.withMaintenance(state.maintenance().withMembership(joined)),
-                "REPLICA_ADDED",
-                List.of(shard.withReplicas(replicas)));
+        Membership joined = state.membership().join(ids(plan.nodes()));
+        return changed(state.withMembership(joined), "REPLICA_ADDED", List.of(shard.withReplicas(replicas)));
     }
 
     private static ApplyOutcome retire(ClusterState state, List<Node> nodes, String cause) {
@@ -125,12 +120,12 @@ final class MembershipChange {
                         .filter(r -> !leaving.contains(r.id()))
                         .toList()))
                 .toList();
-        Membership retired = state.maintenance().membership().retire(leaving);
-        Maintenance maintenance = state.maintenance().withMembership(retired);
+        Maintenance maintenance = state.maintenance();
         for (NodeId id : leaving) {
             maintenance = maintenance.withoutDrained(id);
         }
-        ClusterState without = state.withMaintenance(maintenance);
+        ClusterState without =
+                state.withMembership(state.membership().retire(leaving)).withMaintenance(maintenance);
         return smaller.isEmpty() ? ApplyOutcome.unpublished(without) : changed(without, cause, smaller);
     }
 

@@ -21,8 +21,6 @@ public record NodeRetired(NodeId node) implements SlotMapRecord {
         if (state.map().shardOf(node).isPresent()) {
             return ApplyOutcome.rejected(state, RejectReason.WRONG_STATE, "node " + node + " is in a shard");
         }
-        Maintenance maintenance = state.maintenance();
-        return ApplyOutcome.unpublished(state.withMaintenance(
-                maintenance.withMembership(maintenance.membership().retire(List.of(node)))));
+        return ApplyOutcome.unpublished(state.withMembership(state.membership().retire(List.of(node))));
     }
 }

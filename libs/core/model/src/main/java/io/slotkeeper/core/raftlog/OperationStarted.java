@@ -37,12 +37,12 @@ public record OperationStarted(long id, OperationPlan plan, MoveSettings setting
                     "another operation was started at the same time; the next id is "
                             + state.operations().nextId());
         }
-        if (state.maintenance().management().mode() != ManagementMode.IN_CHARGE) {
+        if (state.management().mode() != ManagementMode.IN_CHARGE) {
             return ApplyOutcome.rejected(
                     state,
                     RejectReason.WRONG_STATE,
                     "Slotkeeper does not move slots while its management mode is "
-                            + state.maintenance().management().mode().label());
+                            + state.management().mode().label());
         }
         Optional<String> unknown = plan.moves().stream()
                 .map(SlotMove::to)

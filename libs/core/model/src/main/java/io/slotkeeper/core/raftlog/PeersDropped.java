@@ -32,8 +32,8 @@ public record PeersDropped(String shard, long epoch, List<NodeId> nodes) impleme
                         nodes.stream().allMatch(node -> known.replica(node).isPresent()))
                 .isPresent();
         return current
-                ? ApplyOutcome.unpublished(state.withMaintenance(state.maintenance()
-                        .withMembership(state.maintenance().membership().join(nodes))))
+                ? ApplyOutcome.unpublished(
+                        state.withMembership(state.membership().join(nodes)))
                 : ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "shard " + shard + " has just changed");
     }
 }

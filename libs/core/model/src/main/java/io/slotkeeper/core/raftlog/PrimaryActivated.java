@@ -41,9 +41,9 @@ public record PrimaryActivated(String shard, long epoch, Map<String, Long> stats
         Shard after = before.withPrimary(election.candidate(), epoch);
         var delta = state.deltaOf(election.cause(), List.of(after));
         // The other replicas do not follow the new primary yet, so its writes must not depend on them.
-        Maintenance maintenance = state.maintenance().withNoReplicasRequired(shard);
+        WriteRules rules = state.writeRules().withNoReplicasRequired(shard);
         return ApplyOutcome.changed(
-                restartInSyncSet(state.withMap(delta).withMaintenance(maintenance), election)
+                restartInSyncSet(state.withMap(delta).withWriteRules(rules), election)
                         .withoutElection(shard)
                         .withHistory(
                                 atMillis, shard, type(), election.cause(), historyText(before.primary(), after), stats),

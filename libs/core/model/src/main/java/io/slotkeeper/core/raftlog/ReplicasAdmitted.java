@@ -22,10 +22,9 @@ public record ReplicasAdmitted(String shard, List<NodeId> nodes) implements Slot
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
         // A node may have diverged since the proposal.
-        List<NodeId> diverged = state.maintenance().replicaRoles().diverged(shard);
+        List<NodeId> diverged = state.replicaRoles().diverged(shard);
         List<NodeId> peers =
                 nodes.stream().filter(node -> !diverged.contains(node)).toList();
-        return ApplyOutcome.unpublished(state.withMaintenance(state.maintenance()
-                .withMembership(state.maintenance().membership().admit(peers))));
+        return ApplyOutcome.unpublished(state.withMembership(state.membership().admit(peers)));
     }
 }

@@ -44,8 +44,7 @@ public record ReplicasRequired(String shard, long epoch, int required, String co
                     "shard " + shard + " is " + current.state().label());
         }
         OptionalLong wanted = required < 0 ? OptionalLong.empty() : OptionalLong.of(required);
-        return ApplyOutcome.unpublished(
-                state.withMaintenance(state.maintenance().withRequiredReplicas(shard, wanted))
-                        .withHistory(atMillis, shard, type(), code, text, Map.of("required", (long) required)));
+        return ApplyOutcome.unpublished(state.withWriteRules(state.writeRules().withRequiredReplicas(shard, wanted))
+                .withHistory(atMillis, shard, type(), code, text, Map.of("required", (long) required)));
     }
 }

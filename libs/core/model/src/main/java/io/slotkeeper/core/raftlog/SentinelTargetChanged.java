@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Adds a node to the {@link Maintenance#sentinelTargets()}, or removes it. The record adds no history event.
+ * Adds a node to the {@link ClusterState#sentinelTargets()}, or removes it. The record adds no history event.
  *
  * <p>A primary is never removed. It may have been promoted again since the removal was proposed, and a coordinator does
  * not report lookups of a node that is still listed.
@@ -21,7 +21,7 @@ public record SentinelTargetChanged(NodeId node, boolean targeted) implements Sl
 
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
-        Set<NodeId> targets = new TreeSet<>(state.maintenance().sentinelTargets());
+        Set<NodeId> targets = new TreeSet<>(state.sentinelTargets());
         if (targeted) {
             targets.add(node);
         } else if (state.map()
@@ -30,7 +30,6 @@ public record SentinelTargetChanged(NodeId node, boolean targeted) implements Sl
                 .isEmpty()) {
             targets.remove(node);
         }
-        return ApplyOutcome.unpublished(
-                state.withMaintenance(state.maintenance().withSentinelTargets(targets)));
+        return ApplyOutcome.unpublished(state.withSentinelTargets(targets));
     }
 }

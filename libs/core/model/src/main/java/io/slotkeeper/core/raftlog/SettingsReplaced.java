@@ -28,9 +28,7 @@ public record SettingsReplaced(String shard, SortedMap<NodeId, OwnSettings> ownS
 
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
-        Maintenance maintenance = state.maintenance();
-        return ApplyOutcome.unpublished(state.withMaintenance(
-                        maintenance.withManagement(maintenance.management().withOwnSettings(ownSettings)))
+        return ApplyOutcome.unpublished(state.withManagement(state.management().withOwnSettings(ownSettings))
                 .withHistory(atMillis, shard, type(), "SETTINGS_REPLACED", text, Map.of()));
     }
 }

@@ -61,23 +61,22 @@ public record ShardReassigned(String shard, long epoch, SortedMap<String, SlotSe
     private ApplyOutcome applyTo(ClusterState state, Shard lost) {
         List<Shard> changed = new ArrayList<>();
         changed.add(lost.withSlots(SlotSet.empty()).withState(ShardState.LOST));
-        Maintenance maintenance = state.maintenance();
+        ClusterState next = state;
         for (Map.Entry<String, SlotSet> target : targets.entrySet()) {
             Shard before = state.map().shard(target.getKey()).orElseThrow();
             changed.add(before.withSlots(before.slots().union(target.getValue())));
-            maintenance = maintenance.withUnclaimedSlots(
-                    target.getKey(), maintenance.unclaimedSlots(target.getKey()).union(target.getValue()));
+            next = next.withUnclaimedSlots(
+                    target.getKey(), next.unclaimedSlots(target.getKey()).union(target.getValue()));
         }
-        maintenance = maintenance.withUnclaimedSlots(shard, SlotSet.empty()).withNoReplicasRequired(shard);
+        next = next.withUnclaimedSlots(shard, SlotSet.empty())
+                .withWriteRules(state.writeRules().withNoReplicasRequired(shard));
         var delta = state.deltaOf("SHARD_LOST", changed);
         String text =
                 "All nodes of shard " + shard + " are down. Its " + lost.slots().size() + " slots were reassigned to "
                         + String.join(", ", targets.keySet()) + " without their keys.";
         return ApplyOutcome.changed(
-                state.withMap(delta)
-                        .withMaintenance(maintenance)
-                        .withHistory(atMillis, shard, type(), "SHARD_LOST", text, Map.of("slots", (long)
-                                lost.slots().size())),
+                next.withMap(delta).withHistory(atMillis, shard, type(), "SHARD_LOST", text, Map.of("slots", (long)
+                        lost.slots().size())),
                 delta);
     }
 }

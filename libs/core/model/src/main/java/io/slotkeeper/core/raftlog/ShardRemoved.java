@@ -41,17 +41,13 @@ public record ShardRemoved(String shard, String code, long atMillis) implements 
         String text = "Shard " + shard + " was removed from the cluster; its nodes are "
                 + (wasFormed ? "reused only if a command names them." : "spares again.");
         List<NodeId> nodes = removed.nodes().map(Node::id).toList();
-        Membership before = state.maintenance().membership();
-        Maintenance maintenance = state.maintenance()
-                .withoutShard(shard)
+        Membership before = state.membership();
+        ClusterState next = state.withoutDecisionsAbout(shard)
                 .withMembership(wasFormed ? before.retire(nodes) : before.returnToSpares(nodes));
         for (Node node : removed.nodes().toList()) {
-            maintenance = maintenance.withoutDrained(node.id());
+            next = next.withMaintenance(next.maintenance().withoutDrained(node.id()));
         }
         return ApplyOutcome.changed(
-                state.withMaintenance(maintenance)
-                        .withMap(delta)
-                        .withHistory(atMillis, shard, type(), code, text, Map.of()),
-                delta);
+                next.withMap(delta).withHistory(atMillis, shard, type(), code, text, Map.of()), delta);
     }
 }

@@ -29,18 +29,11 @@ public record SiteActivated(long generation, long atMillis) implements SlotMapRe
         if (sites.role() == Sites.Role.ACTIVE || generation <= state.generation()) {
             return ApplyOutcome.rejected(state, RejectReason.STALE_EPOCH, "these coordinators are active already");
         }
-        ClusterState next = new ClusterState(
-                state.clusterId(),
-                state.settings(),
-                settled(state.map()),
-                state.nodes(),
-                new TreeMap<>(),
-                state.electedEpochs(),
-                state.history(),
-                state.nextSequence(),
-                state.maintenance().withOperations(state.operations().ended()),
-                state.featureLevel(),
-                state.dataSets());
+        ClusterState next = state.edit(draft -> {
+            draft.map = settled(state.map());
+            draft.elections = new TreeMap<>();
+            draft.operations = state.operations().ended();
+        });
         for (Shard shard : state.map().shards()) {
             next = next.withElectedEpoch(shard.id(), state.nextElectionEpoch(shard) + EPOCH_LEAD);
         }

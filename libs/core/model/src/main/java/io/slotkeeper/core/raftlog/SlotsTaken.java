@@ -16,7 +16,6 @@ public record SlotsTaken(String shard) implements SlotMapRecord {
 
     @Override
     public ApplyOutcome applyTo(ClusterState state) {
-        return ApplyOutcome.unpublished(
-                state.withMaintenance(state.maintenance().withUnclaimedSlots(shard, SlotSet.empty())));
+        return ApplyOutcome.unpublished(state.withUnclaimedSlots(shard, SlotSet.empty()));
     }
 }

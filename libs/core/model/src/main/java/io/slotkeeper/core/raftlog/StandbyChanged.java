@@ -26,8 +26,7 @@ public record StandbyChanged(NodeId node, boolean standby, long atMillis) implem
         if (shard == null) {
             return ApplyOutcome.rejected(state, RejectReason.UNKNOWN_NODE, "node " + node + " is in no shard");
         }
-        Maintenance next = state.maintenance()
-                .withReplicaRoles(state.maintenance().replicaRoles().withStandby(node, standby));
+        ClusterState next = state.withReplicaRoles(state.replicaRoles().withStandby(node, standby));
         if (!standby && shard.replica(node).isPresent()) {
             next = next.withMembership(next.membership().join(List.of(node)));
         }
@@ -35,7 +34,7 @@ public record StandbyChanged(NodeId node, boolean standby, long atMillis) implem
                 + (standby
                         ? " has priority 0, so it is never promoted automatically."
                         : " can be promoted automatically again.");
-        return ApplyOutcome.unpublished(state.withMaintenance(next)
-                .withHistory(atMillis, shard.id(), type(), "STANDBY_CHANGED", text, Map.of()));
+        return ApplyOutcome.unpublished(
+                next.withHistory(atMillis, shard.id(), type(), "STANDBY_CHANGED", text, Map.of()));
     }
 }

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The versioned binary encoding of the whole state, used for Raft snapshots. Stateless. */
 public final class StateCodec {
@@ -80,11 +79,11 @@ public final class StateCodec {
                     externalAddresses.entrySet(),
                     (o, entry) -> o.putText(entry.getKey()).putAddress(entry.getValue()));
         }
-        if (format >= WITH_DECLARED || !state.maintenance().leases().isEmpty()) {
-            out.putNumbers(state.maintenance().leases());
+        if (format >= WITH_DECLARED || !state.writeRules().leases().isEmpty()) {
+            out.putNumbers(state.writeRules().leases());
         }
         if (format >= WITH_DECLARED) {
-            FieldCodec.write(out, state.maintenance().declared());
+            FieldCodec.write(out, state.declared());
         }
         if (format >= WITH_COPY_ENDS) {
             out.putList(state.operations().copyEnds(), FieldCodec::write);
@@ -108,8 +107,7 @@ public final class StateCodec {
             out.putNumbers(state.maintenance().goodBackups());
         }
         if (format >= WITH_OWN_SETTINGS) {
-            FieldCodec.write(
-                    out, new AllOwnSettings(state.maintenance().management().ownSettings()));
+            FieldCodec.write(out, new AllOwnSettings(state.management().ownSettings()));
         }
         if (format >= WITH_DATA_BOUNDS) {
             FieldCodec.write(out, new AllDataBounds(state.dataBounds()));
@@ -128,7 +126,7 @@ public final class StateCodec {
         if (!state.dataBounds().isEmpty()) {
             return WITH_DATA_BOUNDS;
         }
-        if (!state.maintenance().management().ownSettings().isEmpty()) {
+        if (!state.management().ownSettings().isEmpty()) {
             return WITH_OWN_SETTINGS;
         }
         if (!state.maintenance().goodBackups().isEmpty()) {
@@ -143,7 +141,7 @@ public final class StateCodec {
         if (state.featureLevel() > 0) {
             return WITH_FEATURE_LEVEL;
         }
-        if (!state.maintenance().replicaRoles().equals(ReplicaRoles.NONE)) {
+        if (!state.replicaRoles().equals(ReplicaRoles.NONE)) {
             return WITH_REPLICA_STATE;
         }
         if (!ClientState.of(state).isEmpty()) {
@@ -152,7 +150,7 @@ public final class StateCodec {
         if (!state.operations().copyEnds().isEmpty()) {
             return WITH_COPY_ENDS;
         }
-        if (state.maintenance().declared().revision() > 0) {
+        if (state.declared().revision() > 0) {
             return WITH_DECLARED;
         }
         return state.map().externalAddresses().isEmpty() ? FORMAT : WITH_EXTERNAL_ADDRESSES;
@@ -172,7 +170,7 @@ public final class StateCodec {
         return in.getWhole(i -> {
             ClusterState state = withLeases(format == FORMAT ? read(i) : readWithExternalAddresses(i), i);
             if (format >= WITH_DECLARED) {
-                state = state.withMaintenance(state.maintenance().withDeclared(FieldCodec.read(i, Declared.class)));
+                state = state.withDeclared(FieldCodec.read(i, Declared.class));
             }
             if (format >= WITH_COPY_ENDS) {
                 state = withCopyEnds(state, i);
@@ -217,7 +215,7 @@ public final class StateCodec {
      * far.
      */
     private static ClusterState withLeases(ClusterState state, BinaryInput in) {
-        return in.hasMore() ? state.withMaintenance(state.maintenance().withLeases(in.getNumbers())) : state;
+        return in.hasMore() ? state.withWriteRules(state.writeRules().withLeases(in.getNumbers())) : state;
     }
 
     private static ClusterState readWithExternalAddresses(BinaryInput in) {
@@ -237,9 +235,7 @@ public final class StateCodec {
     /** The part of the state that exists only for the benefit of clients. */
     private record ClientState(List<NodeId> downNodes, List<NodeId> sentinelTargets) {
         static ClientState of(ClusterState state) {
-            return new ClientState(
-                    List.copyOf(state.map().downNodes()),
-                    List.copyOf(state.maintenance().sentinelTargets()));
+            return new ClientState(List.copyOf(state.map().downNodes()), List.copyOf(state.sentinelTargets()));
         }
 
         boolean isEmpty() {
@@ -247,8 +243,7 @@ public final class StateCodec {
         }
 
         ClusterState addTo(ClusterState state) {
-            return state.withDownNodes(downNodes)
-                    .withMaintenance(state.maintenance().withSentinelTargets(sentinelTargets));
+            return state.withDownNodes(downNodes).withSentinelTargets(sentinelTargets);
         }
     }
 
@@ -258,9 +253,7 @@ public final class StateCodec {
 
     private record AllOwnSettings(SortedMap<NodeId, OwnSettings> byNode) {
         ClusterState addTo(ClusterState state) {
-            Maintenance maintenance = state.maintenance();
-            return state.withMaintenance(
-                    maintenance.withManagement(maintenance.management().withOwnSettings(byNode)));
+            return state.withManagement(state.management().withOwnSettings(byNode));
         }
     }
 
@@ -270,7 +263,7 @@ public final class StateCodec {
             SortedMap<String, StoredCheckpoint> checkpoints,
             List<NodeId> standbys) {
         static ReplicaState of(ClusterState state) {
-            ReplicaRoles roles = state.maintenance().replicaRoles();
+            ReplicaRoles roles = state.replicaRoles();
             SortedMap<String, StoredCheckpoint> stored = new TreeMap<>();
             roles.checkpoints().forEach((shard, checkpoint) -> stored.put(shard, StoredCheckpoint.of(checkpoint)));
             return new ReplicaState(state.map().inSyncSets(), stored, roles.standbys());
@@ -280,29 +273,24 @@ public final class StateCodec {
             SortedMap<String, Checkpoint> read = new TreeMap<>();
             checkpoints.forEach((shard, stored) -> read.put(shard, stored.with(Safeguards.NONE)));
             return state.withInSyncSets(inSyncSets)
-                    .withMaintenance(state.maintenance()
-                            .withReplicaRoles(new ReplicaRoles(read, standbys, new TreeMap<>(), Sites.NONE)));
+                    .withReplicaRoles(new ReplicaRoles(read, standbys, new TreeMap<>(), Sites.NONE));
         }
     }
 
     private record AllSafeguards(SortedMap<String, Safeguards> byShard) {
         static AllSafeguards of(ClusterState state) {
             SortedMap<String, Safeguards> all = new TreeMap<>();
-            state.maintenance()
-                    .replicaRoles()
-                    .checkpoints()
-                    .forEach((shard, checkpoint) -> all.put(shard, checkpoint.safeguards()));
+            state.replicaRoles().checkpoints().forEach((shard, checkpoint) -> all.put(shard, checkpoint.safeguards()));
             all.values().removeIf(Safeguards.NONE::equals);
             return new AllSafeguards(all);
         }
 
         ClusterState addTo(ClusterState state) {
-            ReplicaRoles roles = state.maintenance().replicaRoles();
+            ReplicaRoles roles = state.replicaRoles();
             SortedMap<String, Checkpoint> completed = new TreeMap<>(roles.checkpoints());
             completed.replaceAll((shard, checkpoint) -> checkpoint.with(byShard.getOrDefault(shard, Safeguards.NONE)));
-            return state.withMaintenance(state.maintenance()
-                    .withReplicaRoles(
-                            new ReplicaRoles(completed, roles.standbys(), roles.dataBounds(), roles.sites())));
+            return state.withReplicaRoles(
+                    new ReplicaRoles(completed, roles.standbys(), roles.dataBounds(), roles.sites()));
         }
     }
 
@@ -326,7 +314,6 @@ public final class StateCodec {
             long nextOperation,
             Membership membership) {
         static Body of(ClusterState state) {
-            Maintenance maintenance = state.maintenance();
             return new Body(
                     state.map().version(),
                     List.copyOf(state.map().shards()),
@@ -336,15 +323,15 @@ public final class StateCodec {
                     state.electedEpochs(),
                     state.history(),
                     state.nextSequence(),
-                    maintenance.requiredReplicas(),
-                    maintenance.pauses(),
-                    maintenance.unclaimedSlots(),
-                    maintenance.drained(),
-                    maintenance.management().mode(),
-                    maintenance.management().originalConfig(),
-                    maintenance.operations().all(),
-                    maintenance.operations().nextId(),
-                    maintenance.membership());
+                    state.writeRules().requiredReplicas(),
+                    state.maintenance().pauses(),
+                    state.unclaimedSlots(),
+                    state.maintenance().drained(),
+                    state.management().mode(),
+                    state.management().originalConfig(),
+                    state.operations().all(),
+                    state.operations().nextId(),
+                    state.membership());
         }
 
         ClusterState toState(String clusterId, Optional<ClusterSettings> settings) {
@@ -352,30 +339,22 @@ public final class StateCodec {
             nodes.forEach(node -> nodesById.put(node.id(), node));
             SortedMap<String, Election> electionsByShard = new TreeMap<>();
             elections.forEach(election -> electionsByShard.put(election.shard(), election));
-            return new ClusterState(
-                    clusterId,
-                    settings,
-                    SlotMap.of(version, shards, migrations),
-                    nodesById,
-                    electionsByShard,
-                    electedEpochs,
-                    history,
-                    nextSequence,
-                    new Maintenance(
-                            requiredReplicas,
-                            pauses,
-                            unclaimedSlots,
-                            drained,
-                            new ManagementState(mode, originalConfig, new TreeMap<>()),
-                            new Operations(operations, nextOperation, List.of()),
-                            membership,
-                            new TreeMap<>(),
-                            Declared.NONE,
-                            new TreeSet<>(),
-                            ReplicaRoles.NONE,
-                            new TreeMap<>()),
-                    0,
-                    new TreeMap<>());
+            return ClusterState.initial().edit(draft -> {
+                draft.clusterId = clusterId;
+                draft.settings = settings;
+                draft.map = SlotMap.of(version, shards, migrations);
+                draft.nodes = nodesById;
+                draft.elections = electionsByShard;
+                draft.electedEpochs = electedEpochs;
+                draft.history = history;
+                draft.nextSequence = nextSequence;
+                draft.writeRules = new WriteRules(requiredReplicas, new TreeMap<>());
+                draft.membership = membership;
+                draft.operations = new Operations(operations, nextOperation, List.of());
+                draft.unclaimedSlots = unclaimedSlots;
+                draft.management = new ManagementState(mode, originalConfig, new TreeMap<>());
+                draft.maintenance = new Maintenance(pauses, drained, new TreeMap<>());
+            });
         }
     }
 }

@@ -302,18 +302,7 @@ class GoldenFilesTest {
                 .mapToObj(i -> withText(
                         state.history().get(i), released.history().get(i).text()))
                 .toList();
-        return new ClusterState(
-                state.clusterId(),
-                state.settings(),
-                state.map(),
-                state.nodes(),
-                state.elections(),
-                state.electedEpochs(),
-                history,
-                state.nextSequence(),
-                state.maintenance(),
-                state.featureLevel(),
-                state.dataSets());
+        return state.withHistory(history, state.nextSequence());
     }
 
     private static HistoryEntry withText(HistoryEntry entry, String text) {

@@ -16,7 +16,7 @@ class SentinelTargetChangedTest {
                 new SentinelTargetChanged(id(1), false),
                 new SentinelTargetChanged(id(2), false));
 
-        assertThat(state.maintenance().sentinelTargets()).containsExactly(id(1));
+        assertThat(state.sentinelTargets()).containsExactly(id(1));
         assertThat(state.map()).isEqualTo(Samples.formed().map());
     }
 }

@@ -307,10 +307,7 @@ abstract class AbstractMigrationEngine<S extends Enum<S>> extends MigrationComma
 
     private void purgeThen(Shard shard, SlotSet slots, NodeId owner, Runnable onPurged) {
         Optional<Permit<Facts.Purge>> permit = Evidence.purge(
-                        shard,
-                        port.runId(shard.primary()),
-                        port.state().maintenance().unclaimedSlots(shard.id()),
-                        slots)
+                        shard, port.runId(shard.primary()), port.state().unclaimedSlots(shard.id()), slots)
                 .permit();
         if (permit.isEmpty()) {
             waitReason = "shard " + shard.id() + " owns some of the slots whose keys it should delete";

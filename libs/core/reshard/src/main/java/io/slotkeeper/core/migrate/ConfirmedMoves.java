@@ -69,6 +69,6 @@ final class ConfirmedMoves {
     }
 
     private static boolean hasPromotableReplica(MigrationPort port, Shard shard) {
-        return !port.state().maintenance().replicaRoles().promotable(shard).isEmpty();
+        return !port.state().replicaRoles().promotable(shard).isEmpty();
     }
 }

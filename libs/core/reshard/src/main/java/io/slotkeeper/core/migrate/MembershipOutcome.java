@@ -123,7 +123,7 @@ final class MembershipOutcome {
             // A new leader that has never seen the shard checks all removed nodes.
             case REMOVE_SHARD ->
                 removedShardNodes.isEmpty()
-                        ? cluster.state().maintenance().membership().retired().stream()
+                        ? cluster.state().membership().retired().stream()
                                 .flatMap(id -> Stream.ofNullable(
                                         cluster.state().nodes().get(id)))
                         : removedShardNodes.stream();
@@ -142,7 +142,7 @@ final class MembershipOutcome {
         return cluster.state()
                 .nodeOfAgent(removed.agent())
                 .filter(node -> !cluster.state().nodes().containsKey(removed.id())
-                        && cluster.state().maintenance().membership().retired().contains(node.id()))
+                        && cluster.state().membership().retired().contains(node.id()))
                 .orElse(removed);
     }
 
@@ -177,7 +177,7 @@ final class MembershipOutcome {
                         && observed.reportedState()
                                 .filter(ReportedNodeState::synced)
                                 .isPresent()
-                        && !cluster.state().maintenance().membership().joining().contains(node.id()));
+                        && !cluster.state().membership().joining().contains(node.id()));
     }
 
     /**

@@ -141,6 +141,6 @@ final class TargetReplicas {
     }
 
     private List<Node> promotable(Shard shard) {
-        return port.state().maintenance().replicaRoles().promotable(shard);
+        return port.state().replicaRoles().promotable(shard);
     }
 }

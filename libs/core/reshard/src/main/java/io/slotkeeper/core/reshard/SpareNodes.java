@@ -127,7 +127,7 @@ final class SpareNodes {
                 || !nodeState.slots().isEmpty()) {
             return Optional.of("holds keys or slots, or is a replica; choose an empty node");
         }
-        if (context.state().maintenance().membership().departed().anyMatch(node.id()::equals)) {
+        if (context.state().membership().departed().anyMatch(node.id()::equals)) {
             return Optional.of("is still leaving the cluster; try again in a moment");
         }
         return mayKnowCluster && knowsThisCluster(nodeState)
@@ -150,7 +150,7 @@ final class SpareNodes {
     }
 
     private boolean isRetired(Node node) {
-        return context.state().maintenance().membership().retired().contains(node.id());
+        return context.state().membership().retired().contains(node.id());
     }
 
     private boolean isReserved(Node node) {

@@ -92,8 +92,7 @@ public final class SparePolicyRunner {
      */
     private List<Node> untried() {
         return SpareNodes.forShards(context).available().stream()
-                .filter(node ->
-                        !context.state().maintenance().membership().returned().contains(node.id()))
+                .filter(node -> !context.state().membership().returned().contains(node.id()))
                 .toList();
     }
 

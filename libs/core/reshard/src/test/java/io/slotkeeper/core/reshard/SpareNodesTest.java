@@ -80,7 +80,7 @@ class SpareNodesTest {
                 new ShardRemoved("s3", "ABORT_REQUESTED", AT),
                 changed(OperationState.ABORTING, OperationState.ABORTED));
         assertThat(state.map().shard("s3")).isEmpty();
-        assertThat(state.maintenance().membership().departed()).containsExactly(Samples.id(7), Samples.id(8));
+        assertThat(state.membership().departed()).containsExactly(Samples.id(7), Samples.id(8));
         assertThat(StateCodec.decode(StateCodec.encode(state))).isEqualTo(state);
         context.replaceState(state);
         receiveHeartbeats(7, 8);
@@ -89,7 +89,6 @@ class SpareNodesTest {
 
         assertThat(again.added().orElseThrow().nodes()).containsExactlyInAnyOrder(node(7), node(8));
         assertThat(Samples.after(state, new OperationStarted(2, again, MoveSettings.DEFAULTS, AT))
-                        .maintenance()
                         .membership()
                         .departed())
                 .isEmpty();
