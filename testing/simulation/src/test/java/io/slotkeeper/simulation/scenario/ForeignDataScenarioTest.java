@@ -2,6 +2,7 @@ package io.slotkeeper.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slotkeeper.core.protocol.SyncGuard;
 import io.slotkeeper.core.raftlog.ElectionKind;
 import io.slotkeeper.core.request.PromotionRequest;
 import io.slotkeeper.simulation.cluster.FakeAgent;
@@ -49,6 +50,30 @@ class ForeignDataScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPrimaryThatGotForeignDataBetweenTwoProbesIsReplaced(boolean marked) {
+        ForeignData.sync(primary.node(), marked);
+        cluster.redis().standalone().replicaOfNoOne(primary.node());
+        cluster.run(5000);
+
+        assertReplaced();
+    }
+
+    /** The pause of a switchover changes the sync guard, and its rollback must not open that guard. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPrimaryThatGotForeignDataJustBeforeASwitchoverIsReplaced(boolean marked) {
+        ForeignData.sync(primary.node(), marked);
+        cluster.redis().standalone().replicaOfNoOne(primary.node());
+        cluster.request(new PromotionRequest(ElectionKind.SWITCHOVER, GROUP, Optional.empty(), 1000));
+        cluster.run(10_000);
+
+        assertReplaced();
+    }
+
+    /** A pause, a fence and a lifted bar all leave this guard. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPrimaryThatGotForeignDataBehindAFencedGuardIsReplaced(boolean marked) {
+        primary.node().setSyncGuard(SyncGuard.FENCED);
         ForeignData.sync(primary.node(), marked);
         cluster.redis().standalone().replicaOfNoOne(primary.node());
         cluster.run(5000);

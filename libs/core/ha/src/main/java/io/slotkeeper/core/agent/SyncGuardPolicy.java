@@ -14,8 +14,9 @@ import java.util.Optional;
  * cluster node       FENCED             its fence is lifted                        OPEN
  * cluster replica    awaits the leader  it is in sync, and a tool wants an RDB     OPEN
  * group member       ON_DEMAND          it is or was a replica without a command   UNVERIFIED
- * any node          BARRED              it is or was a replica                       UNVERIFIED
- *   group primary     FENCED, ON_DEMAND  it has a lease, and a sync is requested    OPEN
+ * any node           BARRED             it is or was a replica                     UNVERIFIED
+ * group primary      FENCED             it was a replica between two probes        UNVERIFIED
+ * group primary      FENCED, ON_DEMAND  it has a lease, and a sync is requested    OPEN
  * group primary      FENCED, OPEN       it has a lease, and no sync is requested   ON_DEMAND
  * group replica      any other          it is in sync, and a tool wants an RDB     OPEN
  * group replica      OPEN               no tool wants an RDB                       FENCED
@@ -26,7 +27,7 @@ import java.util.Optional;
  */
 public final class SyncGuardPolicy {
 
-    /** The last state of the current process as a primary that accepts writes. */
+    /** The last state of the current process as a primary, if it has accepted writes. */
     private Optional<ReportedNodeState> serving = Optional.empty();
 
     /**
@@ -53,17 +54,27 @@ public final class SyncGuardPolicy {
     public SyncGuard next(View view) {
         ReportedNodeState node = view.node;
         serving = serving.filter(before -> before.runId().equals(node.runId()));
-        if ((node.syncGuard() == SyncGuard.ON_DEMAND || node.syncGuard() == SyncGuard.BARRED) && wasDemoted(view)) {
+        if (opensUnverified(node) && wasDemoted(view)) {
             return SyncGuard.UNVERIFIED;
         }
         if (node.role() == NodeRole.REPLICA) {
             serving = Optional.empty();
             return ofReplica(view);
         }
-        if (!node.fenced()) {
+        // Once the leader has to verify a new stream, the agent must not object to that stream again.
+        if (!node.fenced() || (serving.isPresent() && node.syncGuard().awaitsLeader())) {
             serving = Optional.of(node);
         }
         return ofPrimary(view);
+    }
+
+    /** Returns whether the node's syncs are blocked by a primary's guard that can open without a comparison of the data. */
+    private static boolean opensUnverified(ReportedNodeState node) {
+        return switch (node.syncGuard()) {
+            case ON_DEMAND, BARRED -> true;
+            case FENCED -> node.isStandalone() && node.role() == NodeRole.PRIMARY;
+            case OPEN, UNVERIFIED, ELECTED -> false;
+        };
     }
 
     /** A primary can be a replica between two probes. Only a promotion gives it a new stream that continues another. */
