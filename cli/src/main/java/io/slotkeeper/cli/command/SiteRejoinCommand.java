@@ -39,8 +39,9 @@ public final class SiteRejoinCommand extends ClientCommand {
                 throw new CommandFailure(ExitCode.FAILED, "There is no second site, so none can rejoin.");
             }
             JsonNode standby = active.json().path("standby");
-            String state = follow(views, active).orElseGet(() -> SiteViews.summary(standby));
-            if (standby.path("ready").asBoolean()) {
+            Optional<String> obstacle = follow(views, active);
+            String state = obstacle.orElseGet(() -> SiteViews.summary(standby));
+            if (obstacle.isEmpty() && standby.path("ready").asBoolean()) {
                 output.print(
                         terminal,
                         () -> Json.write(active.json()),
@@ -61,13 +62,20 @@ public final class SiteRejoinCommand extends ClientCommand {
         }
     }
 
-    /** Returns why the other coordinators cannot follow the active ones yet. */
+    /** Returns why the other coordinators do not follow the active ones yet. The active ones notice their loss only after seconds. */
     private static Optional<String> follow(SiteViews views, View active) {
+        Optional<View> other = views.leaders().stream()
+                .filter(view -> !view.text("site").equals(active.text("site")))
+                .findFirst();
+        if (other.isEmpty()) {
+            return active.json().path("twoGroups").asBoolean()
+                    ? Optional.of("no leader of the other site answers at the addresses in --coordinator")
+                    : Optional.empty();
+        }
         try {
-            views.leaders().stream()
-                    .filter(view -> !view.text("site").equals(active.text("site"))
-                            && !view.text("role").equals("standby"))
-                    .forEach(view -> view.perform("follow"));
+            if (!other.get().text("role").equals("standby")) {
+                other.get().perform("follow");
+            }
             return Optional.empty();
         } catch (ProblemException e) {
             if (!e.code().equals("SITE_NOT_READY")) {

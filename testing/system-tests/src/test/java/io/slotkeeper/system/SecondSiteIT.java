@@ -144,6 +144,7 @@ class SecondSiteIT implements PrintLogs.Source {
 
     private void loseStateOfMainCoordinator() {
         cluster.coordinator().kill9();
+        assertThat(atBoth("site", "rejoin", "--timeout=1s").err()).contains("no leader of the other site answers");
         RedisDirectory.deleteTree(cluster.coordinators().dataDir("c1"));
         Await.asserted(SOON, () -> assertThat(atStandby("site", "status").out()).contains("not ready"));
         cluster.coordinators().restartWith("c1");
