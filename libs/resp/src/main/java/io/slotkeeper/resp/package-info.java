@@ -1,2 +1,2 @@
-/** The Redis protocol (RESP): incremental parsers, a blocking reply reader, and encoders for commands and replies. */
+/** The Redis protocol (RESP): incremental parsers, a blocking client, and encoders for commands and replies. */
 package io.slotkeeper.resp;

@@ -2,15 +2,9 @@ package io.slotkeeper.transfer.node;
 
 import io.slotkeeper.commandline.RedisAccess;
 import io.slotkeeper.net.UnderscoreTrust;
-import io.slotkeeper.resp.RespReader;
-import io.slotkeeper.resp.RespWriter;
+import io.slotkeeper.resp.RespClient;
 import io.slotkeeper.resp.ServerReply;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.cert.CertificateParsingException;
@@ -20,31 +14,22 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /** A logged-in connection to one node. Used by one thread at a time. */
-public final class NodeLink implements Closeable {
+public final class NodeLink extends RespClient {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     /** The read and write timeout. A single big key may block a server for this long. */
     private static final int REPLY_TIMEOUT_MILLIS = 60_000;
 
-    private static final int BUFFER_BYTES = 1 << 16;
-    private static final byte[] LINE_BREAK = {'\r', '\n'};
-    /** Large enough for a RESP length header. */
-    private static final int HEADER_BYTES = 32;
-
     private final ShardNode node;
-    private final Socket socket;
     private final WatchedSocket watch;
-    private final InputStream in;
-    private final RespReader replies;
-    private final OutputStream out;
 
     private NodeLink(ShardNode node, Socket socket, Socket plain, WatchedSocket watch) throws IOException {
+        super(
+                socket,
+                watch.input(socket),
+                watch.output(new TimedOutput(socket.getOutputStream(), plain, REPLY_TIMEOUT_MILLIS)),
+                node.toString());
         this.node = node;
-        this.socket = socket;
         this.watch = watch;
-        this.in = new BufferedInputStream(watch.input(socket), BUFFER_BYTES);
-        this.replies = new RespReader(in, node.toString());
-        this.out = new BufferedOutputStream(
-                watch.output(new TimedOutput(socket.getOutputStream(), plain, REPLY_TIMEOUT_MILLIS)), BUFFER_BYTES);
     }
 
     /**
@@ -115,11 +100,6 @@ public final class NodeLink implements Closeable {
         return node;
     }
 
-    /** Returns the raw input, for data other than replies, such as an RDB. */
-    public InputStream stream() {
-        return in;
-    }
-
     /**
      * Sends a command and returns its reply, which may be an error.
      *
@@ -127,8 +107,7 @@ public final class NodeLink implements Closeable {
      *     for an unsupported command
      */
     public ServerReply ask(String... words) throws IOException {
-        out.write(new RespWriter().command(words).toArray());
-        ServerReply reply = read();
+        ServerReply reply = call(words);
         if (RefusedByNodeException.BUSY.contains(reply.errorCode())) {
             throw new RefusedByNodeException(node, words[0], reply);
         }
@@ -148,51 +127,8 @@ public final class NodeLink implements Closeable {
         return reply;
     }
 
-    /** Buffers a command, which the next {@link #read} or {@link #flush} sends. */
-    public void send(byte[]... words) throws IOException {
-        out.write(new RespWriter(HEADER_BYTES).arrayHeader(words.length).toArray());
-        for (byte[] word : words) {
-            // Write each argument directly, to avoid copying large values.
-            out.write(new RespWriter(HEADER_BYTES).bulkStringHeader(word.length).toArray());
-            out.write(word);
-            out.write(LINE_BREAK);
-        }
-    }
-
-    public void flush() throws IOException {
-        out.flush();
-    }
-
-    /** Flushes the buffered commands and reads the next reply. */
-    public ServerReply read() throws IOException {
-        out.flush();
-        return replies.read();
-    }
-
-    /** Reads a line, without its line break. */
-    public byte[] readLine() throws IOException {
-        return replies.readLine();
-    }
-
     /** Stops reporting reads as {@link Waits}, for a subscription that is silent while nothing changes. */
     public void expectIdleReads() {
         watch.expectIdleReads();
-    }
-
-    /** Sets the timeout for all later reads. */
-    public void setReadTimeout(int millis) throws IOException {
-        socket.setSoTimeout(millis);
-    }
-
-    @Override
-    public void close() {
-        try (socket) {
-            // Closing a JDK TLS socket waits for the peer up to the read timeout, and a server's fork keeps the peer
-            // open while it saves.
-            socket.setSoTimeout(1);
-        } catch (IOException e) {
-            // Ignore the failure: the connection is not used again.
-            return;
-        }
     }
 }
